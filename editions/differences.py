@@ -35,7 +35,7 @@ APART = {"schema", "chain"}  # of the envelope: these differ between any two edi
 NEW_IN_5 = {"earlier_years", "governance"}  # a version that could not hold them does not differ in them
 STATUS_FIELDS = {  # new in schema 6
     "expected", "display_status", "update_overdue", "reported_up_to", "verified_up_to", "activities_left_out",
-    "is_final", "verification_interval",
+    "is_final", "verification_interval", "compared_from", "compared_to",
 }  # fmt: skip
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself

@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Any
 
 from actionplans.facts import DisplayStatus, Point, Unrated
-from actionplans.status_text import status_note
+from actionplans.status_text import date_range, status_note
 from editions.labels import label
 from persian.numbers import points_between
 from reports.pages.progress_chart import Totals
@@ -56,6 +56,12 @@ def note(plan: Row) -> str:
 
 def verified_up_to(document: Row) -> str:
     return str(document["progress"].get("verified_up_to") or document["edition"]["as_of"])
+
+
+def planned_by(document: Row) -> str:
+    """The date or range of dates behind the year's expected figure; empty if the document has none."""
+    first, last = (_date(document["progress"].get(name)) for name in ("compared_from", "compared_to"))
+    return date_range(first, last) if first and last else ""
 
 
 def totals(document: Row) -> Totals | None:

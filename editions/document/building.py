@@ -104,12 +104,15 @@ def year_facts(year):
 def progress_facts(progress):
     """The roll-up; its three shares are None before the year is approved."""
     figures = progress.figures
+    first, last = figures.comparison_dates or (None, None)
     return {
         "planned": share(figures.planned),
         "reported": share(figures.reported),
         "verified": share(figures.verified),
         "expected": share(figures.expected),
         "verified_up_to": day(figures.verified_up_to),
+        "compared_from": day(first),
+        "compared_to": day(last),
         "update_overdue": figures.update_overdue,
         "is_final": figures.is_final,
         "plans_by_status": statuses(progress),

@@ -28,7 +28,7 @@ AMOUNTS = {"start", "target", "reported", "verified"}  # of an indicator, in its
 DAYS = {
     "addressed_on", "adopted_on", "approved_on", "as_of", "closed_on", "confidential_until", "day", "end", "ended_on",
     "finish", "held_on", "in_force_on", "on", "recorded_on", "scored_on", "start", "start_on", "stopped_on",
-    "visited_on", "reported_up_to", "verified_up_to",
+    "visited_on", "reported_up_to", "verified_up_to", "compared_from", "compared_to",
 }  # fmt: skip
 UNWORDABLE = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
 NUMBERS = {"approved_by", "stopped_by", "decision", "supersedes", "source", "meeting", "minutes_sha256"}

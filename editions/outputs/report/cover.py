@@ -9,12 +9,13 @@ from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
 from editions.outputs.report.parts import heading, table, words
-from editions.progress import expected, status_counts, verified_up_to
+from editions.progress import expected, planned_by, status_counts, verified_up_to
 from editions.told import comparable_shares, not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
 from persian.wording import ngettext, pgettext
 from reports.pages import status as live_status
+from reports.pages.year import verified_sentence
 from trainings.certifying.pdf import qr_code
 
 PLANS_ON_A_PAGE = 22
@@ -57,14 +58,8 @@ def summary(reader):
     progress, plans = document["progress"], document["plans"]
     if progress["planned"] is None or not plans:
         return _("There is no total for the year because its plans were not approved as a whole.")
-    text = _(
-        "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against a planned "
-        "%(planned)s%%."
-    ) % {
-        "day": reader.day(verified_up_to(document)),
-        "verified": shown.percent(progress["verified"]),
-        "planned": shown.percent(expected(progress)),
-    }
+    day = reader.day(verified_up_to(document))
+    text = verified_sentence(shown, progress["verified"], day, expected(progress), planned_by(document) or day)
     if year_shares(document)["verified"] is None:
         text = _("Nothing had been verified by %(day)s.") % {"day": reader.day(document["edition"]["as_of"])}
     counted = status_counts(document).items()

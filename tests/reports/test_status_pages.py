@@ -1,0 +1,177 @@
+"""Every page, export and document tells the same status, with the dates of its records."""
+
+import csv
+import datetime as dt
+import json
+from decimal import Decimal
+
+import pytest
+import time_machine
+from lxml import html
+
+from actionplans import facts_kept, figures
+from actionplans.services.opening import open_year
+from council.models import ProgramYear
+from editions.differences import STATUS_FIELDS, differences
+from editions.interim.reading import state_document
+from editions.interim.words import sentences
+from editions.outputs.reader import Reader
+from reports.results.figures import read_results
+from tests import build
+from tests.forms import submit_form
+from tests.handover import build_handover
+
+pytestmark = pytest.mark.django_db
+YEAR, PLAN = "/en/progress/1403/", "/en/progress/1403/plans/1/"
+HALF_YEAR = dt.date(2024, 9, 18)  # day 183 of 366
+CURRENT, OVERDUE, NEW_YEAR = "2024-12-01", "2025-01-15", "2025-03-21"
+
+
+def approved(**activity):
+    plan = build.plan(title_en="Network")
+    build.activity(plan, **{"as_of": HALF_YEAR} | activity)
+    build.approve(plan)
+    return plan
+
+
+def text(client, url):
+    return " ".join(html.fromstring(client.get(url).text).text_content().split())
+
+
+def api_row(client):
+    return client.get("/api/v1/progress").json()["rows"][1]
+
+
+@time_machine.travel(CURRENT)
+def test_punctual_plan_is_on_track(client):
+    approved(verified=50)
+    for url in ("/en/", YEAR, PLAN):
+        page = text(client, url)
+        assert "Planned by 18 September 2024: 50.0%" in page
+        assert "up to 18 September 2024" in page
+    assert client.get(PLAN).context["status_word"] == "On track"
+    assert "verified 50.0%, planned 50.0%, 18 September 2024" in text(client, f"{PLAN}badge.svg")
+    assert api_row(client)["planned"] == "70.22"
+    assert api_row(client)["expected"] == "50.00"
+
+
+@time_machine.travel(OVERDUE)
+def test_old_report_is_overdue(client, english):
+    plan = approved(verified=50)
+    note = "Last known status: On track, on 18 September 2024."
+    for url in ("/en/", YEAR, f"{YEAR}plans/", PLAN):
+        assert note in text(client, url)
+    assert [row["word"] for row in client.get(f"{YEAR}plans/").context["slipped"]] == ["Update overdue"]
+    assert "Update overdue" in text(client, f"{YEAR}badge.svg")
+    assert api_row(client)["status"] == "on_track"
+    assert api_row(client)["update_overdue"] is True
+    assert next(csv.DictReader(client.get(f"{YEAR}report.csv").text.splitlines()))["Update overdue"] == "yes"
+    document = state_document(plan.year, dt.date.fromisoformat(OVERDUE))
+    assert f"is overdue for an update. {note}" in sentences(Reader(document, "en"))
+
+
+@time_machine.travel(OVERDUE)
+def test_interval_changes_cached_status(client, staff, monkeypatch):
+    monkeypatch.setattr(figures, "KEPT", facts_kept.KeptFacts())
+    monkeypatch.setattr(facts_kept, "may_be_taken_back", lambda: False)
+    plan = approved(verified=50)
+    client.force_login(staff)
+    assert "Update overdue" in text(client, "/en/admin/")
+    submit_form(client, f"/en/admin/council/programyear/{plan.year_id}/change/", {"verification_interval": "3"})
+    assert "Update overdue" not in text(client, "/en/admin/")
+    assert "verified every three months" in text(client, YEAR)
+
+
+def test_closed_year_keeps_its_interval(staff_client):
+    year = build.year(state="closed")
+    assert 'name="verification_interval"' not in staff_client.get(f"/admin/council/programyear/{year.pk}/change/").text
+
+
+def test_new_year_inherits_the_interval(staff):
+    build.year(1402, verification_interval=3)
+    assert open_year(by=staff).verification_interval == 3
+
+
+@time_machine.travel(CURRENT)
+def test_status_counts_missing_activities(client):
+    plan = build.plan()
+    build.activity(plan, Decimal(50), verified=50)
+    build.activity(plan, Decimal(50))
+    build.approve(plan)
+    assert "leaves out 1 activity" in text(client, PLAN)
+    assert api_row(client)["activities_left_out"] == 1
+
+
+@time_machine.travel(CURRENT)
+def test_deadline_waits_for_its_report(client):
+    approved(verified=90, finish=dt.date(2024, 10, 1))
+    assert "Awaiting a verified report" in text(client, f"{YEAR}plans/")
+    assert "by its deadline" not in text(client, PLAN)
+
+
+def test_one_final_report(client):
+    approved(verified=90, as_of=build.year(state="closed").end)
+    curve = client.get(YEAR).context["curve"]
+    assert [row["verified"] for row in curve["rows"]] == ["—"] * 11 + ["90.0"]
+    assert curve["heading"] == "Work ended the year 10.0 points short"
+
+
+def test_unverified_year_has_no_verdict(client, english):
+    year = build.year(state="closed")
+    approved(reported=90)
+    (row,) = client.get(YEAR).context["plans"]
+    assert row["word"] == "Not verified"
+    assert row["status_note"] == "Reported 90.0%, not verified"
+    assert "far short" not in text(client, "/en/progress/compare/")
+    assert "one was not verified" in sentences(Reader(state_document(year, year.end), "en"))
+
+
+@time_machine.travel(NEW_YEAR)
+def test_final_words_wait_for_closing(client, staff):
+    approved(verified=92, as_of=dt.date(2025, 2, 18))
+    assert client.get(PLAN).context["status_word"] == "On track"
+    assert read_results(staff).years[0].is_running
+    ProgramYear.objects.update(state="closed")
+    assert client.get(PLAN).context["status_word"] == "Fell short"
+    assert not read_results(staff).years[0].is_running
+
+
+@time_machine.travel("2025-05-01")
+def test_home_leads_with_last_year(client):
+    approved(verified=50)
+    new = build.activity(build.plan(year=build.year(1404)), reported=5, as_of=dt.date(2025, 4, 20))
+    build.approve(new.plan)
+    response = client.get("/en/")
+    assert response.context["current"]["url"] == YEAR
+    assert 'href="/en/progress/1404/#plans"' in response.text
+    build.verification(new.entries.get(), percent=5)
+    assert client.get("/en/").context["current"]["url"] == "/en/progress/1404/"
+
+
+def test_handover_has_the_assessment_date(client, cluster):
+    build_handover.criterion(3, as_of=HALF_YEAR)
+    assert "supervisor, as of 18 September 2024" in text(client, "/en/handover/")
+
+
+def test_new_fields_are_no_difference():
+    year = approved(verified=50).year
+    new = state_document(year, year.end)
+    old = json.loads(json.dumps(new), object_hook=lambda row: {key: row[key] for key in row.keys() - STATUS_FIELDS})
+    old["progress"]["series"][0]["verified"] = "0.0000"
+    assert differences(old, new) == []
+
+
+@time_machine.travel("2024-11-10")
+def test_progress_page_asks_for_started_work(client, facilitator):
+    plan = build.plan()
+    first = build.activity(plan, Decimal(25))
+    build.activity(plan, Decimal(25), verified=50, title_en="Survey")
+    build.activity(plan, Decimal(25), verified=100)
+    build.activity(plan, Decimal(25), start=dt.date(2025, 1, 1))
+    build.approve(plan)
+    client.force_login(facilitator)
+    url = f"/en/admin/actionplans/progress/{plan.pk}/"
+    assert client.get(url).text.count("data-needed") == 2
+    page = submit_form(client, url, {f"a{first.pk}-percent": "65"})
+    assert "Not yet reported for this month: <bdi>Survey</bdi>." in page.source
+    assert page.source.count("data-needed") == 1
