@@ -55,10 +55,9 @@ def unpublished_meetings(edition):
     """Meetings up to the edition's day whose minutes the public cannot read yet. One query."""
     rows = Meeting.objects.filter(year=edition.year, state__in=UNPUBLISHED, held_on__lte=edition.as_of, source=None)
     text = _("Publish the minutes of meeting %(number)s on %(day)s (current status: “%(state)s”).")
-    unverified = _("Plan %(number)s has no verified report. Enter the reason and the corrective action.")
     return [
         Task(
-            text=(text if row.figures.has_verification else unverified)
+            text=text
             % {
                 "number": localised(row.number),
                 "day": format_day(row.held_on),
@@ -104,7 +103,7 @@ def plan_url(plan):
 
 
 def plans_far_behind(edition):
-    """Plans for which more than ten points less are verified than planned, with what their reports say of it."""
+    """Plans for which more than ten points less are verified than expected, with what their reports say of it."""
     progress = year_progress(edition.year, user=AnonymousUser(), day=edition.as_of)
     behind = far_behind(progress)
     told = read_obstacles([row.plan.pk for row in behind], edition.as_of)

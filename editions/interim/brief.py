@@ -49,8 +49,7 @@ def plan_line(plan: Document, reader: Reader) -> list[Cell]:
         figure(reader.words.digits(plan["number"])),
         stacked(
             reader.said(short(plan["title"])),
-            beside(reader.status_cell(plan), reader.quietly(plan["lead"])),
-            quiet(note(plan)),
+            beside(reader.status_cell(plan), quiet(note(plan)) or reader.quietly(plan["lead"])),
         ),
         ["bar", *(clipped(comparable(plan)[kind]) for kind in KINDS)],
         *percents(plan, reader),

@@ -1,4 +1,4 @@
-"""The portal's arithmetic against answers worked out by a separate program."""
+"""The portal's arithmetic against answers worked out by a separate program. The statuses are model-labelled."""
 
 import pytest
 

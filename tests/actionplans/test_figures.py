@@ -213,4 +213,4 @@ def test_the_curve_has_a_point_at_each_months_end():
     progress = figures.year_progress(write_worked_case(), user=ANYBODY, day=oracle.day("2024-12-25"))
 
     assert [point.day for point in progress.series] == sorted([*jalali.month_ends(1403), dt.date(2024, 12, 25)])
-    assert [point.verified is None for point in progress.series] == [False] * 10 + [True] * 3
+    assert [month for month, point in enumerate(progress.series, 1) if point.verified is not None] == [3, 4, 6, 8, 9]

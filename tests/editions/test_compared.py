@@ -31,7 +31,7 @@ def test_the_comparison_takes_the_figures_of_the_published_edition_and_leads_to_
 
     assert (frozen.verified, frozen.planned, frozen.reported) == (Fraction(24), Fraction(100), Fraction(24))
     assert (frozen.edition, frozen.url) == ("گزارش سالانه ۱۴۰۳، نسخه ۱", "/progress/1403/editions/1/")
-    assert [point.verified for point in frozen.series][-1] == Fraction(24)
+    assert [point.verified for point in frozen.series][3] == Fraction(24)
     assert (frozen.plans, frozen.approved, frozen.readiness, frozen.is_sample) == (2, None, None, False)
 
 

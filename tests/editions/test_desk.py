@@ -235,7 +235,7 @@ def test_what_became_missing_since_the_order_is_told_by_the_job():
     run_waiting()
 
     assert EditionJob.objects.get().problem.splitlines()[1:] == [
-        "برنامه ۲ به میزان ۱۰۰٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید."
+        "برنامه ۲ گزارش تأییدشده ندارد. دلیل و اقدام اصلاحی را وارد کنید."
     ]
 
 

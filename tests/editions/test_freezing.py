@@ -39,7 +39,7 @@ def test_freezing_is_refused_with_everything_that_is_missing():
             "در غیر این صورت دلیل تأیید نشدن را وارد کنید."
         ),
         "برنامه ۱ به میزان ۸۵٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید.",
-        "برنامه ۲ به میزان ۱۰۰٫۰ واحد درصد عقب است. دلیل و اقدام اصلاحی را وارد کنید.",
+        "برنامه ۲ گزارش تأییدشده ندارد. دلیل و اقدام اصلاحی را وارد کنید.",
     ]
     assert YearEdition.objects.get().state == State.DRAFT
     assert not EditionFile.objects.exists()

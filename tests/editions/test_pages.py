@@ -173,7 +173,7 @@ def test_the_page_shows_the_frozen_figures_and_the_reports_behind_them(client):
     report = page["plans"][0]["activities"][0]["reports"][0]
     assert (report["percent"], report["verified"], report["anchor"]) == ("80.0", "80.0", "report-1403-1-1-2024-07-21-1")
     assert [(row["number"], str(row["variance"])) for row in page["behind"]] == [
-        ("2", '<bdi dir="ltr">−100.0</bdi>'),
+        ("2", '<bdi dir="ltr">—</bdi>'),
         ("1", '<bdi dir="ltr">−60.0</bdi>'),
     ]
     reason = '<bdi class="long" lang="fa">قرارداد دیر بسته شد.</bdi>'
@@ -237,7 +237,7 @@ def test_the_difference_page_names_every_change_and_no_other(client):
 
     assert set(groups) == {"progress", "plans", "activities", "entries", "decisions", "notes"}
     assert [(str(row["figure"]), row["by"]) for row in groups["plans"]] == [
-        ("Verified", "25 points more"), ("Variance", "25 points more"),
+        ("Verified", "25 points more"), ("Variance", "25 points more"), ("Verified up to", ""),
     ]  # fmt: skip
     assert [str(row["kind"]) for row in groups["entries"]] == ["only in the later version"]
     assert [str(row["kind"]) for row in groups["notes"]] == ["only in the earlier version"]

@@ -48,13 +48,13 @@ def files(client, language="/en", asked=SHAHRIVAR):
 
 
 def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
-    page = client.get(f"/en/progress/1403/plans/{SHAHRIVAR}").context["made"]["totals"]
+    page = client.get(f"/en/progress/1403/plans/{SHAHRIVAR}").context["hero"]
     for text in files(client):
         squeezed = re.sub(r"\s", "", text)
         for words in [
             "Cluster status report as of 21 September 2024", "Provisional",
             "Only the final annual report is definitive",
-            "had verified 9.0% of the year’s work", f"planned {page['planned']}%, reported {page['reported']}%",
+            "had verified 9.0% of the year’s work", f"planned {page['planned']}, reported {page['reported']}",
             "Of the 3 million rials approved by the council, 1 million rials has been paid.",
             "The council adopted two decisions during the year.", "Plan one", "Host Company",
             "دو نشست دیگر", "نماینده معرفی نشد",
@@ -170,9 +170,10 @@ def test_one_press_writes_the_state_into_the_item_that_reports(facilitator, clie
     item.refresh_from_db()
     said, progress, *late, money, decisions = to_latin(item.text).split("\n")
     assert said == "عامل گزارش داد."
-    assert progress.startswith("تا 31 شهریور 1403، 9٫0 درصد از کار سال")
+    assert progress.startswith("تا 5 خرداد 1403، 9٫0 درصد از کار سال")
     reason = "دلیل: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر."
-    assert late == [f"برنامه 1، «برنامه یکم»، 85٫0 واحد درصد از برنامه زمانی عقب است. {reason}"]
+    known = "آخرین وضعیت: عقب‌تر از برنامه، در 5 خرداد 1403."
+    assert late == [f"پیشرفت برنامه 1، «برنامه یکم»، به‌روز نشده است. {known} {reason}"]
     assert (money, decisions) == (
         "از 3 میلیون ریال که شورا تصویب کرده، 1 میلیون ریال پرداخت شده است.",
         "شورا در این سال دو مصوبه داشته است.",
@@ -188,7 +189,7 @@ def test_a_meeting_after_new_year_hears_of_the_year_that_still_runs(facilitator,
     post(client, meeting, act=f"tell-{item.pk}")
 
     item.refresh_from_db()
-    assert to_latin(item.text).startswith("تا 30 اسفند 1403، ")
+    assert to_latin(item.text).startswith("تا 5 خرداد 1403، ")
 
 
 def test_nothing_is_written_into_minutes_that_were_closed_since_the_form_was_saved(facilitator, year):

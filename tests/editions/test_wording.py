@@ -15,7 +15,7 @@ from editions.public.changes import change_rows
 from reports.pages.words import Words
 from tests.editions import build_document as build_here
 
-SCHEMA = json.loads(Path(document_package.__file__).with_name("schema-1.json").read_text(encoding="utf-8"))
+SCHEMA = json.loads(Path(document_package.__file__).with_name("schema-6.json").read_text(encoding="utf-8"))
 
 
 def rows(change, language="en", names=("figure", "old", "new")):

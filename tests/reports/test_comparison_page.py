@@ -78,7 +78,7 @@ def test_a_running_year_says_that_it_is_not_over(client, years, time_machine):
     time_machine.move_to(dt.datetime(2024, 11, 1, 8, 0, tzinfo=dt.UTC))
 
     assert (
-        "2024/25 is still in progress. Its figures are as of 1 November 2024"
+        "2024/25 is still in progress. Its figures are as of 25 May 2024"
         in client.get("/en/progress/compare/").content.decode()
     )
 

@@ -6,6 +6,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from tests import build
 from tests.reports.build_year import even_year
 from tests.reports.shown import shown
 
@@ -31,6 +32,7 @@ def headline(client, address):
 
 def test_the_shown_difference_is_that_of_the_shown_figures(client):
     """100 − 93.55 is 6.45, which by itself would be shown as 6.5."""
+    build.year(state="closed")
     even_year(["100"], ["93.55"])
 
     assert headline(client, PLAN) == ("93.6%", "Work ended the year 6.4 points short")
@@ -44,12 +46,13 @@ def test_every_row_of_the_curve_s_table_adds_up(client):
 
     for address in (PLANS, PLAN):
         _head, *rows = shown(client.get(address)).one(id="months").rows()
-        figures = [[Decimal(cell.replace("−", "-")) for cell in row[1:]] for row in rows]
-        assert len(figures) == 12
+        figures = [[Decimal(cell.replace("−", "-")) for cell in row[1:]] for row in rows if row[3] != "—"]
+        assert len(figures) == 1
         assert [row for row in figures if row[2] - row[0] != row[3]] == []
 
 
 def test_what_is_not_complete_is_nowhere_a_hundred_nor_as_planned(client):
+    build.year(state="closed")
     even_year(["100"], ["99.96"])
 
     assert headline(client, PLAN) == ("99.9%", "Work ended the year 0.1 points short")

@@ -23,10 +23,11 @@ def test_the_answer_is_the_verified_figure_and_who_verified_it(client, superviso
     answer = section(client.get(PAGE), "figures")
 
     assert texts(answer, "p") == [
-        "عقب‌تر از برنامه", "۱۵٫۰٪", "از کار برنامه انجام و تأیید شده است",
-        "به تأیید مینا ناظری، مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳",
+        "به‌روز نشده", "آخرین وضعیت: عقب‌تر از برنامه، در ۵ خرداد ۱۴۰۳.",
+        "۱۵٫۰٪", "از کار برنامه انجام و تأیید شده است",
+        "به تأیید مینا ناظری، مشاور-ناظر فنی، تا ۵ خرداد ۱۴۰۳",
     ]  # fmt: skip
-    assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای ۱۰۰٪"]
+    assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای تا ۱۰ خرداد ۱۴۰۳: ۵۰٫۰٪"]
     before = section(client.get("/progress/1403/plans/2/"), "figures")
     assert (before.all(class_="figure"), texts(before, class_="verdict-words")) == ([], ["هنوز موردی تأیید نشده است"])
 
@@ -37,17 +38,18 @@ def test_the_chart_is_in_view_below_its_finding(client):
     chart = section(client.get(PAGE), "curve")
 
     assert (chart.tag, chart.parent.parent.tag) == ("section", "main")
-    assert chart.one("h2").text == "کار از خرداد عقب افتاده است و ۸۵٫۰ واحد درصد با برنامه فاصله دارد"
+    assert chart.one("h2").text == "برای بعد از ۵ خرداد ۱۴۰۳ پیشرفتی تأیید نشده است"
 
 
 def test_what_is_late_comes_with_its_newest_reason_what_weighs_most_first(client):
     made = small_year()
+    build.entry(made.milestone, 0, verified=0)
 
     late = section(client.get(PAGE), "slipped")
 
     assert [row.text for row in late.all("li")] == [
         "۲. نقطه پایان دلیلی گزارش نشده است.",
-        "۱. کار پیوسته موعد: ۱۰ خرداد نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر گزارش ۳۱ تیر",
+        "۱. کار پیوسته به‌روز نشده موعد: ۱۰ خرداد نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر گزارش ۳۱ تیر",
     ]
     assert late.links()[-1] == ("گزارش ۳۱ تیر", f"#entry-{made.waiting.pk}")
     assert shown(client.get("/progress/1403/plans/1/?as_of=1403-02-31")).all(id="slipped") == []
@@ -60,8 +62,8 @@ def test_the_plans_figure_is_the_sum_of_its_activities(client):
 
     rows = [[cell.text for cell in row.one("summary").children if hasattr(cell, "tag")] for row in activities(part)]
     assert rows == [
-        ["۱. کار پیوسته", "", "۳۰٫۰\u200f٪", "۱۵٫۰ از ۵۰", "عقب‌تر از برنامه"],
-        ["۲. نقطه پایان", "", "—", "— از ۵۰", "عقب‌تر از برنامه"],
+        ["۱. کار پیوسته", "", "۳۰٫۰\u200f٪", "۱۵٫۰ از ۵۰", "به‌روز نشده"],
+        ["۲. نقطه پایان", "", "—", "— از ۵۰"],
     ]
     assert part.one(id="made").text == "همه فعالیت‌ها ۱۵٫۰ از ۱۰۰"
     works = activities(part)[0]

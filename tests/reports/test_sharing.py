@@ -50,9 +50,9 @@ def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
     assert english["Content-Type"] == "image/svg+xml; charset=utf-8"
     assert texts(english) == [
         "Year 1403 (March 2024 – March 2025)",
-        "20 March 2025",
+        "25 May 2024",
         f"Verified {hero['verified']}",
-        f"Planned {hero['planned']}",
+        "Update overdue",
     ]
     assert texts(client.get(BADGE))[0] == "پیشرفت سال ۱۴۰۳"
 

@@ -24,7 +24,7 @@ def test_every_plan_and_activity_has_a_row_in_persian(client):
 
     response = client.get(CSV)
 
-    assert rows(response) == [
+    assert [row[:9] for row in rows(response)] == [
         ["برنامه عمل", "فعالیت", "عنوان", "وزن", "درصد برنامه‌ای", "درصد گزارش‌شده", "درصد تأییدشده", "وضعیت",
          "در تاریخ"],
         ["1", "", "برنامه یکم", "60.00", "100.00", "40.00", "15.00", "عقب‌تر از برنامه", "1403-06-31"],
@@ -44,8 +44,9 @@ def test_the_english_file_has_english_heads_titles_and_days(client):
 
     assert found[:2] == [
         ["Action plan", "Activity", "Title", "Weight", "Planned percent", "Reported percent", "Verified percent",
-         "Status", "As of"],
-        ["1", "", "Plan one", "60.00", "100.00", "40.00", "15.00", "Behind plan", "2024-09-21"],
+         "Status", "As of", "Expected percent", "Verified up to", "Update overdue", "Activities left out"],
+        ["1", "", "Plan one", "60.00", "100.00", "40.00", "15.00", "Behind plan", "2024-09-21",
+         "50.00", "2024-05-25", "yes", "0"],
     ]  # fmt: skip
     assert [row[2] for row in found[2:]] == ["کار پیوسته", "The end", "برنامه دوم", "فعالیت آزمایشی 1"]
 
@@ -55,14 +56,14 @@ def test_a_sample_says_so_in_every_row(client):
 
     found = rows(client.get(CSV))
 
-    assert [row[-1] for row in found] == ["نمونه", "بله", "بله", "بله", "بله", "بله"]
+    assert [row[9] for row in found] == ["نمونه", "بله", "بله", "بله", "بله", "بله"]
 
 
 def test_a_plan_that_is_no_sample_says_so_beside_one_that_is(client):
     made = small_year(is_sample=True)
     ActionPlan.objects.filter(pk=made.two.pk).update(is_sample=False)
 
-    assert [row[-1] for row in rows(client.get(CSV))] == ["نمونه", "بله", "بله", "بله", "خیر", "خیر"]
+    assert [row[9] for row in rows(client.get(CSV))] == ["نمونه", "بله", "بله", "بله", "خیر", "خیر"]
 
 
 @pytest.mark.parametrize("title", ["=1+1", "+x", "-x", "@x", "＝1", "＠x"])

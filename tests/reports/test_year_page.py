@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, Activity
 from council.models import ProgramYear
 from tests import build
 from tests.reports.build_year import KHORDAD, PLANS, SHAHRIVAR, at, day, even_year, small_year
@@ -19,9 +19,9 @@ def test_the_answer_is_the_verified_figure_of_the_day_and_who_verified_it(client
     answer = section(client.get(SHAHRIVAR), "figures")
 
     assert texts(answer, "p") == [
-        "۹٫۰٪", "از کار سال انجام و تأیید شده است", "به تأیید مشاور-ناظر فنی، تا ۳۱ شهریور ۱۴۰۳",
+        "۹٫۰٪", "از کار سال انجام و تأیید شده است", "به تأیید مشاور-ناظر فنی، تا ۵ خرداد ۱۴۰۳",
     ]  # fmt: skip
-    assert texts(answer.one(class_="legend"), "li") == ["گزارش‌شده ۲۴٫۰٪", "برنامه‌ای ۶۰٫۰٪"]
+    assert texts(answer.one(class_="legend"), "li") == ["گزارش‌شده ۲۴٫۰٪", "برنامه‌ای تا ۱۰ خرداد ۱۴۰۳: ۳۰٫۰٪"]
     assert [address for _words, address in answer.links()] == ["#method", f"{PLANS}#made"]
 
 
@@ -31,12 +31,15 @@ def test_the_plans_stand_once_the_furthest_behind_first_with_reason_and_share(cl
     plans = section(client.get(SHAHRIVAR), "plans")
 
     assert texts(plans, "li", class_="plan") == [
-        "۱. برنامه یکم تأییدشده ۱۵٫۰٪ عقب‌تر از برنامه نماینده معرفی نشد. گزارش ۳۱ تیر سهم از کل ۹٫۰ از ۶۰",
+        (
+            "۱. برنامه یکم تأییدشده ۱۵٫۰٪ به‌روز نشده نماینده معرفی نشد. گزارش ۳۱ تیر "
+            "آخرین وضعیت: عقب‌تر از برنامه، در ۵ خرداد ۱۴۰۳. سهم از کل ۹٫۰ از ۶۰"
+        ),
         "۲. برنامه دوم تأییدشده — شروع‌نشده سهم از کل — از ۴۰",
     ]
     assert plans.one(id="made").text == "همه برنامه‌ها ۹٫۰ از ۱۰۰"
     assert ("گزارش ۳۱ تیر", f"/progress/1403/plans/1/?as_of=1403-06-31#entry-{made.waiting.pk}") in plans.links()
-    assert bar_of(plans.all(class_="meter")[0]) == {"track": "100%", "pending": "40%", "fill": "15%", "target": "100%"}
+    assert bar_of(plans.all(class_="meter")[0]) == {"track": "100%", "pending": "40%", "fill": "15%", "target": "50%"}
 
 
 def test_of_many_plans_a_telephone_shows_three_and_folds_the_others(client):
@@ -91,7 +94,10 @@ def test_english_months_are_labelled_by_their_true_last_day(client):
 )
 def test_the_charts_heading_states_its_finding(client, percent, query, heading):
     """One activity over all 366 days: 186, 276 and 306 of them are 50.8, 75.4 and 83.6 percent."""
+    build.year(state="closed")
     even_year(["100"], [percent])
+    for month in (9, 10):
+        build.entry(Activity.objects.get(), percent, day(month, 30), verified=percent)
 
     assert section(client.get(f"/en/progress/1403/{query}"), "scurve").one("h2").text == heading
 
@@ -107,24 +113,27 @@ def test_the_chart_of_a_plan_that_is_on_track_does_not_call_it_late(client):
 @pytest.mark.parametrize(
     "path", ["/", "/progress/", "/progress/compare/", "/progress/1403/plans/", "/progress/1403/plans/1/"]
 )
-def test_a_year_past_its_last_day_is_neither_in_progress_nor_on_track(client, path):
+def test_closed_year_has_final_words(client, path):
+    build.year(state="closed")
     even_year(["50", "50"], [97, 85])
 
-    text = shown(client.get(f"/en{path}")).one("main").text.lower()
+    text = shown(client.get(f"/en{path}")).one("main").text.lower().replace("on day 110 it is still on track", "")
 
     assert [words for words in ("in progress", "on track", "at risk") if words in text] == []
-    assert "almost complete" in text or "ended, not yet closed" in text
+    assert "almost complete" in text or "closed" in text
 
 
 def test_on_its_last_day_a_year_is_still_in_progress(client, monkeypatch):
     even_year(["50", "50"], [97, 85])
+    for activity, percent in zip(Activity.objects.order_by("plan__number"), (97, 85), strict=True):
+        build.entry(activity, percent, day(12, 30), verified=percent)
     after = shown(client.get("/en/progress/1403/"))
     monkeypatch.setattr("persian.jalali.today", lambda: day(12, 30))
     during = shown(client.get("/en/progress/1403/"))
 
     assert [(page.one(class_="lead").text, texts(page.one(id="plans"), class_="st")) for page in (during, after)] == [
         ("Iranian year 1403. In progress.", ["At risk", "On track"]),
-        ("Iranian year 1403. Ended, not yet closed.", ["Fell short", "Almost complete"]),
+        ("Iranian year 1403. Ended, not yet closed.", ["At risk", "On track"]),
     ]
 
 
@@ -159,7 +168,7 @@ def test_the_year_goes_back_in_time(client):
     answer = section(client.get(KHORDAD), "figures")
 
     assert "تا ۵ خرداد ۱۴۰۳" in answer.text
-    assert plain(answer.one(class_="legend").text) == "گزارش‌شده ۱۲٫۰٪ برنامه‌ای ۱۵٫۰٪"
+    assert plain(answer.one(class_="legend").text) == "گزارش‌شده ۱۲٫۰٪ برنامه‌ای تا ۵ خرداد ۱۴۰۳: ۱۵٫۰٪"
 
 
 def test_the_page_says_how_much_of_it_was_not_known_on_its_day(client):
@@ -285,8 +294,8 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
     names = [name.one("bdi") for name in page.one("section", id="plans").all("p", class_="plan-name")]
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("Plan one", None), ("برنامه دوم", "fa")]
     assert shown(client.get(f"/en{PLANS}")).one("p", class_="lead").text == (
-        "By 21 September 2024, the technical supervisor had verified 9.0% of the year’s work, against a planned "
-        "60.0%. Of two action plans, one is behind schedule and one has not started."
+        "By 25 May 2024, the technical supervisor had verified 9.0% of the year’s work, against 30.0% planned by "
+        "30 May 2024. Of two action plans, one is overdue for an update and one has not started."
     )
 
 

@@ -44,20 +44,20 @@ def test_the_curve_and_its_table_end_at_the_day(client):
     curve = section(client.get(PLANS), "scurve")
 
     assert curve.rows()[1:] == [
-        ["فروردین", "۰٫۰", "۰٫۰", "۰٫۰", "۰٫۰"],
-        ["اردیبهشت", "۰٫۰", "۰٫۰", "۰٫۰", "۰٫۰"],
-        ["خرداد", "۳۰٫۰", "۱۲٫۰", "۹٫۰", "−۲۱٫۰"],
-        ["تیر", "۳۰٫۰", "۲۴٫۰", "۹٫۰", "−۲۱٫۰"],
-        ["مرداد", "۳۰٫۰", "۲۴٫۰", "۹٫۰", "−۲۱٫۰"],
-        ["شهریور", "۶۰٫۰", "۲۴٫۰", "۹٫۰", "−۵۱٫۰"],
+        ["فروردین", "۰٫۰", "—", "—", "—"],
+        ["اردیبهشت", "۰٫۰", "—", "—", "—"],
+        ["خرداد", "۳۰٫۰", "۱۲٫۰", "۹٫۰", "−۶٫۰ نسبت به ۱۵٫۰"],
+        ["تیر", "۳۰٫۰", "۲۴٫۰", "—", "—"],
+        ["مرداد", "۳۰٫۰", "—", "—", "—"],
+        ["شهریور", "۶۰٫۰", "—", "—", "—"],
         *[[month, "۱۰۰٫۰", "—", "—", "—"] for month in ["مهر", "آبان", "آذر", "دی", "بهمن", "اسفند"]],
     ]
     lines = curve.all("polyline")
-    assert [len(line.attributes["points"].split()) for line in lines] == [13, 7, 7]
+    assert [len(line.attributes["points"].split()) for line in lines] == [13, 2, 1]
     labels = [text for text in texts(curve, "text", class_="wide-only") if "٪" in text]
-    assert labels == ["برنامه‌ای ۶۰٫۰٪", "گزارش‌شده ۲۴٫۰٪", "تأییدشده ۹٫۰٪"]
+    assert labels == ["گزارش‌شده ۲۴٫۰٪", "برنامه‌ای ۱۵٫۰٪", "تأییدشده ۹٫۰٪"]
     assert curve.one("svg", role="img").attributes["aria-label"] == (
-        "پیشرفت برنامه‌ای ۶۰٫۰ درصد، گزارش‌شده ۲۴٫۰ درصد و تأییدشده ۹٫۰ درصد است. همه ارقام در جدول زیر نمودار آمده است."
+        "پیشرفت برنامه‌ای ۱۵٫۰ درصد، گزارش‌شده ۲۴٫۰ درصد و تأییدشده ۹٫۰ درصد است. همه ارقام در جدول زیر نمودار آمده است."
     )
 
 
@@ -67,7 +67,7 @@ def test_a_day_inside_a_month_has_its_own_point(client):
     curve = section(client.get("/progress/1403/plans/?as_of=1403-03-05"), "scurve")
 
     assert curve.rows()[2:5] == [
-        ["اردیبهشت", "۰٫۰", "۰٫۰", "۰٫۰", "۰٫۰"],
+        ["اردیبهشت", "۰٫۰", "—", "—", "—"],
         ["۵ خرداد ۱۴۰۳", "۱۵٫۰", "۱۲٫۰", "۹٫۰", "−۶٫۰"],
         ["خرداد", "۳۰٫۰", "—", "—", "—"],
     ]
@@ -89,18 +89,18 @@ def test_a_card_says_status_lead_bar_and_what_is_due(client):
     part = section(client.get(PLANS), "plans")
 
     cards = part.all("li", class_="plan")
-    assert [card.one("span", class_="st").text for card in cards] == ["عقب‌تر از برنامه", "شروع‌نشده"]
+    assert [card.one("span", class_="st").text for card in cards] == ["به‌روز نشده", "شروع‌نشده"]
     assert [card.one("p", class_="plan-why").text for card in cards] == [
         "شرکت میزبان سررسید گذشته (۱۱۴ روز): کار پیوسته",
         "سررسید بعدی: فعالیت آزمایشی 1، ۱۰ مهر",
     ]
     assert part.one("p", class_="sec__note").text == (
-        "از دو برنامه عمل، یک برنامه عقب‌تر از زمان‌بندی و یک برنامه شروع‌نشده است."
+        "از دو برنامه عمل، یک برنامه بدون گزارش به‌روز و یک برنامه شروع‌نشده است."
     )
 
 
 def test_the_calendar_shows_span_share_and_milestones(client):
-    small_year()
+    build.entry(small_year().milestone, 0, verified=0)
 
     rows = section(client.get(PLANS), "gantt").all("tr")[1:]
 
@@ -118,7 +118,12 @@ def test_what_slipped_names_the_newest_obstacle_that_counts(client):
     slipped = section(client.get(PLANS), "slipped")
 
     assert slipped.rows()[1:] == [
-        ["۱. برنامه یکم عقب‌تر از برنامه", "−۸۵٫۰", "نماینده معرفی نشد. گزارش ۳۱ تیر", "دو نشست دیگر"]
+        [
+            "۱. برنامه یکم به‌روز نشده آخرین وضعیت: عقب‌تر از برنامه، در ۵ خرداد ۱۴۰۳.",
+            "−۳۵٫۰",
+            "نماینده معرفی نشد. گزارش ۳۱ تیر",
+            "دو نشست دیگر",
+        ]
     ]
     assert ("گزارش ۳۱ تیر", f"/progress/1403/plans/1/?as_of=1403-06-31#entry-{made.waiting.pk}") in slipped.links()
 

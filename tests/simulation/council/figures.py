@@ -53,12 +53,33 @@ class FigureInvariants:
             assert are_close(in_export, exact), said
             is_stopped = bool(plans[number].stopped_on and plans[number].stopped_on <= day)
             assert (api[number]["status"] == "stopped") == (export[number]["Status"] == "Stopped") == is_stopped
+            self.compare_freshness(plans[number], day, api[number])
         verified = sum(row[0] * row[3] for row in expected.values()) / 100
         assert are_close([api[None]["verified"]], [verified])
         if verified:
             page = self.browser().open(f"/en/progress/{year.year}/", {"as_of": day}).text
             shown = Decimal(page.partition("% of the year")[0].split()[-1])
             assert abs(float(shown) - verified) < 0.1, f"The page says {shown} for {float(verified)}"
+
+    def compare_freshness(self, plan, day, row):
+        year, last = plan.year, min(day, plan.stopped_on or day)
+        activities = baseline_on(plan, day).activities.all()
+        reports = {one: counting(one.activity.entries.all(), last, verified=True) for one in activities}
+        newest = max((entry.as_of for entry, _verdict in reports.values() if entry), default=None)
+        assert row["verified_up_to"] == (newest and str(newest))
+        assert row["is_final"] == (year.state == "closed" and day == year.end)
+        assert Decimal(row["expected"]) <= Decimal(row["planned"])
+        allowance = dt.timedelta(days=31 * year.verification_interval + 35)
+        cutoff = min((self.today if day == year.end else day) - allowance, year.end)
+        is_owed = any(
+            (one.finish if one.profile == "milestone" else one.start) <= cutoff
+            for one, (_entry, verdict) in reports.items()
+            if not verdict or verdict.percent < 100
+        )
+        is_open = not row["is_final"] and row["status"] not in ("stopped", "done")
+        is_silent = is_open and is_owed and (newest is None or newest < cutoff)
+        if not is_silent or baseline_on(plan, day).in_force_on < cutoff:  # a newer schedule may owe nothing yet
+            assert row["update_overdue"] == is_silent, f"Plan {plan.key} on {day}: {row}"
 
     @invariant(every=5)
     def plan_states_agree(self):
