@@ -15,7 +15,7 @@ from editions.outputs.reader import Reader
 from editions.outputs.report.parts import heading, plan_name, table, words
 from editions.outputs.report.plans import KINDS, clipped, percents, planned_note
 from editions.progress import comparable, expected, gap, note
-from editions.told import Said, comparable_shares, date_of, late_plans
+from editions.told import Said, comparable_shares, date_of, is_late, late_plans
 from persian.jalali import format_day
 
 Block = dict[str, Any]
@@ -49,7 +49,8 @@ def plan_line(plan: Document, reader: Reader) -> list[Cell]:
         figure(reader.words.digits(plan["number"])),
         stacked(
             reader.said(short(plan["title"])),
-            beside(reader.status_cell(plan), quiet(note(plan)) or reader.quietly(plan["lead"])),
+            beside(reader.status_cell(plan), reader.quietly(plan["lead"])),
+            quiet("" if is_late(plan) else note(plan)),  # a late plan has it in the next table
         ),
         ["bar", *(clipped(comparable(plan)[kind]) for kind in KINDS)],
         *percents(plan, reader),
@@ -86,7 +87,7 @@ def late_line(plan: Document, said: Said, overdue: int, reader: Reader) -> list[
     text = ngettext("%(count)s activity is overdue", "%(count)s activities are overdue", overdue)
     told = text % {"count": reader.words.figure(overdue)} if overdue else ""
     return [
-        stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or told)),
+        stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or note(plan) or told)),
         typed(said.reason, reader) or quiet(_("not stated")),
         typed(said.action, reader) or "—",
     ]
