@@ -9,6 +9,7 @@ from actionplans.models import Verification
 from council.models import Seat
 from council.models.decision import chair_words, paper_note
 from editions.labels import label
+from editions.progress import comparable, display_status, expected
 from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
 from persian.direction import reference
@@ -35,6 +36,11 @@ def year_shares(document):
     progress, plans = document["progress"], document["plans"]
     known = [kind for kind in ("reported", "verified") if any(plan[kind] is not None for plan in plans)]
     return {"reported": None, "verified": None} | {kind: progress[kind] for kind in ("planned", *known)}
+
+
+def comparable_shares(document):
+    """The same for display, with what was planned by the date of the reports."""
+    return comparable(year_shares(document) | {"expected": expected(document["progress"])})
 
 
 def date_of(iso):
@@ -102,12 +108,16 @@ def late_plans(document):
     notes = {row["subject"]: row for row in document["notes"] if row["about"] == "behind"}
     told = told_by_plan(document)
     late = [plan for plan in document["plans"] if is_late(plan) or plan["key"] in notes]
-    late.sort(key=lambda plan: (Decimal(plan["variance"]), plan["number"]))
+    late.sort(key=lambda plan: (exact_gap(plan), plan["number"]))
     return [(plan, said_of(notes.get(plan["key"]), told.get(plan["key"]))) for plan in late]
 
 
+def exact_gap(plan):
+    return Decimal(plan["variance"]) + Decimal(plan["planned"]) - Decimal(expected(plan))
+
+
 def is_late(plan):
-    return plan["status"] in LATE and Decimal(plan["variance"]) < 0
+    return display_status(plan) == "update_overdue" or (display_status(plan) in LATE and exact_gap(plan) < 0)
 
 
 def said_of(note, report):

@@ -95,7 +95,7 @@ def with_figures(plans: list[ActionPlan], until: dt.date) -> dict[int, PlanYear]
     for plan in plans:
         day = max(plan.year.start, min(until, plan.year.end))
         facts = put_together(plan.year, [plan], baselines, entries)
-        if figures := arithmetic.plan_figures(facts.plans[0], day, facts.approved_on):
+        if figures := arithmetic.plan_figures(facts.plans[0], day, facts.approved_on, facts.timing):
             years[plan.pk] = PlanYear(plan, day, figures)
     return years
 

@@ -144,8 +144,8 @@ def read_year_page(year, years, *, user, day=None):
 
 
 def is_late(figures):
-    """Whether a plan belongs to «what slipped»: less is verified than planned, and its status says so."""
-    return figures is not None and figures.status in LATE and figures.variance < 0
+    """Whether a plan belongs to «what slipped»: its update is overdue, or its status says that it is behind."""
+    return figures is not None and (figures.update_overdue or (figures.display_status in LATE and figures.gap < 0))
 
 
 def read_decisions(year, user, day=None):

@@ -6,27 +6,32 @@ from decimal import Decimal
 from typing import Any
 
 from django.db.models import OuterRef, Q, Subquery
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from accounts.models import User
-from actionplans import arithmetic
 from actionplans.arithmetic import PlanFigures, Status
 from actionplans.change_lines import share
+from actionplans.facts import DisplayStatus, Unrated
 from actionplans.figures import PlanProgress
 from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, ProgressEntry, Verification
+from actionplans.standing import word_of
+from actionplans.status_text import benchmark, plan_note
 from council.models import ProgramYear
-from persian.jalali import format_day, today
+from persian.jalali import today
 from persian.numbers import BILLION, MILLION, number, percent, points_between, rial_in_words, with_percent_sign
 from persian.pairs import in_language
 
-STATUSES = {
+STATUSES: dict[DisplayStatus, tuple[str, Any]] = {
     Status.ON_TRACK: ("ok", gettext_lazy("On track")),
     Status.AT_RISK: ("risk", gettext_lazy("At risk")),
     Status.BEHIND: ("late", gettext_lazy("Behind schedule")),
     Status.DONE: ("done", gettext_lazy("Completed")),
     Status.STOPPED: ("stop", gettext_lazy("Stopped")),
     Status.NOT_STARTED: ("draft", gettext_lazy("Not started")),
+    Unrated.UPDATE_OVERDUE: ("late", gettext_lazy("Update overdue")),
+    Unrated.UNVERIFIED: ("draft", gettext_lazy("No verified report yet")),
 }
 
 
@@ -49,8 +54,8 @@ def progress_bar(figures: PlanFigures) -> dict[str, Any]:
     has_tick = figures.status not in (Status.DONE, Status.STOPPED)
     return {
         "fill": figures.verified,
-        "tick": figures.planned if has_tick else None,
-        "verified": shown_percent(figures.verified),
+        "tick": figures.expected if has_tick else None,
+        "verified": shown_percent(figures.verified) if figures.has_verification else "—",
     }
 
 
@@ -58,14 +63,24 @@ def progress_summary(progress: PlanProgress) -> dict[str, Any] | None:
     figures = progress.figures
     if figures is None:
         return None
-    points = points_between(figures.verified, figures.planned)
-    gap = _("%(points)s points behind plan") if points < 0 else _("%(points)s points ahead of plan")
-    planned = _("Planned by today: %(share)s") if progress.day == today() else _("Planned by %(day)s: %(share)s")
+    planned, dates = benchmark(figures, progress.day)
+    closed = word_of(progress.plan, figures, progress.day)
     return progress_bar(figures) | {
-        "gap": gap % {"points": number(abs(points))} if points else _("as planned"),
-        "planned": planned % {"share": shown_percent(figures.planned), "day": format_day(progress.day)},
-        "status": Badge(*STATUSES[figures.status]),
+        "gap": gap_text(figures),
+        "planned": _("Planned by %(day)s: %(share)s") % {"share": shown_percent(planned), "day": dates},
+        "status": Badge("stop", capfirst(closed)) if closed else Badge(*STATUSES[figures.display_status]),
+        "note": plan_note(figures, STATUSES[figures.status][1]),
     }
+
+
+def gap_text(figures: PlanFigures) -> str:
+    if not figures.has_verification:
+        return _("Nothing verified yet")
+    if figures.update_overdue:
+        return ""
+    points = points_between(figures.verified, figures.expected)
+    gap = _("%(points)s points behind plan") if points < 0 else _("%(points)s points ahead of plan")
+    return gap % {"points": number(abs(points))} if points else _("as planned")
 
 
 def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
@@ -75,6 +90,8 @@ def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
     days = (due.facts.finish - today()).days
     if days >= 0:
         when = ngettext("in %(count)s day", "in %(count)s days", days) if days else _("today")
+    elif due.reported == 100 and due.reported_entry != due.verified_entry:
+        when = _("awaiting verification")
     else:
         when = ngettext("%(count)s day overdue", "%(count)s days overdue", -days)
     return {
@@ -99,10 +116,11 @@ def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
     stored, found = {row.number: row for row in plan.activities.all()}, []
     for row in progress.figures.activities:
         verified = row.verified or 0
-        stopped_on = None if verified == arithmetic.FULL else plan.stopped_on
-        status = arithmetic.status_of(stopped_on=stopped_on, day=progress.day, planned=row.planned, verified=verified)
+        is_stopped = progress.figures.status == Status.STOPPED and row.display_status != Status.DONE
+        status = Status.STOPPED if is_stopped else row.display_status
         figures = {
-            "planned": share(number(row.planned, 0, "en")),
+            "planned": share(number(row.planned if row.verified is None else row.expected, 0, "en")),
+            "planned_by": row.compared_on if row.verified is not None and row.expected != row.planned else None,
             "verified": share(row.verified) if row.verified is not None else "",
             "status": Badge(*STATUSES[status]),
         }

@@ -14,6 +14,7 @@ from actionplans.models import (
     SupervisionVisit,
 )
 from council.loading import files
+from council.models import ProgramYear
 
 
 def targets(value):
@@ -21,6 +22,12 @@ def targets(value):
     if not isinstance(value, dict) or not all(number.isdecimal() for number in value):
         raise ValueError(_("Expected a table of indicator numbers and targets."))
     return {number: files.amount(target) for number, target in value.items()}
+
+
+def interval(value):
+    if files.whole(value) not in ProgramYear.Interval.values:
+        raise ValueError(_("Expected 1, 2 or 3 months."))
+    return value
 
 
 ACTIVITY = files.columns(Activity, "title title_en? weight start? finish done_when? done_when_en? responsible?") | {
@@ -87,5 +94,6 @@ SCHEMA = {
     "progress?": [{"activity": files.text, "entries": [ENTRY]}],
     "reading?": [{"indicator": files.text, "values": [READING]}],
     "locked_months?": files.whole,
+    "verification_interval?": interval,
     "closed?": files.yes,
 }

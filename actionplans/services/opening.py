@@ -47,6 +47,8 @@ def open_year(*, by: User, expected: int | None = None, extend: bool = False) ->
         cluster.validate_constraints()
         cluster.save(update_fields=["years"])
         record_change(cluster, by=by, old="", new="extended", why=why)
+    if last:
+        year.verification_interval = last.verification_interval
     return add_year(year, by=by)
 
 

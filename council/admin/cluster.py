@@ -196,7 +196,13 @@ class ProgramYearAdmin(CouncilAdmin, admin.ModelAdmin):
 
     list_display = ["shown_year", "shown_ordinal", "state", "start", "end", "approved_on", "is_sample"]
     list_filter = ["state"]
-    fields = [("year", "ordinal"), ("start", "end"), ("state", "approved_on"), "reported_plan_count"]
+    fields = [
+        ("year", "ordinal"),
+        ("start", "end"),
+        ("state", "approved_on"),
+        "verification_interval",
+        "reported_plan_count",
+    ]
     decided_fields = ["start", "end", "state", "approved_on", "reported_plan_count"]
 
     def get_fields(self, request, obj=None):
@@ -205,6 +211,8 @@ class ProgramYearAdmin(CouncilAdmin, admin.ModelAdmin):
     def get_readonly_fields(self, request, obj=None):
         if obj is None:
             return []
+        if obj.state == ProgramYear.State.CLOSED:
+            return [*self.decided_fields, "year", "ordinal", "verification_interval"]
         is_planned = obj.state == ProgramYear.State.PLANNING and not Meeting.rows.filter(year=obj).exists()
         return self.decided_fields if is_planned else [*self.decided_fields, "year", "ordinal"]
 

@@ -1,7 +1,6 @@
 """What the closing report says, as the blocks that both its PDF and its Word file are set from."""
 
 import datetime as dt
-from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -22,10 +21,10 @@ from editions.outputs.report.findings import findings, trend
 from editions.outputs.report.parts import chapter, heading, nothing, table, words
 from editions.outputs.report.results import Block, verdict_table
 from editions.outputs.report.summary import indicator_result, indicators_in_force, targets_met
+from editions.progress import display_status, status_counts
 from editions.result_lines import Document, index_source
 from persian.numbers import rial_in_words
 from reports.pages.money import in_unit, unit_for
-from reports.pages.year import ORDER
 from reports.results import survey_cards
 from reports.results.figures import AMOUNTS
 from reports.results.wording import Chart, sentences
@@ -65,10 +64,10 @@ class Content:
         if lead := survey_cards.summary(survey_cards.all_cards(self.results), self.words):
             yield words(lead)
         plans = [plan for document in self.documents for plan in document["plans"]]
-        statuses = Counter(plan["status"] for plan in plans)
-        if counted := [(status, statuses[status.value]) for status in ORDER if statuses[status.value]]:
+        final = all(document["progress"].get("is_final", True) for document in self.documents if document["plans"])
+        if counted := status_counts(*self.documents).items():
             text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
-            text %= {"count": self.words.count(len(plans)), "list": self.words.plans_by_status(counted, final=True)}
+            text %= {"count": self.words.count(len(plans)), "list": self.words.plans_by_status(counted, final=final)}
             finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader))
             yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
         if self.funded:
@@ -177,7 +176,10 @@ class Content:
     def plan_row(self, plan: dict[str, Any], budget: dict[str, int], document: Document) -> list[Cell]:
         results = [indicator_result(row, self.reader) for row in indicators_in_force(plan)]
         return [
-            stacked(parts.plan_name(plan, self.reader), ["s", plan["status"], status_label(document, plan["status"])]),
+            stacked(
+                parts.plan_name(plan, self.reader),
+                ["s", display_status(plan), status_label(document, display_status(plan))],
+            ),
             self.cell(plan["verified"], self.words.percent),
             self.cell(budget.get("approved"), self.amount),
             self.cell(budget.get("paid"), self.amount),

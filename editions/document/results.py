@@ -47,6 +47,7 @@ def report_results(document: Row) -> Results:
     courses = document["trainings"]["sums"]
     own = {
         "year": document["year"]["year"],
+        "is_running": bool(document["year"]["approved_on"]) and not document["progress"].get("is_final", True),
         "total": (document["firms"] or {}).get("total"),
         "trained": courses["trained"] if courses["courses"] else None,
     }
@@ -68,7 +69,7 @@ def _year_results(row: Row) -> YearResults:
         survey = Survey(total, asked=None, is_open=False, jobs_added=same.get("jobs_added"), growth=growth)
     return YearResults(
         year=row["year"],
-        is_running=False,
+        is_running=row.get("is_running", False),
         index=index,
         survey=survey,
         verdict=[Tally(**tally) for tally in row.get("verdict", []) if tally["question"] in Question.values],

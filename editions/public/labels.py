@@ -45,7 +45,7 @@ SECTIONS = {
 }
 
 UNITS = {
-    **dict.fromkeys(("planned", "reported", "verified", "variance", "share", "percent"), Unit.POINTS),
+    **dict.fromkeys(("planned", "expected", "reported", "verified", "variance", "share", "percent"), Unit.POINTS),
     **dict.fromkeys(
         ("pledged", "approved", "paid", "paid_cash", "paid_in_kind", "exports", "local_sales"), Unit.RIALS
     ),
@@ -53,7 +53,7 @@ UNITS = {
     **dict.fromkeys(("firms", "firms_taught", "asked", "reached", "members", *Answer.values), Unit.FIRMS),
     **dict.fromkeys(("local_sales_change", "exports_change"), Unit.POINTS),
     "jobs_added": Unit.PEOPLE,
-    "index": Unit.NUMBER,
+    **dict.fromkeys(("index", "activities_left_out", "verification_interval"), Unit.NUMBER),
     **dict.fromkeys(
         ("weight", "courses", "certified", "addressed", "closed", "met", "must_haves", "score", "threshold",
          "target", "value", "baseline", "reported_plan_count", "ordinal"),
@@ -70,6 +70,15 @@ FIELDS = {
     "share": _("Handover readiness"),
     "weight": _("Weight"),
     "status": _("Status"),
+    "display_status": _("Status in the report"),
+    "expected": _("Planned by the date of the reports"),
+    "compared_from": _("First comparison date"),
+    "compared_to": _("Last comparison date"),
+    "reported_up_to": _("Reported up to"),
+    "verified_up_to": _("Verified up to"),
+    "activities_left_out": _("Activities left out"),
+    "is_final": _("Year closed"),
+    "verification_interval": _("Months between verifications"),
     "title": _("Title"),
     "objective": _("Objective"),
     "lead": _("Lead institution"),

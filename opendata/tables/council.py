@@ -63,6 +63,7 @@ YEARS = Table(
         ),
         SAMPLE,
         page_link("/progress/1403/", "reports:year_detail", "year"),
+        whole("verification_interval", gettext_noop("The number of months between verifications of progress."), 2),
     ),
     filters=(one_of("state", ProgramYear.State, gettext_noop("Only years with this status.")),),
     source=Stored(lambda: ProgramYear.objects.visible_to(NOBODY), find=lambda year: Q(year=year), order="year"),

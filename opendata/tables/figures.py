@@ -69,11 +69,17 @@ def rows_of_year(progress):
         "reported": figures.reported if has_report else None,
         "verified": figures.verified if has_verification else None,
         "status": None,
+        **status_facts(figures),
+        "activities_left_out": sum(plan.left_out for plan in figures.plans),
         "is_sample": year.is_sample or any(plan.plan.is_sample for plan in plans),
         "page": page_of("reports:year_detail", year.year),
     }
     rows = [roll_up, *(progress_of(year, plan) for plan in plans)]
     return [{"year": year.year, "as_of": progress.day, **row} for row in rows]
+
+
+def status_facts(figures):
+    return {name: getattr(figures, name) for name in ("expected", "verified_up_to", "update_overdue", "is_final")}
 
 
 def progress_of(year, row):
@@ -86,6 +92,8 @@ def progress_of(year, row):
         "reported": figures.reported if figures.has_report else None,
         "verified": figures.verified if figures.has_verification else None,
         "status": str(figures.status),
+        **status_facts(figures),
+        "activities_left_out": figures.left_out,
         "is_sample": row.plan.is_sample,
         "page": page_of("reports:plan_detail", year.year, row.plan.number),
     }
@@ -119,6 +127,16 @@ PROGRESS = Table(
              words=[STATUS_WORDS[one] for one in Status], optional=True),
         SAMPLE,
         page_link("/progress/1403/plans/3/"),
+        share("expected",
+            gettext_noop("Progress planned by the date of the verified reports, as a percentage. Status rests on it."),
+            "42.10", optional=True, rule="baseline"),
+        *day("verified_up_to", gettext_noop("The date of the newest verified report."), "2024-08-21", optional=True),
+        flag("update_overdue",
+            gettext_noop("Whether a verified report is overdue. The status is then the last known one.")),
+        whole("activities_left_out",
+            gettext_noop("The number of started, unfinished activities that the latest verified update leaves out."),
+            0),
+        flag("is_final", gettext_noop("Whether these are the figures for the last day of a closed year.")),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403),

@@ -2,7 +2,6 @@
 
 from django.utils.translation import pgettext
 
-from actionplans.arithmetic import Status
 from core.governance import gettext as _
 from persian.jalali import month_ends, today
 from persian.numbers import rial, rial_in_words
@@ -10,7 +9,7 @@ from reports.pages.addresses import Addresses
 from reports.pages.progress_chart import ProgressChart
 from reports.pages.status import is_final, status_word, year_state
 from reports.pages.words import Words, sentence, status_key
-from reports.pages.year import ORDER
+from reports.pages.year import DISPLAY_ORDER
 from reports.prices import Prices, index_of
 
 UNKNOWN = "—"
@@ -34,12 +33,27 @@ def comparison_context(rows):
     }
 
 
+def has_final_figures(row):
+    return row.totals.is_final if row.totals else is_final(row.year.end, row.day)
+
+
+def figures_date(row):
+    """Until they are final, figures are as of the newest verified report."""
+    dates = [point.verified_up_to for point in row.series if point.verified_up_to]
+    return dates[-1] if dates and not has_final_figures(row) else row.day
+
+
+def planned(row):
+    """What was planned by the date of the year's verified reports."""
+    return row.totals.expected if row.totals and row.verified is not None else row.planned
+
+
 def column(row, words):
     return {
         "year": words.year_name(row.year.year),
         "url": Addresses(row.year, None).path,
         "state": sentence(year_state(row.year)),
-        "day": words.day(row.day) if row.planned is not None else "",
+        "day": words.day(figures_date(row)) if row.planned is not None else "",
         "is_sample": row.is_sample,
         "edition": row.edition,
         "edition_url": row.url,
@@ -53,7 +67,7 @@ def groups(rows, words):
         {
             "title": _("Progress at year end (percentage)"),
             "lines": [
-                line(_("Planned"), [percent(row.planned) for row in rows]),
+                line(_("Planned"), [percent(planned(row)) for row in rows]),
                 line(_("Reported"), [percent(row.reported) for row in rows]),
                 line(_("Verified"), [percent(row.verified) for row in rows]),
             ],
@@ -155,11 +169,11 @@ def money(amount):
 def plan_lines(rows, words):
     """All plans, then each status that any year has; a year without recorded plans knows no status."""
     lines = [line(_("All"), [known(row.plans, words.figure) for row in rows])]
-    for status in ORDER:
+    for status in DISPLAY_ORDER:
         if any(row.statuses.get(status) for row in rows):
             cells = [words.figure(row.statuses.get(status, 0)) if row.statuses else UNKNOWN for row in rows]
-            finals = sorted({is_final(row.year.end, row.day) for row in rows if row.statuses.get(status)})
-            names = dict.fromkeys(status_word(Status(status), final=final) for final in finals)
+            finals = sorted({has_final_figures(row) for row in rows if row.statuses.get(status)})
+            names = dict.fromkeys(status_word(status, final=final) for final in finals)
             lines.append(line(" / ".join(names), cells, status_key(status)))
     return lines
 
@@ -169,12 +183,15 @@ def panel(row, words):
     found = {"title": words.year_name(row.year.year), "url": Addresses(row.year, None).path}
     if not row.series:
         return found | {"text": no_curve(row)}
-    chart = ProgressChart(row.year, row.day, row.series, words)
-    values = {"verified": words.percent(row.verified), "planned": words.percent(row.planned)}
+    chart = ProgressChart(row.year, row.day, row.series, words, figures=row.totals)
+    values = {"verified": words.percent(row.verified), "planned": words.percent(planned(row))}
+    text = _("%(verified)s%% verified, %(planned)s%% planned")
+    if row.verified is None:
+        text = _("nothing verified yet, planned %(planned)s%%")
     return found | {
         "heading": chart.heading(),
         "svg": chart.small(),
-        "text": _("%(verified)s%% verified, %(planned)s%% planned") % values,
+        "text": text % values,
     }
 
 
@@ -214,7 +231,12 @@ def notes(rows, words):
             text = _(
                 "%(year)s is still in progress. Its figures are as of %(day)s and cannot be compared with full years."
             )
-            found.append(text % {"year": name, "day": words.day(row.day)})
+            found.append(text % {"year": name, "day": words.day(figures_date(row))})
+        elif now > row.year.end and not has_final_figures(row):
+            found.append(
+                _("%(year)s: these figures are from before the year’s closing, so they are not its final result.")
+                % {"year": name}
+            )
         if row.edition:
             text = _(
                 "%(year)s: all figures, including financial ones, come from %(edition)s as of %(day)s and will not "

@@ -18,10 +18,10 @@ from reports.pages.parting import parted_curve
 from reports.pages.plan_list import verdict
 from reports.pages.plan_years import across_years
 from reports.pages.records import entry_rows
-from reports.pages.status import is_final, status_word
+from reports.pages.status import comparison_rule, plan_status
 from reports.pages.story import story
 from reports.pages.visits import visit_rows
-from reports.pages.words import Words, sentence, status_key
+from reports.pages.words import Words, sentence
 from reports.pages.year import known_note
 from reports.people import People
 
@@ -113,13 +113,15 @@ def figures(rows, addresses, people, words):
     """What a plan with a baseline has: its percents, what is late, its activities with their reports, its curve."""
     progress, made = rows.progress, rows.progress.figures
     axis, entries = charts.Axis(rows.plan.year, words), entry_rows(rows, people, words)
+    status = plan_status(made)
     return {
         "asked": as_of_form(rows.plan.year, rows.day, words),
         "curve": parted_curve(rows, words),
-        "status": status_key(made.status),
-        "status_word": word_of(rows.plan, made, rows.day)
-        or status_word(made.status, final=is_final(rows.plan.year.end, rows.day)),
-        "hero": verdict(made, words),
+        "status": status["status"],
+        "status_word": word_of(rows.plan, made, rows.day) or status["word"],
+        "status_note": status["status_note"],
+        "comparison_rule": comparison_rule(rows.plan.year.verification_interval),
+        "hero": verdict(made, rows.day, words),
         "who": verifier(rows, people, addresses, words),
         "known": known_note(progress, words),
         "short_day": words.short_day(rows.day),
@@ -146,7 +148,7 @@ def verifier(rows, people, addresses, words):
         _('Verified by <a href="{url}">{who}</a> up to {day}'),
         url=addresses.progress("#method"),
         who=people.who(newest.by_id, newest.at),
-        day=words.day(rows.day),
+        day=words.day(rows.progress.figures.verified_up_to),
     )
 
 

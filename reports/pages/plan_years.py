@@ -8,14 +8,16 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.arithmetic import PlanFigures
+from actionplans.facts_read import year_timing
 from actionplans.models import ActionPlan, Indicator
 from actionplans.money import Sums
+from actionplans.status_text import benchmark
 from core.charts.bars import meter
 from core.charts.targets import Column, target_chart
 from persian.numbers import BILLION, MILLION, rial_in_words
 from reports.pages.addresses import Addresses
-from reports.pages.status import is_final, status_word
-from reports.pages.words import Words, sentence, status_key
+from reports.pages.status import is_final, plan_status
+from reports.pages.words import Words, sentence
 from reports.plan_reading import PlanRows
 from reports.plan_years import PlanYear, Result
 
@@ -36,12 +38,12 @@ def across_years(rows: PlanRows, indicators: list[Block], words: Words) -> Block
         "strip_title": title % {"count": words.count(len(strip))},
         "indicators": cards,
         "has_charts": any("chart" in card for card in cards),
-        "runs_until": "" if is_over(this) else words.day(rows.plan.year.end),
+        "runs_until": "" if is_over(this) or is_final(rows.plan.year.end, rows.day) else words.day(rows.plan.year.end),
     }
 
 
 def is_over(year: PlanYear) -> bool:
-    return is_final(year.plan.year.end, year.day)
+    return year_timing(year.plan.year).is_final(year.day)
 
 
 def year_link(year: PlanYear, words: Words) -> Block:
@@ -50,22 +52,27 @@ def year_link(year: PlanYear, words: Words) -> Block:
 
 def year_card(year: PlanYear, figures: PlanFigures, words: Words) -> Block:
     final, facts = is_over(year), []
-    if year.results:
+    if any(result.value is not None for result in year.results):
         text = ngettext("%(met)s of %(all)s target met", "%(met)s of %(all)s targets met", len(year.results))
+        if not final:
+            text = ngettext(
+                "%(met)s of %(all)s target met so far", "%(met)s of %(all)s targets met so far", len(year.results)
+            )
         met = sum(result.is_met for result in year.results)
         facts.append(text % {"met": words.figure(met), "all": words.figure(len(year.results))})
     if year.paid:
         facts.append(_("%(amount)s paid") % {"amount": rial_in_words(year.paid)})
-    is_closed = final and year.plan.state == ActionPlan.State.CLOSED
-    so_far = _("so far; %(share)s planned") % {"share": words.share(figures.planned)}
+    is_closed = final and year.plan.state == ActionPlan.State.CLOSED and figures.has_verification
+    status, planned = plan_status(figures), benchmark(figures, year.day)[0]
+    so_far = _("so far; %(share)s planned") % {"share": words.share(planned)}
     return year_link(year, words) | {
         "jalali": str(year.plan.year.year) if words.is_english else "",
         "is_sample": year.plan.is_sample,
-        "status": "stopped" if is_closed else status_key(figures.status),
-        "word": sentence(str(ActionPlan.State.CLOSED.label)) if is_closed else status_word(figures.status, final=final),
+        "status": "stopped" if is_closed else status["status"],
+        "word": sentence(str(ActionPlan.State.CLOSED.label)) if is_closed else status["word"],
         "verified": words.share(figures.verified if figures.has_verification else None),
         "when": _("at the end of the year") if final else so_far,
-        "bar": meter(figures.verified, target=None if final else figures.planned),
+        "bar": meter(figures.verified, target=None if final else planned),
         "facts": (" · " if words.is_english else "؛ ").join(facts),  # beside Persian digits, a dot reads as a zero
     }
 

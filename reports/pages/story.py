@@ -10,7 +10,6 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import ngettext
 
-from actionplans.arithmetic import FULL
 from actionplans.figures import default_day
 from core.governance import gettext as _
 from reports.pages.addresses import decision_url, meeting_url, minutes_url
@@ -259,5 +258,5 @@ def overdue_events(rows, words):
             "tone": "bad",
         }
         for row in figures.activities
-        if row.facts.finish < rows.day and row.verified != FULL and (stopped is None or row.facts.finish < stopped)
+        if row.facts.finish < rows.day and row.missed_deadline and (stopped is None or row.facts.finish < stopped)
     ]

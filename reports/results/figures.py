@@ -96,7 +96,7 @@ def results_of(
     reached = contacted & members.keys()
     return YearResults(
         year=year.year,
-        is_running=upto <= year.end,
+        is_running=upto <= year.end or year.state in (ProgramYear.State.APPROVED, ProgramYear.State.RUNNING),
         index=index_of(year),
         survey=survey,
         verdict=verdict,

@@ -42,6 +42,8 @@ def table(response):
 
 
 def test_every_year_shows_all_approved_years_with_their_verified_values(client, desk):
+    build.year(state="closed")
+    build.year(1404, state="closed")
     first = plan_of(1403, value=17, percent=100)
     build.payment(build.funding(first, approved=1_000_000), 400_000)
     reversed_one = build.payment(first.fundings.get(), 100_000)
@@ -57,6 +59,7 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
         "2024/25 1403 Completed 100% at the end of the year 0 of 1 target met · 400,000 rials paid",
         "2025/26 1404 · this page Fell far short 50.0% at the end of the year 1 of 1 target met",
     ]
+    assert texts(section(response, "years"), "li")[2].endswith("0 of 1 target met so far")
     assert [url for _text, url in section(response, "years").links()] == [
         f"/en/progress/{year}/plans/1/" for year in (1403, 1405)
     ]
@@ -76,6 +79,8 @@ def test_a_changed_unit_starts_a_new_chart(client):
 
 
 def test_a_new_indicator_was_not_measured_before_and_lower_can_be_better(client):
+    build.year(state="closed")
+    build.year(1404, state="closed")
     plan_of(1404, plan_of(1403, value=17), value=-2, copied_from=None, direction="down")
 
     part = section(page(client, 1404), "indicators")

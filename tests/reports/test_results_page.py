@@ -132,7 +132,7 @@ def test_firms_reached_are_counted_once_among_the_years_members(client):
     firms = members(4)
     visit(1403, firms[:3] + firms[:1])
 
-    assert headings(client) == {"reach": "The cluster reached 75% of its members in 2024/25"}
+    assert headings(client) == {"reach": "The cluster has reached 75% of its members so far in 2024/25"}
 
 
 def test_a_visit_does_not_make_an_applicant_or_a_former_member_a_member(client):
@@ -159,7 +159,7 @@ def test_a_years_members_follow_gaps_and_merges(client, staff):
     FirmReview.objects.create(firm=merged, round=1, act="left", at=timezone.now() - dt.timedelta(days=1500))
     leave_cluster(firm=duplicate, by=staff)
     merge_firms(keep=merged, duplicate=duplicate, by=staff)
-    assert headings(client) == {"reach": "The cluster reached 50% of its members in 2024/25"}
+    assert headings(client) == {"reach": "The cluster has reached 50% of its members so far in 2024/25"}
 
 
 def test_an_empty_portal_and_a_survey_of_four_show_no_figures(client):

@@ -5,8 +5,9 @@ from editions.labels import is_before_schema_5
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
+from editions.progress import gap, note
 from editions.told import correction_words, late_plans, plan_words
-from persian.numbers import points_between, rial_in_words
+from persian.numbers import rial_in_words
 from persian.wording import pgettext
 from reports.pages.firms import PEOPLE, reported_amount
 from reports.pages.money import in_unit, unit_for
@@ -54,8 +55,8 @@ def behind_row(plan, said, reader):
     }
     source = said.report and _("report dated %(day)s") % {"day": reader.day(said.report["as_of"])}
     return [
-        stacked(plan_name(plan, reader), ["s", plan["status"], reader.status(plan["status"])], quiet(stopped or "")),
-        figure(reader.words.percent(points_between(plan["verified"], plan["planned"]))),
+        stacked(plan_name(plan, reader), reader.status_cell(plan), quiet(stopped or note(plan))),
+        figure(reader.words.percent(gap(plan))),
         stacked(reader.persian(said.reason) or "—", quiet(source or "")),
         reader.persian(said.action) or "—",
     ]

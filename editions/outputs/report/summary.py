@@ -51,10 +51,12 @@ def indicators_in_force(plan: Document) -> list[Document]:
     return [row for row in plan["indicators"] if not row.get("is_retired")]
 
 
-def targets_met(plans: list[Document], reader: Reader) -> str:
+def targets_met(plans: list[Document], reader: Reader, *, so_far: bool = False) -> str:
     """A sentence; empty without indicators."""
     rows = [row for plan in plans for row in indicators_in_force(plan)]
     counts = {"met": reader.words.figure(sum(map(is_met, rows))), "all": reader.words.figure(len(rows))}
+    if so_far:
+        return _("Indicator targets verified as met so far: %(met)s of %(all)s.") % counts if rows else ""
     return _("Indicator targets verified as met: %(met)s of %(all)s.") % counts if rows else ""
 
 
@@ -74,7 +76,8 @@ def achieved(reader: Reader) -> Iterator[Block]:
             _("Nothing had been verified by %(day)s.") % {"day": reader.day(reader.document["edition"]["as_of"])}
         )
         return
-    yield words(beside(targets_met(plans, reader), _("These plans got furthest:")))
+    so_far = reader.document["progress"].get("is_final") is False
+    yield words(beside(targets_met(plans, reader, so_far=so_far), _("These plans got furthest:")))
     rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
     yield table([_("Action plan"), _("Verified result")], [1, 1], rows)
 
@@ -133,7 +136,7 @@ def money(reader: Reader) -> Iterator[Block]:
 
 def _plan_cell(plan: Document, reader: Reader) -> Cell:
     share = "" if plan["verified"] is None else quiet(reader.words.share(Decimal(plan["verified"])))
-    status = ["s", plan["status"], reader.status(plan["status"])]
+    status = reader.status_cell(plan)
     return stacked(parts.plan_name(shortened(plan), reader), beside(status, share))
 
 

@@ -13,6 +13,7 @@ from editions.todo import tasks_of
 from filing import corrections
 from tests import build
 from tests.actionplans.editing import changed
+from tests.forms import submit_form
 from tests.simulation.council.decisions import split_weight
 from tests.simulation.council.records import admin_url
 from tests.simulation.machine import action
@@ -123,6 +124,13 @@ class PlanActions:
         ending = self.some(Activity.objects.filter(plan__year=year, continued_by=None), 1)
         services.close_year(year=year, by=self.facilitator, ending=ending)
         self.reach("closed year")
+
+    @action(weight=0.3)
+    def change_verification_interval(self):
+        year, months = self.year(ProgramYear.objects.filter(state="running")), self.pick([1, 2, 3])
+        url = admin_url("council_programyear_change", year.pk)
+        submit_form(self.browser(self.staff).client, url, {"verification_interval": str(months)})
+        assert ProgramYear.objects.get(pk=year.pk).verification_interval == months
 
     @action(weight=1.2)
     def take_back_year_step(self):
