@@ -3,7 +3,7 @@
 from decimal import Decimal
 from typing import Any
 
-from editions.labels import label
+from editions.labels import is_before_schema_6, label
 from members.verdict import Answer
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, pgettext
@@ -13,10 +13,15 @@ Document = dict[str, Any]
 FIGURES = {
     "reached": ("reach", gettext_lazy("Firms reached")),
     "members": ("reach", gettext_lazy("Members during the year")),
-    "jobs_added": ("same_firms", gettext_lazy("Jobs added in the same firms")),
-    "local_sales_change": ("same_firms", gettext_lazy("Change in the same firms’ local sales (%, current prices)")),
-    "exports_change": ("same_firms", gettext_lazy("Change in the same firms’ exports (%, current prices)")),
+    "jobs_added": ("same_firms", gettext_lazy("Jobs added by the same firms")),
+    "local_sales_change": ("same_firms", gettext_lazy("The same firms’ local sales, change at current prices (%)")),
+    "exports_change": ("same_firms", gettext_lazy("The same firms’ exports, change at current prices (%)")),
     "index": ("price_index", gettext_lazy("Price index")),
+}
+TITLES_BEFORE_SCHEMA_6 = {
+    "jobs_added": gettext_lazy("Jobs added in the same firms"),
+    "local_sales_change": gettext_lazy("Change in the same firms’ local sales (%, current prices)"),
+    "exports_change": gettext_lazy("Change in the same firms’ exports (%, current prices)"),
 }
 COUNTS = ("firms", *Answer.values)
 
@@ -28,7 +33,8 @@ def result_figure(document: Document, name: str) -> Decimal | None:
 
 def figure_lines(document: Document) -> list[tuple[str, Decimal]]:
     """The figures that the report holds, each with its name."""
-    found = [(str(title), result_figure(document, name)) for name, (_part, title) in FIGURES.items()]
+    old = TITLES_BEFORE_SCHEMA_6 if is_before_schema_6(document) else {}
+    found = [(str(old.get(name, title)), result_figure(document, name)) for name, (_part, title) in FIGURES.items()]
     return [(title, value) for title, value in found if value is not None]
 
 

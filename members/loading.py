@@ -175,6 +175,7 @@ def load_round(place, row, loading):
     names = names_of(loading.sections.values())
     verdict = {one["question"]: {answer: one[answer] for answer in Answer.values} for one in row.get("verdict", [])}
     own = made(ReturnRound, row, year=year, opened_by=by, sections=names, verdict=verdict, is_sample=True)
+    own.is_verdict_whole = True
     loading.rounds[row["year"]] = loading.context.save(place, own)
     closed = [(CLOSED, noon(own.closed_on))] if own.closed_on else []
     loading.context.tell(own, [(OPEN, noon(own.opened_on)), *closed], by=by)
@@ -293,7 +294,8 @@ def load_returns(told, loading):
         own.asked = Firm.objects.filter(active_since__lte=own.year.end).count() if own.closed_on else None
         own.sums, own.growth = summed_anew(own), grown_anew(own)
         own.save(update_fields=["sums", "asked", "growth"])
-        publish_opening_snapshot(own, day=own.closed_on or own.opened_on)
+        if own.closed_on:
+            publish_opening_snapshot(own, day=own.closed_on)
     loading.context.made[FirmReturn._meta.verbose_name_plural] += len(returns)
 
 
@@ -350,6 +352,6 @@ def remove_returns(firms):
         own.sums = summed_anew(own)
         own.growth = grown_anew(own)
         own.save(update_fields=["sums", "growth"])
-        if own.year.year in with_sample:
+        if own.year.year in with_sample and own.published:
             publish_opening_snapshot(own, day=today())
     rounds.filter(is_sample=True).delete()

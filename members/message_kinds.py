@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib.auth.backends import ModelBackend
 from django.utils.translation import gettext_lazy as _
 
 from members.models import (
@@ -46,6 +47,16 @@ def survey_is_unanswered(message: Message) -> bool:
     return goes_to_a_member(message)
 
 
+def survey_staff() -> Any:
+    """The users who can close a survey or change its deadline."""
+    return ModelBackend().with_perm("members.open_returnround").filter(is_staff=True, is_sample=False)
+
+
+def survey_is_closing(message: Message) -> bool:
+    surveys = ReturnRound.objects.open().filter(pk=message.about_id, warned_on=fact(message, "warned_on"))
+    return bool(surveys.exists() and survey_staff().filter(pk=message.owner_id).exists())
+
+
 def enquiry_exists(message: Message) -> bool:
     return Enquiry.objects.filter(pk=message.about_id).exists()
 
@@ -78,6 +89,7 @@ INVITATION = kinds.register("members.invitation", _("Invitation to represent a f
 CONFIRMATION = kinds.register("members.confirmation", _("Profile confirmation request"), check=profile_is_unconfirmed)
 SURVEY_REMINDER = kinds.register("members.survey_reminder", _("Annual survey reminder"), check=survey_is_unanswered)
 SURVEY_CLOSED = kinds.register("members.survey_closed", _("Annual survey closed early"), check=goes_to_a_member)
+SURVEY_CLOSING = kinds.register("members.survey_closing", _("Annual survey about to close"), check=survey_is_closing)
 ENQUIRY = kinds.register("members.enquiry", _("Enquiry to a firm"), check=enquiry_goes_to_the_firm)
 ENQUIRY_COPY = kinds.register("members.enquiry_copy", _("Copy of an enquiry"), check=enquiry_exists)
 ENQUIRY_REPLY = kinds.register("members.enquiry_reply", _("Reply to an enquiry"), check=reply_exists)

@@ -14,7 +14,6 @@ register(
         urls=(
             "members:firm_return",
             "members:verdict",
-            "members:verdict",
             "reports:year_firms*",
             "admin:members_returnround_*",
             "admin:sales_bands",
@@ -23,7 +22,7 @@ register(
         published=("reports:year_firms*",),
         code=("members.desk.returns", "members.return_queues", "members.staff.surveys"),
         message_kinds=("members.survey_*",),
-        jobs=("yearly returns",),
+        jobs=("yearly returns", "closing of surveys"),
         unfinished=((_("Open annual surveys"), lambda: ReturnRound.objects.open().count()),),
     )
 )

@@ -1,11 +1,11 @@
-"""The published sums of an annual survey, and how they move. Pure arithmetic.
+"""The published sums of an annual survey. Pure arithmetic.
 
-The totals move when a batch of changes enters in which five firms move every figure that moves. A row of the tables
-follows when five of its own firms have changed since it was last published, and only if no combination of everything
-ever published would then be about one firm (``members.disclosure``). Until then it keeps its earlier figures.
+A survey is published at closing, with all its answers as one batch. A table row is shown only if no combination of
+everything ever published would then be about one firm (``members.disclosure``). Money is published in total only, and
+needs five amounts above zero: most firms export nothing and others know it, so a zero hides nobody.
 
-Money is published in total only, and moves separately. Most firms export nothing and others know it, so a zero hides
-nobody: it does not count as a change, and a firm's amount waits while its other answers enter.
+Releases before 0.5.0 published open surveys. The rest of such a survey enters a total or a row only if five firms move
+every figure that moves.
 """
 
 from collections import defaultdict

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from django.db import models
 
+from members.models import ReturnRound
 from members.suppression import LEAST_TOTAL, hidden_cells
 from persian.wording import gettext_lazy as _
 from persian.wording import pgettext_lazy
@@ -27,7 +28,7 @@ class Answer(models.TextChoices):
 
 @dataclass(frozen=True)
 class Tally:
-    """How many firms answered one question, and how. None is a suppressed count."""
+    """How many firms answered one question, and how. None is a count that a release before 0.5.0 suppressed."""
 
     question: str
     firms: int
@@ -36,13 +37,20 @@ class Tally:
     disagree: int | None
 
 
-def tallies(counts: Counts) -> list[Tally]:
-    """What staff and the public may see, in the order of the questions. A question with few answers is left out."""
+def verdict_of(survey: ReturnRound) -> list[Tally]:
+    """What staff and the public may see. A verdict that was published in batches keeps its suppression."""
+    if survey.is_verdict_whole and survey.is_open:  # counts from a cluster file
+        return []
+    return tallies(survey.verdict, hide_rare=not survey.is_verdict_whole)
+
+
+def tallies(counts: Counts, *, hide_rare: bool = True) -> list[Tally]:
+    """In the order of the questions. A question with fewer than five answers is left out."""
     found = []
     for question in Question.values:
         given = {answer: counts.get(question, {}).get(answer, 0) for answer in Answer.values}
         if sum(given.values()) >= LEAST_TOTAL:
             hidden = hidden_cells(tuple(((answer,), firms) for answer, firms in given.items()), (tuple(given),))
-            shown = {answer: None if answer in hidden else firms for answer, firms in given.items()}
+            shown = {answer: None if hide_rare and answer in hidden else firms for answer, firms in given.items()}
             found.append(Tally(question, sum(given.values()), **shown))
     return found

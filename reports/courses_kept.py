@@ -212,7 +212,7 @@ class Log(NamedTuple):
 
 
 LOGS = {
-    "course": Log(lambda: lines_about(Course), "sha256", 1),  # a late commit shows in the count of closed courses
+    "course": Log(lambda: lines_about(Course), "sha256", WINDOW),
     "paper": Log(lambda: lines_about(Certificate), "sha256", WINDOW),
     "answer": Log(lambda: CourseFeedback.objects.order_by("-pk"), "at", WINDOW),
 }

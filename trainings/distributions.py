@@ -3,8 +3,8 @@
 The rule of suppression: a course with fewer than five answers of a kind is not shown, and a sum is the sum of the
 courses that are shown by themselves. So whichever sums somebody subtracts from each other, of a year, a plan or a kind,
 what is left is made of whole courses that everybody may see anyway; and a course never appears in a sum only. Within a
-course each question has the same number of answers, and no two questions are crossed. A course's sums move
-five answers at a time (``services.feedback``), so comparing two visits reveals nobody's answer either.
+course each question has the same number of answers, and no two questions are crossed. A course's sums are published
+once (``services.feedback``), so comparing two visits reveals nobody's answer either.
 """
 
 from dataclasses import dataclass, field
@@ -32,6 +32,7 @@ class Distribution:
     questions: dict = field(default_factory=dict)
     courses: int = 1  # how many stand in it
     left_out: int = 0  # courses with answers that are too few to stand in it
+    withheld: int = 0  # answers that are not published
 
     @property
     def is_shown(self):
@@ -48,20 +49,23 @@ class Distribution:
 def read_distributions(courses):
     """The answers of courses (a queryset or a list) by kind and course id, not suppressed yet. One query."""
     columns = {
-        f"{question}__{value}": Count("pk", filter=Q(**{question: value}))
+        f"{question}__{value}": Count("pk", filter=Q(is_withheld=False, **{question: value}))
         for choices in CHOICES.values()
         for question, values in choices.items()
         for value in values
     }
-    rows = CourseFeedback.objects.published().filter(enrolment__course__in=courses).order_by()
+    columns["answers"] = Count("pk", filter=Q(is_withheld=False))
+    rows = CourseFeedback.objects.filter(enrolment__course__in=courses).order_by()
     found = {kind: {} for kind in CHOICES}
-    for row in rows.values("kind", "enrolment__course").annotate(answers=Count("pk"), **columns):
+    for row in rows.values("kind", "enrolment__course").annotate(
+        withheld=Count("pk", filter=Q(is_withheld=True)), **columns
+    ):
         kind = row["kind"]
         questions = {
             question: {value: row[f"{question}__{value}"] for value in values}
             for question, values in CHOICES[kind].items()
         }
-        found[kind][row["enrolment__course"]] = Distribution(kind, row["answers"], questions)
+        found[kind][row["enrolment__course"]] = Distribution(kind, row["answers"], questions, withheld=row["withheld"])
     return found
 
 

@@ -1,4 +1,4 @@
-"""The public sums of hires. They count published batches only: see ``services.hires``."""
+"""The public sums of hires. They count published years only: see ``services.hires``."""
 
 from collections.abc import Callable
 from typing import Any
@@ -15,7 +15,7 @@ def published_between(first: Any, last: Any) -> QuerySet[PublishedHires]:
 
 
 def hires_sum(column: str) -> Callable[[Any, Any, Any], Coalesce]:
-    """A measure's expression: 0 if no vacancy closed in the period, NULL while too few employers have reported."""
+    """A measure's expression: 0 if no vacancy closed in the period, NULL until its hires are published."""
 
     def expression(_plan: Any, first: Any, last: Any) -> Coalesce:
         total = Func(F(column), function="SUM", output_field=DecimalField())

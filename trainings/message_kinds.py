@@ -11,6 +11,7 @@ from members.recipients import Recipient, Topic, is_still_with_firm
 from persian.jalali import today
 from post import kinds
 from post.models import Message
+from trainings.feedback_period import is_closed
 from trainings.models import (
     Application,
     Certificate,
@@ -70,7 +71,8 @@ def has_not_answered(message: Message) -> bool:
     enrolment = enrolment_of(message)
     if enrolment is None or not enrolment.learner.wants_letters:
         return False
-    return not enrolment.feedback.filter(kind=message.facts["form"]).exists()
+    kind = message.facts["form"]
+    return not enrolment.feedback.filter(kind=kind).exists() and not is_closed(enrolment.course, kind)
 
 
 def has_valid_certificate(message: Message) -> bool:

@@ -6,7 +6,7 @@ from post.tasks import clock
 from trainings.asking import views as asking_clock
 from trainings.certifying import jobs
 from trainings.notices import reminders
-from trainings.services import applications, bundles, courses, places, requests, vacancies
+from trainings.services import applications, bundles, courses, feedback, hires, places, requests, vacancies
 from trainings.services.changes import tell_due_changes
 
 
@@ -18,6 +18,8 @@ def register_jobs() -> None:
     clock.register(gettext_noop("requests for places"), requests.forget_requests)
     clock.register(gettext_noop("reminders of courses"), reminders.remind)
     clock.register(gettext_noop("questions to learners"), asking_clock.ask)
+    clock.register(gettext_noop("publication of feedback"), feedback.publish_due_feedback)
+    clock.register(gettext_noop("publication of hires"), hires.publish_due_hires)
     clock.register(gettext_noop("bundles of certificates"), bundles.forget_bundles)
     clock.register_work(gettext_noop("certificates"), jobs.run_waiting)
     clock.register(gettext_noop("jobs past their last day"), vacancies.ask_outcomes)

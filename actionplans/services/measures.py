@@ -29,7 +29,8 @@ def take_reading(*, indicator, as_of, by):
         raise ValidationError(_("This indicator is not counted automatically. Choose what it should count first."))
     value = with_live(Indicator.objects.filter(pk=indicator.pk), as_of).values_list("live", flat=True).get()
     if value is None:
-        raise ValidationError(_("There are too few responses to count, so nothing was recorded."), code="too_few")
+        text = _("Nothing was recorded. This total is published after its period closes, with at least five responses.")
+        raise ValidationError(text, code="too_few")
     value = value.quantize(CENT)
     with released():
         head, rows = breakdown_of(indicator, as_of)

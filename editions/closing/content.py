@@ -17,7 +17,7 @@ from editions.labels import status_label
 from editions.models.closing import CRITERIA, ClosingReport
 from editions.outputs.reader import Reader
 from editions.outputs.report import parts
-from editions.outputs.report.findings import findings, trend
+from editions.outputs.report.findings import findings, trend, year_cards
 from editions.outputs.report.parts import chapter, heading, nothing, table, words
 from editions.outputs.report.results import Block, verdict_table
 from editions.outputs.report.summary import indicator_result, indicators_in_force, targets_met
@@ -27,7 +27,8 @@ from persian.numbers import rial_in_words
 from reports.pages.money import in_unit, unit_for
 from reports.results import survey_cards
 from reports.results.figures import AMOUNTS
-from reports.results.wording import Chart, sentences
+from reports.results.programme import programme_cards
+from reports.results.wording import Chart, sentences, share
 
 Write = Callable[[Any], str]
 Column = tuple[str, Figure, Write]
@@ -43,11 +44,13 @@ class Content:
         self.funded = [document for document in documents if document["money"]["lines"]]
         self.unit, self.unit_name = unit_for(figures.total(figures.budget("approved"), self.funded))
         self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
+        self.is_format_1 = stored["format"] == 1  # of release 0.4.0, whose text must not change
+        self.cards = year_cards(self.results, as_released=True) if self.is_format_1 else programme_cards(self.results)
 
     def blocks(self) -> Iterator[Block]:
         yield from self.summary()
         yield heading(_("What changed for firms"))
-        yield from findings(self.results)
+        yield from findings(self.results, self.cards)
         yield from self.evaluation()
         yield chapter(_("The years in detail"), new_page=False)
         for part in (self.surveys, self.same_firms, self.money_by_year, self.plans, self.reach, self.verdict):
@@ -61,7 +64,7 @@ class Content:
 
     def summary(self) -> Iterator[Block]:
         yield chapter(_("Summary"), new_page=False)
-        if lead := survey_cards.summary(survey_cards.all_cards(self.results), self.words):
+        if lead := survey_cards.summary(self.cards, self.words):
             yield words(lead)
         plans = [plan for document in self.documents for plan in document["plans"]]
         final = all(document["progress"].get("is_final", True) for document in self.documents if document["plans"])
@@ -119,10 +122,14 @@ class Content:
             current = [survey.amount(name) for name in AMOUNTS]
             amounts = [one for amount in current for one in (self.results.prices.constant(amount, year), amount)]
             people = [self.cell(getattr(survey.total, name)) for name in ("firms", "staff", "women")]
+            if survey.asked:
+                rate = share(survey.total.firms, survey.asked)
+                people[0] = figure(f"{self.words.figure(survey.total.firms)} ({rate})")
             money = [self.cell(amount, lambda rials: in_unit(rials, unit, self.words)) for amount in amounts]
             rows.append([self.words.year_name(year), *people, *money])
         kinds = _("Constant prices"), _("Current prices")
-        head = [_("Year"), _("Firms"), _("People employed"), _("Women")]
+        firms = _("Firms") if self.is_format_1 else f"{_('Firms')}\n({_('Response rate')})"
+        head = [_("Year"), firms, _("People employed"), _("Women")]
         head += [f"{survey_cards.TOPICS[name]}\n({kind})" for name in AMOUNTS for kind in kinds]
         yield heading(_("Firms and jobs"))
         yield table(head, [0, 0, 0.7, 0, 1, 1, 1, 1], rows)
@@ -142,7 +149,7 @@ class Content:
             rows.append([self.words.year_name(year), self.cell(survey.jobs_added), *changes])
         head = [_("Year"), _("Jobs added"), _("Local sales, real terms (%)"), _("Local sales, current prices (%)")]
         if rows:
-            yield heading(_("Change in the same firms"))
+            yield heading(_("Change in the same firms") if self.is_format_1 else _("Yearly change in the same firms"))
             yield table([*head, _("Exports, real terms (%)"), _("Exports, current prices (%)")], [0, *[1] * 5], rows)
             yield nothing(_("Each year is compared with the year before, for the firms that responded in both."))
 
@@ -254,6 +261,8 @@ class Content:
             "Plans and money are taken from the annual reports below. Results for firms and the price index are those "
             "of the results page when this report was issued."
         )
+        if self.results.surveyed and not self.is_format_1:
+            yield _("Changes over several years chain the yearly changes in the firms that responded in both years.")
         years = [year_of(document) for document in self.documents]
         began = years[0] - self.documents[0]["year"]["ordinal"] + 1
         if missing := [self.words.year_name(year) for year in range(began, years[-1]) if year not in years]:

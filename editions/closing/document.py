@@ -2,6 +2,7 @@
 
 ``reports`` names the annual reports by their hashes; plans and money are read from those. ``results`` holds the results
 page's figures for the same years, because each annual report has its price index on the base of its own day.
+Format 2 adds how many firms each survey asked, and its findings cover the whole programme.
 """
 
 from django.contrib.auth.models import AnonymousUser
@@ -15,7 +16,7 @@ from editions.document.values import texts
 from editions.models import ClosingReport, YearEdition
 from editions.models.closing import CRITERIA
 from editions.result_lines import Document
-from reports.reading import read_years
+from reports.reading import read_years, round_of
 
 
 def programme_reports() -> QuerySet[YearEdition]:
@@ -29,11 +30,13 @@ def closing_document(report: ClosingReport) -> Document | None:
     editions = list(programme_reports())
     if not editions:
         return None
-    results = year_rows(read_years(AnonymousUser(), counted=True), last=editions[-1].year.year)
+    years = read_years(AnonymousUser(), counted=True)
+    asked = {year.year: survey.asked for year in years if (survey := round_of(year))}
+    results = [row | {"asked": asked.get(row["year"])} for row in year_rows(years, last=editions[-1].year.year)]
     if not modules.is_on("surveys"):
         results = [row | {"total": None, "same_firms": None, "verdict": []} for row in results]
     return {
-        "format": 1,
+        "format": 2,
         "reports": [{"sha256": edition.sha256, "decision": edition.decision.number} for edition in editions],
         "results": results,
         "texts": {

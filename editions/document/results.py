@@ -49,6 +49,7 @@ def report_results(document: Row) -> Results:
         "year": document["year"]["year"],
         "is_running": bool(document["year"]["approved_on"]) and not document["progress"].get("is_final", True),
         "total": (document["firms"] or {}).get("total"),
+        "asked": (document["firms"] or {}).get("asked"),
         "trained": courses["trained"] if courses["courses"] else None,
     }
     return stored_results([*document.get("earlier_years", []), document.get("results", {}) | own])
@@ -66,7 +67,8 @@ def _year_results(row: Row) -> YearResults:
     if row["total"]:
         growth = {name: Decimal(value) for name in AMOUNTS if (value := same.get(f"{name}_change"))}
         total = Sums(**{name: value for name, value in row["total"].items() if value is not None})
-        survey = Survey(total, asked=None, is_open=False, jobs_added=same.get("jobs_added"), growth=growth)
+        asked = row.get("asked") and max(row["asked"], total.firms)
+        survey = Survey(total, asked=asked, is_open=False, jobs_added=same.get("jobs_added"), growth=growth)
     return YearResults(
         year=row["year"],
         is_running=row.get("is_running", False),

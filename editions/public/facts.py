@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from editions.labels import label
+from editions.labels import awaits_survey, label
 from editions.public.values import date, decision, exact, name, percent, plan_number
 from editions.result_lines import count_words, figure_lines, index_source, verdict_head, verdict_lines
 from editions.told import correction_words, report_words, votes
@@ -22,7 +22,7 @@ def facts(document, words):
         "meetings": [meeting_row(row, words) for row in document["meetings"]],
         "money": money(document["money"], words),
         "trainings": trainings(document["trainings"], words),
-        "firms": firms(document["firms"], words),
+        "firms": firms(document["firms"], words, awaits_survey(document)),
         "results": results(document, words),
         "gaps": gaps(document["findings"], document["year"]["year"], words),
         "handover": handover(document["handover"], words),
@@ -99,10 +99,12 @@ def trainings(found, words):
     }
 
 
-def firms(found, words):
+def firms(found, words, is_awaited=False):
     """The sums of the returns; a cell that is hidden in the document has no figure here either."""
     if found is None:
         return None
+    if is_awaited:
+        return {"state": "", "total": None, "is_awaited": True}
     total = found["total"]
     return {
         "state": state_of_returns(found, words),

@@ -85,6 +85,7 @@ WORDS: dict[str, Any] = {
     "moved to another meeting": _("moved to another meeting"),
     "reviewed": _("reviewed"),
     "sent again": _("resent"),
+    "feedback closed": _("feedback closed"),
     "extended": _("extended"),
     "asked": _("asked"),
     "answered": _("answered"),

@@ -18,7 +18,8 @@ from members.models import Firm, ReturnRound
 from members.notices.returns import is_rung, late_firms, late_list, occasion_of
 from members.services.returns import close_round, move_due_day, open_round
 from members.services.snapshots import count_unpublished
-from members.verdict import Question, tallies
+from members.services.survey_closing import closing_day
+from members.verdict import Question, verdict_of
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.holidays import warn_of_holidays
@@ -63,7 +64,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
     @admin.display(description=gettext_lazy("responses received"))
     def shown_filed(self, return_round):
-        return localised(filed_count(return_round))
+        return localised(return_round.response_count)
 
     def has_add_permission(self, request):
         return request.user.has_perm(PERMISSION)
@@ -100,7 +101,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
         form = DueForm(request.POST or None, initial={"due_on": return_round.due_on})
         if request.method == "POST" and act(request, return_round, form):
             return redirect("admin:members_returnround_change", return_round.pk)
-        asked, filed = Firm.objects.asked_for(return_round.year).count(), filed_count(return_round)
+        asked, filed = Firm.objects.asked_for(return_round.year).count(), return_round.response_count
         page = page_of(late_firms(return_round), ON_A_PAGE, request.GET.get("page")) if return_round.is_open else None
         context = self.frame(
             request,
@@ -114,6 +115,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             unpublished=count_unpublished(return_round),
             asked=asked if return_round.is_open else return_round.asked,
             verdict=verdict_rows(return_round),
+            closes_on=closing_day(return_round),
             is_rung=is_rung(return_round),
             occasion=bool(return_round.is_open and occasion_of(return_round, today())),
         )
@@ -127,12 +129,8 @@ def verdict_rows(return_round):
     """The totals that the public sees: each statement with its respondents and their three answers."""
     return [
         (Question(row.question).label, [row.firms, row.agree, row.neutral, row.disagree])
-        for row in tallies(return_round.verdict)
+        for row in verdict_of(return_round)
     ]
-
-
-def filed_count(return_round):
-    return sum(firms for firms, *_amounts in return_round.sums.values())
 
 
 def act(request, return_round, form):

@@ -92,7 +92,9 @@ def move_due_day(*, return_round, due_on, by):
     require_open(return_round)
     old, return_round.due_on = return_round.due_on, due_on
     return_round.full_clean(exclude=["opened_by"])
-    return_round.save(update_fields=["due_on"])
+    if due_on != old:
+        return_round.warned_on = None
+    return_round.save(update_fields=["due_on", "warned_on"])
     entry = record_change(return_round, by=by, old=f"due {old}", new=f"due {due_on}")
     if old != due_on:
         tell_of_change(return_round, version=entry.pk)
@@ -101,7 +103,7 @@ def move_due_day(*, return_round, due_on, by):
 
 @transaction.atomic
 def close_round(*, return_round, by, closed_on=None):
-    """No return is filed or corrected any more. A filing on its way either comes first or is refused.
+    """Close the survey and publish its figures and verdict. A filing on its way either comes first or is refused.
 
     Keeps how many firms were asked, because firms come and go. Raises ValidationError when it is closed already.
     """
@@ -115,9 +117,11 @@ def close_round(*, return_round, by, closed_on=None):
     if return_round.closed_on < return_round.due_on:
         tell_of_change(return_round, version=CLOSED)
     publish_snapshot(return_round)
+    if following := ReturnRound.objects.filter(year__year=return_round.year.year + 1).first():
+        publish_snapshot(following)  # if it closed first, its growth waited for this year
     count_verdict(return_round)
     publish_sales_growth()
-    return_round.refresh_from_db(fields=["published", "verdict", "sales_growth"])
+    return_round.refresh_from_db(fields=["published", "verdict", "is_verdict_whole", "sales_growth"])
     return return_round
 
 
@@ -127,7 +131,7 @@ def file_return(*, firm, return_round, figures, by, seen_version=None, at=None, 
 
     ``figures`` by field name: people as numbers, money in whole rials. ``seen_version``: the version of the return that
     the person saw, None when there was none. The same figures again change nothing. The round's private sums follow
-    at once; the public ones wait for a snapshot. ``channel``: how the answers reached the staff who enter them.
+    at once; the public ones wait for closing. ``channel``: how the answers reached the staff who enter them.
 
     Raises ReturnChangedError when a colleague filed meanwhile, ValidationError by field when a figure
     cannot be, or when the round is closed or the firm is not active or was no member in that year.

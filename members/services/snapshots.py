@@ -1,18 +1,15 @@
 """Publishing the sums of the annual surveys. ``members.snapshots`` has the rules."""
 
 import datetime as dt
-import hashlib
-import json
 from dataclasses import asdict, replace
 
 from django.db import transaction
 
-from filing.services import claim_key, record_change
+from filing.services import record_change
 from members.aggregates import measured
 from members.disclosure import Published, reveals_people
 from members.models import FirmReturn, PublishedReturn, ReturnRound
 from members.services.sales_growth import publish_sales_growth
-from members.services.verdict import count_verdict
 from members.snapshots import (
     Snapshot,
     Version,
@@ -25,19 +22,20 @@ from members.snapshots import (
     with_rows_moved,
 )
 from persian.jalali import today
-from post.tasks.failed_jobs import do_each
 
 BATCH_SIZE = 500
 
 
 @transaction.atomic
 def publish_snapshot(return_round: ReturnRound) -> bool:
-    """Let in the answers that may enter, and move the figures that may move. Returns whether anything did.
+    """Publish what a closed survey has not published yet, as far as that is safe. Returns whether anything was.
 
-    The tables wait for the survey's last day: rows that were published early could only follow in steps of five.
+    The change in the same firms goes before the table rows, because either can rule out the other.
     """
     rounds, year = _checked_rounds(), return_round.year.year
     survey = rounds[year]
+    if survey.is_open:
+        return False
     last = with_explicit_rows(snapshot_of(survey), section_order(survey))
     number = last.number + 1
     batch = next_batch(_current_versions(survey), _filed_versions(survey, number))
@@ -51,10 +49,9 @@ def publish_snapshot(return_round: ReturnRound) -> bool:
         return not reveals_people(surveys | {year: replace(own, snapshot=candidate)}, year)
 
     snapshot = replace(last, number=number, sums=sums_of(own.versions, number))
-    if _tables_are_due(survey) or last.moves:
-        snapshot = with_rows_moved(snapshot, own.versions, own.section_ids, is_safe)
-    if previous := surveys.get(year - 1):
+    if (previous := surveys.get(year - 1)) and not rounds[year - 1].is_open:
         snapshot = with_growth_moved(snapshot, own.versions, previous.snapshot, previous.versions, is_safe)
+    snapshot = with_rows_moved(snapshot, own.versions, own.section_ids, is_safe)
     if not batch and (snapshot.rows, snapshot.growth) == (last.rows, last.growth):
         return False
     survey.published = asdict(replace(snapshot, day=today().isoformat()) if batch else snapshot)
@@ -64,23 +61,10 @@ def publish_snapshot(return_round: ReturnRound) -> bool:
 
 
 def publish_due_snapshots() -> None:
-    """Scheduled job: a survey's totals move at most once a day, and it is looked at again only after a change."""
-    surveys = list(ReturnRound.objects.select_related("year").order_by("year__year"))
-    numbers = {survey.year.year: snapshot_of(survey).number for survey in surveys}
-
-    def publish(survey: ReturnRound) -> None:
-        inputs = [survey.pk, survey.sums, _tables_are_due(survey), numbers.get(survey.year.year - 1)]
-        digest = hashlib.sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:32]
-        with transaction.atomic():
-            if claim_key(key=f"survey/{digest}", action="survey snapshot")[1]:
-                publish_snapshot(survey)
-
+    """Scheduled job: check the growth in jobs, and decide that in sales, of surveys from an earlier release."""
+    surveys = list(ReturnRound.objects.order_by("year__year"))
     if any(map(_is_unchecked, surveys)):
         _checked_rounds()
-    due = [survey for survey in surveys if survey.sums and snapshot_of(survey).day != today().isoformat()]
-    do_each("survey snapshots", due, publish)
-    running = [survey for survey in surveys if survey.is_open]
-    do_each("survey snapshots", running, count_verdict, name=lambda survey: f"{survey.key}/verdict")
     if any(not survey.is_open and survey.sales_growth is None for survey in surveys[1:]):
         publish_sales_growth()
 
@@ -130,10 +114,6 @@ def count_unpublished(return_round: ReturnRound) -> int:
     """How many firms filed or corrected figures that the public sums do not hold yet. Two queries."""
     published = {firm: version.amounts for firm, version in _current_versions(return_round).items()}
     return sum(published.get(version.firm) != version.amounts for version in _filed_versions(return_round, 0))
-
-
-def _tables_are_due(survey: ReturnRound) -> bool:
-    return not survey.is_open or survey.due_on < today()
 
 
 def _previous(survey: ReturnRound) -> ReturnRound | None:

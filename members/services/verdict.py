@@ -1,15 +1,15 @@
 """Recording and counting the members' verdict.
 
-It works like a secret ballot. Answers enter the totals in batches, and are then erased and final. So any two published
-totals differ by whole batches, and no page, export or log can show how a firm's counted answers read.
+It works like a secret ballot: answers are counted once, when the survey closes, and then erased.
 """
 
+from collections import Counter
 from collections.abc import Mapping
 
 from django.db import transaction
 
-from members.batching import releasable
 from members.models import Firm, ReturnRound, VerdictBallot
+from members.suppression import LEAST_TOTAL
 from members.verdict import Answer, Question
 
 BATCH_SIZE = 500
@@ -42,19 +42,19 @@ def ballot_of(firm: Firm, return_round: ReturnRound) -> VerdictBallot:
 
 @transaction.atomic
 def count_verdict(return_round: ReturnRound) -> None:
-    """Add every question's waiting answers to the totals if they make a batch. At closing, discard those left over."""
+    """Count a closed survey's ballots and erase them. A question with fewer than five new answers gets none."""
     survey = ReturnRound.objects.select_for_update().get(pk=return_round.pk)
-    ballots = survey.ballots.exclude(pending={})
-    if not survey.is_sample:
-        ballots = ballots.filter(firm__is_sample=False)
-    waiting = [(ballot, question) for ballot in ballots for question in ballot.pending]
-    batch = releasable(waiting, cells=lambda pair: [pair[1]], source=lambda pair: pair[0].firm_id)
-    for ballot, question in batch:
-        counts, answer = survey.verdict.setdefault(question, {}), ballot.pending.pop(question)
-        counts[answer] = counts.get(answer, 0) + 1
-        ballot.counted.append(question)
-    if batch:
-        VerdictBallot.objects.bulk_update({ballot for ballot, _question in batch}, ["pending", "counted"], BATCH_SIZE)
-        survey.save(update_fields=["verdict"])
-    if not survey.is_open:
-        survey.ballots.all().delete()
+    if survey.is_open:
+        return
+    ballots = survey.ballots.all() if survey.is_sample else survey.ballots.filter(firm__is_sample=False)
+    given: dict[str, Counter[str]] = {question: Counter() for question in Question.values}
+    for ballot in ballots.iterator(BATCH_SIZE):
+        for question, answer in ballot.pending.items():
+            given[question][answer] += 1
+    survey.is_verdict_whole |= not survey.verdict
+    for question, counts in given.items():
+        if counts.total() >= LEAST_TOTAL:
+            counts.update(survey.verdict.get(question, {}))
+            survey.verdict[question] = dict(sorted(counts.items()))  # their order must not tell who answered first
+    survey.save(update_fields=["verdict", "is_verdict_whole"])
+    survey.ballots.all().delete()

@@ -10,8 +10,6 @@ from members.models.firm import CONFIRMED_FOR
 from members.sales_bands import limits_of
 from members.services.returns import close_round, file_return, open_round
 from members.services.review import approve_firm
-from members.services.snapshots import publish_snapshot
-from members.services.verdict import count_verdict
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from ops.demo.results import give_verdict
@@ -26,18 +24,13 @@ def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
         with demo.on(opens):
             survey = open_round(year=previous, due_on=due, by=by, is_sample=True)
         file_answers(demo, survey, is_open=closes > demo.today)
-    if survey is None or not survey.is_open:
-        return
-    with demo.on(closes):
-        if closes <= demo.today:
+    if survey and survey.is_open and closes <= demo.today:
+        with demo.on(closes):
             close_round(return_round=survey, by=by)
-        else:
-            publish_snapshot(survey)
-            count_verdict(survey)
 
 
 def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
-    """Nine in ten of the firms that ever answered. While the survey is open, the sample account's firm has not."""
+    """Seven in ten of the firms that ever answered. While the survey is open, the sample account's firm has not."""
     earlier = FirmReturn.objects.filter(firm__in=Firm.objects.asked_for(survey.year), firm__state=Firm.State.ACTIVE)
     if is_open:
         earlier = earlier.exclude(firm__representatives__user=demo.user("firm"))
@@ -45,7 +38,7 @@ def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
     for row in latest.values():
         salt = (row.firm.slug, survey.year.year)
         day = dates.day_in(survey.year.year + 1, pick(2, 3, *salt), pick(1, 25, *salt, "day"))
-        if day <= demo.today and pick(1, 10, *salt, "answers") > 1:
+        if day <= demo.today and pick(1, 10, *salt, "answers") > 3:
             with demo.on(day):
                 file_return(firm=row.firm, return_round=survey, figures=grown(demo, row, survey.year), by=None)
                 give_verdict(demo, row.firm, survey)

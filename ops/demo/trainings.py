@@ -12,6 +12,7 @@ from persian import jalali
 from trainings import loading
 from trainings.jobs import loading as jobs
 from trainings.models import Course, Learner, Vacancy
+from trainings.services.hires import publish_due_hires
 
 CERTIFICATES_TAKE = 8  # days after a course's last session
 FOLLOW_UP_TAKES = 186
@@ -73,3 +74,4 @@ def fill_jobs(demo: Demo, year: ProgramYear) -> None:
         if job["closed_on"] < demo.today:
             with demo.on(job["closed_on"]):
                 jobs.load_vacancy(place, job, known)
+    publish_due_hires()

@@ -244,7 +244,9 @@ def notes(rows, words):
             )
             found.append(text % {"year": name, "edition": row.edition, "day": words.day(row.day)})
     if any(row.firms is None for row in rows):
-        found.append(_("Firms and jobs: “—” means there were no survey responses, or too few to show a total."))
+        found.append(_("Firms and jobs: “—” means that no survey had closed with enough responses to show a total."))
+    if sum(row.firms is not None for row in rows) > 1:
+        found.append(_("Different firms answer the survey each year, so the difference in their jobs is not growth."))
     found.append(_("“—” means nothing is recorded in the portal. It does not necessarily mean that nothing happened."))
     found.append(
         _(

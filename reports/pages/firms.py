@@ -44,7 +44,7 @@ def year_firms(year, years, words):
         "url": addresses.firms(),
         "sample": found.has_sample,
         "state": state_of(return_round, words),
-        "too_few": too_few(words) if found.total is None else "",
+        "too_few": why_no_total(return_round, words) if found.total is None else "",
         "total": None,
     }
     if found.total is None:
@@ -59,14 +59,21 @@ def year_firms(year, years, words):
 
 
 def state_of(return_round, words):
+    """Open or closed, and how many responses are missing from a total that an earlier release published in part."""
+    total, state = snapshot_of(return_round).total(), _("The survey is still open.")
     if return_round.closed_on:
-        return _("The annual survey closed on %(day)s.") % {"day": words.day(return_round.closed_on)}
-    return _("The survey is still open. Totals are updated once at least five more firms have responded.")
+        state = _("The annual survey closed on %(day)s.") % {"day": words.day(return_round.closed_on)}
+    if total and return_round.response_count > total.firms:
+        text = _("Later responses that are withheld from the totals: %(count)s.")
+        return f"{state} {text % {'count': words.figure(return_round.response_count - total.firms)}}"
+    return state
 
 
-def too_few(words):
-    text = _("Totals are published within a day once at least %(least)s firms have responded.")
-    return text % {"least": words.count(LEAST_TOTAL)}
+def why_no_total(return_round, words):
+    if return_round.is_open:
+        text = _("Responses so far: %(count)s. Totals are published when the survey closes.")
+        return text % {"count": words.figure(return_round.response_count)}
+    return _("Totals are withheld because fewer than five firms responded.")
 
 
 def year_before(year, years):
@@ -198,11 +205,12 @@ def asked(rows, return_round, words):
 def totals_row(year, prices, words):
     """One line of the table over the years; dashes where the total is not shown."""
     found = tables_of(year)
-    total = found.total if found else None
+    total, asked = found.total if found else None, round_of(year).asked
     return {
         "year": words.year_name(year.year),
         "url": Addresses(year, None).firms(),
         "cells": [words.figure(getattr(total, name) if total else None) for name in PEOPLE],
+        "rate": share(total.firms, asked and max(asked, total.firms), words) if total else "",
         "amounts": [amount_cell(getattr(total, name, 0), year, prices, words) for name in ("exports", "local_sales")],
         "sample": bool(found and found.has_sample),
     }
@@ -219,6 +227,8 @@ def amount_cell(amount, year, prices, words):
 def nothing_yet(return_round, words):
     if return_round is None:
         return _("This year’s annual survey has not started yet. The facilitator opens it after the year ends.")
+    if not return_round.is_open:
+        return why_no_total(return_round, words)
     return _("No firms have answered the survey yet. The deadline is %(day)s.") % {
         "day": words.day(return_round.due_on)
     }

@@ -11,7 +11,7 @@ from council.models import ProgramYear
 from members.aggregates import Sums, shown_growth
 from members.models import Firm
 from members.snapshots import snapshot_of
-from members.verdict import Tally, tallies
+from members.verdict import Tally, verdict_of
 from persian.jalali import today
 from reach.counts import days_reached
 from reports.models import PriceIndex
@@ -87,7 +87,7 @@ def results_of(
     Several years can share ``contacts``, the result of ``days_reached``, and ``memberships``.
     """
     survey, return_round = survey_of(year, years), round_of(year)
-    verdict = tallies(return_round.verdict) if return_round else []
+    verdict = verdict_of(return_round) if return_round else []
     has_sample_answers = bool(survey and survey.total.samples) or bool(verdict and return_round.is_sample)
     last = min(year.end, upto)
     contacts = days_reached(year.start, last) if contacts is None else contacts

@@ -1,35 +1,45 @@
 """The findings on jobs, local sales and exports.
 
-A heading states the change in the same firms where that is public. Otherwise it compares totals, but only of about as
-many firms, and money only in real terms; failing that it states the latest level.
+A change is stated only for the firms that answered in both years, chained over longer periods. A total is a level with
+its response rate: different firms answer each year, so totals are never compared or charted.
 """
 
 from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from core.charts.bars import Number
 from core.charts.trends import Period, Series
 from persian.jalali import year_name
 from persian.numbers import number, rial_in_words
-from reports.pages.money import unit_for
 from reports.pages.words import Words
-from reports.prices import change
+from reports.prices import Prices
+from reports.results.chains import Chain, chains
 from reports.results.figures import AMOUNTS, Results, Survey
-from reports.results.wording import Card, Chart, Trend, direction, firms, moved, sentences, share
+from reports.results.wording import Card, Chart, Trend, direction, during, moved, sentences, share
 
-Surveyed = list[tuple[int, Survey]]
-SIMILAR = Fraction(4, 5)  # totals are compared if the smaller group of respondents is at least this share of the larger
 NAMES = {"local_sales": gettext_lazy("local sales"), "exports": gettext_lazy("exports")}
 TOPICS = {"local_sales": gettext_lazy("Sales in the province"), "exports": gettext_lazy("Exports")}
 
 
-def all_cards(results: Results) -> list[Card]:
-    return [jobs_card(results), *(money_card(results, name) for name in AMOUNTS)] if results.surveyed else []
+@dataclass(frozen=True)
+class Finding:
+    """A chain in words. It has no ``trend`` if it is money that cannot be adjusted for inflation."""
+
+    text: str
+    trend: Trend | None
+    detail: str = ""
+
+
+def all_cards(results: Results, *, whole_programme: bool = False) -> list[Card]:
+    """Headings describe the latest year that can be compared, or for the whole programme the longest period."""
+    if not results.surveyed:
+        return []
+    return [jobs_card(results, whole_programme), *(money_card(results, name, whole_programme) for name in AMOUNTS)]
 
 
 def summary(cards: list[Card], words: Words) -> str:
@@ -49,142 +59,107 @@ def summary(cards: list[Card], words: Words) -> str:
     return sentences(*(text % {"period": period, "findings": words.listed(found)} for period, found in clauses.items()))
 
 
-def jobs_card(results: Results) -> Card:
-    rows = results.surveyed
-    year, latest = rows[-1]
-    total, facts = latest.total, {"year": year_name(year), "count": number(latest.total.staff)}
-    heading, trend, overall = _("Responding firms employed %(count)s people in %(year)s") % facts, None, ""
-    of_totals = None
-    if pair := _comparable(rows):
-        (first, old), (last, new) = pair
-        if (percent := change(old.total.staff, new.total.staff)) is not None:
-            of_totals = Trend(direction(percent), first, last)
-            text = _("Reported jobs %(moved)s between %(first)s and %(last)s")
-            overall = text % {"moved": moved(percent), "first": year_name(first), "last": year_name(last)}
-    if same := [(at, survey.jobs_added) for at, survey in rows if survey.jobs_added is not None]:
-        at, added = same[-1]
-        heading = _jobs_added(added) % {"year": year_name(at), "count": number(abs(added))}
-        trend = Trend(direction(added), at - 1, at)
-        overall = overall and _("%(finding)s, counting all firms that responded.") % {"finding": overall}
-    elif overall:
-        heading, overall = overall, _not_the_same_firms()
+def jobs_card(results: Results, whole_programme: bool = False) -> Card:
+    year, latest = results.surveyed[-1]
+    total, added = latest.total, {at: survey.jobs_added for at, survey in results.surveyed}
+    facts = {"year": year_name(year), "count": number(total.staff)}
+    heading = _("Responding firms employed %(count)s people in %(year)s") % facts
     women = _("Women hold %(share)s of the jobs.") % {"share": share(total.women, total.staff)} if total.staff else ""
-    years, periods = _axis(rows)
-    staff = Series([years[at].total.staff if at in years else None for at in _span(rows)])
-    chart = Chart(_("People employed"), periods, staff) if len(rows) > 1 else None
-    note = sentences(overall, women)
-    return Card("jobs", _("Employment"), heading, note, chart, trend, bool(total.samples), _longer(trend, of_totals))
+    card = Card("jobs", _("Employment"), heading, sentences(_response(latest), women), is_sample=bool(total.samples))
+    found, years = chains(added), _later_years(results)
+    if found and len(years) > 1:
+        card = replace(card, steps=tuple((year_name(at), added.get(at)) for at in years))
+    return _with_change(card, found, _jobs_finding, years, whole_programme)
 
 
-def _jobs_added(added: int) -> str:
-    if added > 0:
-        return ngettext(
-            "The same firms added %(count)s job in %(year)s", "The same firms added %(count)s jobs in %(year)s", added
-        )
-    if added < 0:
-        return ngettext(
-            "The same firms lost %(count)s job in %(year)s", "The same firms lost %(count)s jobs in %(year)s", -added
-        )
-    return _("The same firms employed as many people in %(year)s as the year before")
-
-
-def money_card(results: Results, name: str) -> Card:
+def money_card(results: Results, name: str, whole_programme: bool = False) -> Card:
     rows = [(year, survey) for year, survey in results.surveyed if survey.amount(name)]
     topic, is_sample = str(TOPICS[name]), bool(results.surveyed[-1][1].total.samples)
     if not rows:
         heading = _("Too few firms reported %(what)s for a total to be shown") % {"what": NAMES[name]}
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
-    totals = _totals(results, rows, name)
-    heading, note, trend = _same_firms(results, rows, name) or totals or _level(rows, name)
-    chart = _money_chart(results, name) if len(rows) > 1 else None
-    return Card(name, topic, capfirst(heading), note, chart, trend, is_sample, _longer(trend, totals and totals[2]))
+    (year, latest), prices = rows[-1], results.prices
+    facts = {"what": NAMES[name], "amount": rial_in_words(latest.amount(name)), "year": year_name(year)}
+    heading = _("Firms reported %(what)s of %(amount)s in %(year)s") % facts
+    found = chains({at: survey.growth.get(name) for at, survey in rows})
+    chart = _index_chart(_leading(found, whole_programme), prices) if found else None
+    card = Card(name, topic, heading, _response(latest), chart, is_sample=is_sample)
+    years = _later_years(results)
+    return _with_change(card, found, lambda chain: _money_finding(chain, name, prices), years, whole_programme)
 
 
-def _longer(trend: Trend | None, of_totals: Trend | None) -> Trend | None:
-    """The totals' trend, if it began earlier and points another way: one good year must not hide a long fall."""
-    return of_totals if trend and of_totals and of_totals.first < trend.first and of_totals.sign != trend.sign else None
+def _with_change(
+    level: Card, found: list[Chain], describe: Callable[[Chain], Finding], years: range, whole_programme: bool
+) -> Card:
+    """Put the change, if one is public, before the card's latest total. ``years``: those that could have a change."""
+    missing = [year_name(at) for at in years if not any(chain.first < at <= chain.last for chain in found)]
+    gaps = _("No change is shown for %(years)s: too few firms can be compared, or it could reveal a firm’s figures.")
+    gaps = gaps % {"years": Words().listed(missing)} if missing else ""
+    total = sentences(f"{level.heading}.", level.note)
+    if not found and whole_programme and years:
+        return replace(level, heading=_("The change over the programme is not known"), note=sentences(gaps, total))
+    if not found:
+        return replace(level, note=sentences(level.note, gaps))
+    stated = _leading(found, whole_programme) if whole_programme else found[-1].last_step
+    main, others = describe(stated), [describe(chain) for chain in reversed(found) if chain != stated]
+    note = sentences(main.detail, *(f"{other.text}." for other in others), gaps, total)
+    opposite = (one.trend for one in others if one.trend and main.trend and one.trend.sign != main.trend.sign)
+    return replace(level, heading=main.text, note=note, trend=main.trend, longer=next(opposite, None))
 
 
-def _same_firms(results: Results, rows: Surveyed, name: str) -> tuple[str, str, Trend | None] | None:
-    known = [(year, survey) for year, survey in rows if name in survey.growth]
-    if not known:
-        return None
-    year, survey = known[-1]
-    real, facts = results.real_growth(year, survey, name), {"what": NAMES[name], "year": year_name(year)}
-    chart = _("The chart shows all firms that responded.")
-    if overall := _totals(results, rows, name):
-        chart = _("%(finding)s, counting all firms that responded.") % {"finding": overall[0]}
+def _leading(found: list[Chain], whole_programme: bool) -> Chain:
+    return max(reversed(found), key=lambda chain: len(chain.steps)) if whole_programme else found[-1]
+
+
+def _later_years(results: Results) -> range:
+    return range(results.surveyed[0][0] + 1, results.surveyed[-1][0] + 1)
+
+
+def _response(survey: Survey) -> str:
+    count = survey.total.firms
+    if not survey.asked:
+        return _("This total covers %(count)s firms.") % {"count": number(count)}
+    facts = {"count": number(count), "asked": number(survey.asked), "share": share(count, survey.asked)}
+    return _("This total covers %(count)s of %(asked)s firms (%(share)s).") % facts
+
+
+def _jobs_finding(chain: Chain) -> Finding:
+    added = int(sum(chain.steps))
+    text = _("Employment in the same firms did not change %(when)s")
+    if added > 0:
+        text = ngettext(
+            "The same firms added %(count)s job %(when)s", "The same firms added %(count)s jobs %(when)s", added
+        )
+    elif added < 0:
+        text = ngettext(
+            "The same firms lost %(count)s job %(when)s", "The same firms lost %(count)s jobs %(when)s", -added
+        )
+    text %= {"count": number(abs(added)), "when": during(chain.first, chain.last)}
+    return Finding(text, Trend(direction(added), chain.first, chain.last))
+
+
+def _money_finding(chain: Chain, name: str, prices: Prices) -> Finding:
+    current, period = chain.index(chain.last) - 100, (chain.first, chain.last)
+    real = prices.in_real_terms(current, *period)
+    facts = {"what": NAMES[name], "when": during(*period), "moved": moved(current if real is None else real)}
     if real is None:
-        text = _("The same firms’ %(what)s %(moved)s at current prices in %(year)s")
-        unadjusted = _("Without a price index for both years, this is not adjusted for inflation.")
-        return text % (facts | {"moved": moved(survey.growth[name])}), sentences(unadjusted, chart), None
-    text = _("The same firms’ %(what)s %(moved)s in real terms in %(year)s")
-    note = _at_current_prices(survey.growth[name], results.prices.rise(year - 1, year))
-    return text % (facts | {"moved": moved(real)}), sentences(note, chart), Trend(direction(real), year - 1, year)
+        text = _("The same firms’ %(what)s %(moved)s at current prices %(when)s") % facts
+        return Finding(text, None, _("Without a price index for both years, this is not adjusted for inflation."))
+    text = _("The same firms’ %(what)s %(moved)s in real terms %(when)s") % facts
+    return Finding(text, Trend(direction(real), *period), at_current_prices(current, prices.rise(*period)))
 
 
-def _totals(results: Results, rows: Surveyed, name: str) -> tuple[str, str, Trend | None] | None:
-    pair = _comparable([row for row in rows if row[0] in results.prices.levels])
-    if pair is None:
-        return None
-    (first, old), (last, new) = pair
-    current = change(old.amount(name), new.amount(name)) or Fraction(0)
-    real = results.prices.in_real_terms(current, first, last) or Fraction(0)
-    text = _("Reported %(what)s %(moved)s in real terms between %(first)s and %(last)s")
-    facts = {"what": NAMES[name], "moved": moved(real), "first": year_name(first), "last": year_name(last)}
-    note = sentences(_at_current_prices(current, results.prices.rise(first, last)), _not_the_same_firms())
-    return text % facts, note, Trend(direction(real), first, last)
-
-
-def _level(rows: Surveyed, name: str) -> tuple[str, str, None]:
-    year, survey = rows[-1]
-    facts = {"what": NAMES[name], "amount": rial_in_words(survey.amount(name)), "year": year_name(year)}
-    note = _not_the_same_firms() if len(rows) > 1 else _("A trend needs at least two years.")
-    return _("Firms reported %(what)s of %(amount)s in %(year)s") % facts, note, None
-
-
-def _at_current_prices(percent: Decimal | Fraction, rise: Fraction | None) -> str:
+def at_current_prices(percent: Decimal | Fraction, rise: Fraction | None) -> str:
     text = _("At current prices the amount %(moved)s, while prices %(prices)s.")
     return text % {"moved": moved(percent), "prices": moved(rise or 0)}
 
 
-def _not_the_same_firms() -> str:
-    return _("The firms that respond can differ from year to year.")
-
-
-def _comparable(rows: Surveyed) -> tuple[tuple[int, Survey], tuple[int, Survey]] | None:
-    """The latest year that can be compared, with the earliest that it can be compared with."""
-    for last in reversed(rows):
-        for first in rows:
-            fewer, more = sorted((first[1].total.firms, last[1].total.firms))
-            if first[0] < last[0] and fewer >= SIMILAR * more:
-                return first, last
-    return None
-
-
-def _money_chart(results: Results, name: str) -> Chart:
-    (years, periods), span = _axis(results.surveyed), _span(results.surveyed)
-    current = [years[year].amount(name) if year in years else None for year in span]
-    constant = [results.prices.constant(amount, year) for year, amount in zip(span, current, strict=True)]
-    unit, unit_name = unit_for(max(amount or 0 for amount in (*current, *constant)))
-
-    def series(amounts: list[int | None], title: str) -> Series:
-        return Series([None if amount is None else Fraction(amount, unit) for amount in amounts], title)
-
-    def label(value: Number) -> str:
-        return str(number(value, 1 if 0 < float(value) < 10 and float(value) % 1 else 0))
-
-    if not any(constant):
-        title = _("%(unit)s, current prices") % {"unit": unit_name}
-        return Chart(capfirst(title), periods, series(current, ""), label=label)
-    lines = series(constant, _("Constant prices")), series(current, _("Current prices"))
-    return Chart(capfirst(unit_name), periods, *lines, label=label)
-
-
-def _span(rows: Surveyed) -> range:
-    return range(rows[0][0], rows[-1][0] + 1)
-
-
-def _axis(rows: Surveyed) -> tuple[dict[int, Survey], list[Period]]:
-    years = dict(rows)
-    return years, [Period(year_name(at), firms(years[at].total.firms) if at in years else "") for at in _span(rows)]
+def _index_chart(chain: Chain, prices: Prices) -> Chart:
+    years = range(chain.first, chain.last + 1)
+    periods, current = [Period(year_name(at)) for at in years], [chain.index(at) for at in years]
+    real = [prices.in_real_terms(chain.index(at) - 100, chain.first, at) for at in years]
+    title = _("Index, %(year)s = 100") % {"year": year_name(chain.first)}
+    if all(change is None for change in real[1:]):
+        return Chart(_("%(unit)s, current prices") % {"unit": title}, periods, Series(current))
+    constant = [None if change is None else 100 + change for change in real]
+    return Chart(title, periods, Series(constant, _("Constant prices")), Series(current, _("Current prices")))

@@ -30,7 +30,7 @@ def verdict_card(results: Results) -> dict[str, Any] | None:
     earlier = answered.get(latest.year - 1)
     before = {row.question: row for row in earlier.verdict} if earlier else {}
     return {
-        "heading": _heading(latest.verdict),
+        "heading": verdict_heading(latest.verdict),
         "year": year_name(latest.year),
         "has_earlier": bool(before),
         "has_hidden": any(None in (row.agree, row.neutral, row.disagree) for row in latest.verdict),
@@ -40,7 +40,14 @@ def verdict_card(results: Results) -> dict[str, Any] | None:
     }
 
 
-def _heading(rows: list[Tally]) -> str:
+def verdict_heading(rows: list[Tally]) -> str:
+    """No statement is called the best or the worst while an earlier release's suppression hides another's share."""
+    if any(row.agree is None for row in rows):
+        return _("Some shares are hidden, so the statements are not ranked")
+    return best_and_worst(rows)
+
+
+def best_and_worst(rows: list[Tally]) -> str:
     """The statements that the most and the fewest firms agree with."""
     ranked = sorted((Fraction(row.agree, row.firms), row.question) for row in rows if row.agree is not None)
     if not ranked:

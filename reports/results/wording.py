@@ -5,7 +5,7 @@ from fractions import Fraction
 from functools import cached_property
 
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext
 
 from core.charts.bars import Number
 from core.charts.trends import Label, Period, Series, Values, column_chart, line_chart, whole_number
@@ -50,7 +50,8 @@ class Chart:
 class Card:
     """A chart under its finding.
 
-    ``trend``: what the heading states, if it is a sound comparison. ``longer``: the totals' trend over more years.
+    ``trend``: what the heading states, if it is a sound comparison. ``longer``: another period's, where it differs.
+    ``steps``: each year's name and change, for a figure that has no chart.
     """
 
     key: str
@@ -61,6 +62,16 @@ class Card:
     trend: Trend | None = None
     is_sample: bool = False
     longer: Trend | None = None
+    steps: tuple[tuple[str, int | None], ...] = ()
+
+    @property
+    def bars(self) -> list[tuple[str, str, Fraction | None, bool]]:
+        """For each step: its year, its change in words, the length of its bar in percent, and whether it is a fall."""
+        most = max((abs(step or 0) for _year, step in self.steps), default=0) or 1
+        return [
+            (year, more_or_fewer(step), None if step is None else Fraction(100 * abs(step), most), (step or 0) < 0)
+            for year, step in self.steps
+        ]
 
     @cached_property
     def chart(self) -> str:
@@ -85,6 +96,20 @@ def moved(percent: Number) -> str:
     """“rose 10%”, “fell 31%” or “did not change”."""
     phrases = {1: _("rose %(percent)s"), -1: _("fell %(percent)s"), 0: _("did not change")}
     return phrases[direction(percent)] % {"percent": whole_percent(abs(Fraction(percent)))}
+
+
+def more_or_fewer(jobs: int | None) -> str:
+    if not jobs:
+        return _("No data") if jobs is None else _("did not change")
+    text = pgettext("jobs", "%(count)s more") if jobs > 0 else pgettext("jobs", "%(count)s fewer")
+    return text % {"count": number(abs(jobs))}
+
+
+def during(first: int, last: int) -> str:
+    """When a change happened: “in 2024/25” for one step, otherwise “between 2021/22 and 2024/25”."""
+    if last == first + 1:
+        return pgettext("period of a change", "in %(year)s") % {"year": year_name(last)}
+    return _("between %(first)s and %(last)s") % {"first": year_name(first), "last": year_name(last)}
 
 
 def firms(count: int) -> str:

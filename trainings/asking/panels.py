@@ -14,6 +14,11 @@ def feedback_panel(course, user):
     after, later = (shown(read[kind].get(course.pk)) for kind in (Kind.AFTER, Kind.FOLLOW_UP))
     kinds = [kind for kind, sums in ((Kind.AFTER, after), (Kind.FOLLOW_UP, later)) if sums]
     context = panel_context(after, later) | {"comments": comments_of(course, user, kinds)}
+    context["unshown"] = [
+        (Kind(kind).label, count)
+        for kind in Kind
+        if (sums := read[kind].get(course.pk)) and (count := sums.withheld + (0 if sums.is_shown else sums.answers))
+    ]
     return {"template": "trainings/feedback_panel.html", "context": context}
 
 

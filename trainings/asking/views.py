@@ -13,6 +13,7 @@ from accounts.links import link_view
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from persian.text import normalise
+from trainings.feedback_period import is_closed
 from trainings.links import FEEDBACK, feedback_token, learner_token
 from trainings.models import CourseFeedback, Enrolment
 from trainings.models.feedback import GRADE
@@ -91,6 +92,8 @@ def feedback(request, link):
         if enrolment.state == Enrolment.State.COMPLETED and not enrolment.learner.wants_jobs:
             context["jobs_url"] = reverse("trainings:jobs_start", args=[learner_token(enrolment.learner)])
         return render(request, "trainings/feedback_done.html", context)
+    if is_closed(enrolment.course, kind):
+        return closed_form(request, _("Feedback on this course has closed."), form=FORMS[kind](), status=410)
     form = FORMS[kind](request.POST if request.method == "POST" else None)
     if form.is_valid() and keep(form, enrolment, kind):
         return redirect(f"{request.path}?new")

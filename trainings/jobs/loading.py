@@ -12,7 +12,7 @@ from members.models import Capability, Firm
 from post.models import Message, reference_to
 from trainings.models import Application, Learner, Vacancy
 from trainings.notices.jobs import letters_of
-from trainings.services.hires import publish_hires
+from trainings.services.hires import publish_due_hires
 
 State = Vacancy.State
 WRITER = {"email": files.text} | files.columns(Application, "text shows_courses?")
@@ -56,6 +56,7 @@ def load(data: Any, *, context: Any) -> None:
     )
     for place, row in rows:
         load_vacancy(place, row, loading)
+    publish_due_hires()
 
 
 def load_vacancy(place: Any, row: dict[str, Any], loading: Loading) -> None:
@@ -81,8 +82,6 @@ def load_vacancy(place: Any, row: dict[str, Any], loading: Loading) -> None:
     if vacancy.closed_on:
         way.append((State.CLOSED, noon(vacancy.closed_on)))
     loading.context.tell(vacancy, way, by=by)
-    if vacancy.closed_on:
-        publish_hires(closed_on=vacancy.closed_on, is_sample=True)
     for at, written in place.each(row, "people"):
         learner = at.find(written, "email", loading.learners)
         facts = {"vacancy": vacancy, "full_name": learner.full_name, "contact": learner.email, "is_sample": True}

@@ -13,25 +13,20 @@ from council.models import Cluster
 from persian.jalali import today
 from post.services import letter, written
 from post.tasks.failed_jobs import write_letters
+from trainings.feedback_period import HALF_A_YEAR, OPEN_FOR, asking_key
 from trainings.links import stop_token
 from trainings.message_kinds import FEEDBACK
 from trainings.models import Course, CourseFeedback, Enrolment
 
 Kind = CourseFeedback.Kind
-HALF_A_YEAR = dt.timedelta(days=182)
-STILL = dt.timedelta(days=30)  # a clock that stood still makes up for a month, not for years of loaded courses
 AT_A_TIME = 300  # letters of one run; the next run writes the next ones
-
-
-def asking_key(enrolment, kind):
-    return f"feedback/{enrolment.pk}/{kind}"
 
 
 def due_after(day):
     """Who got a result yesterday or in the month before and has not answered. «Yesterday» by the clock of Tehran."""
     ended = Enrolment.objects.filter(
         state__in=[Enrolment.State.COMPLETED, Enrolment.State.FAILED],
-        ended_at__gte=midnight(day - STILL),
+        ended_at__gte=midnight(day - OPEN_FOR),
         ended_at__lt=midnight(day),
     )
     return asked(ended, Kind.AFTER)
@@ -40,7 +35,9 @@ def due_after(day):
 def due_follow_up(day):
     """Who completed a course whose last day is half a year ago, or a little more, and has not answered."""
     last = day - HALF_A_YEAR
-    done = Enrolment.objects.filter(state=Enrolment.State.COMPLETED, course__ends_on__range=(last - STILL, last))
+    done = Enrolment.objects.filter(
+        state=Enrolment.State.COMPLETED, course__ends_on__gt=last - OPEN_FOR, course__ends_on__lte=last
+    )
     return asked(done, Kind.FOLLOW_UP)
 
 

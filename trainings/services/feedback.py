@@ -2,9 +2,13 @@
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.db.models import Count, Q
 from django.utils.translation import gettext as _
 
+from filing.services import record_change
+from post.tasks.failed_jobs import do_each
 from trainings.distributions import LEAST
+from trainings.feedback_period import is_closed
 from trainings.models import Course, CourseFeedback, Enrolment
 from trainings.services.places import lock_course
 
@@ -21,7 +25,7 @@ def may_answer(enrolment, kind):
 def receive_feedback(*, enrolment, kind, answers):
     """Keep the answers: (row, True), or (the first ones, False) when they were given already.
 
-    Raises ValidationError for answers that are not whole, or from somebody who was not in the course.
+    Raises ValidationError for answers that are not whole, too late, or from somebody who was not in the course.
     """
     if not may_answer(enrolment, kind):
         raise ValidationError(_("There are no questions for you about this course."), code="state")
@@ -39,11 +43,29 @@ def receive_feedback(*, enrolment, kind, answers):
 
 
 def save_in_batch(answer):
-    """Save an answer. If the course's sums are shown already, it counts only together with four more."""
-    course = lock_course(answer.enrolment.course)
-    answers = CourseFeedback.objects.filter(enrolment__course=course, kind=answer.kind)
-    answer.is_withheld = answers.published().count() >= LEAST
+    """Save an answer, withheld until all answers of its course and kind are published together."""
+    if is_closed(lock_course(answer.enrolment.course), answer.kind):
+        raise ValidationError(_("Feedback on this course has closed."), code="closed")
+    answer.is_withheld = True
     answer.save(force_insert=True)
-    withheld = answers.filter(is_withheld=True)
-    if withheld.count() >= LEAST:
-        withheld.update(is_withheld=False)
+
+
+def publish_due_feedback():
+    """Scheduled job: publish the feedback that has closed. One query if no answer is waiting.
+
+    Sums that an earlier release already showed take the rest only if it is at least five answers.
+    """
+    waiting = CourseFeedback.objects.filter(is_withheld=True).values("enrolment__course")
+    groups = CourseFeedback.objects.filter(enrolment__course__in=waiting).order_by().values("enrolment__course", "kind")
+    counted = groups.annotate(new=Count("pk", filter=Q(is_withheld=True)), old=Count("pk", filter=Q(is_withheld=False)))
+    safe = counted.filter(Q(new__gte=LEAST) | Q(new__gt=0, old__lt=LEAST))
+    courses = Course.objects.in_bulk([row["enrolment__course"] for row in safe])
+    periods = [(courses[row["enrolment__course"]], row["kind"]) for row in safe]
+    due = [period for period in periods if is_closed(*period)]
+    do_each("publication of feedback", due, lambda one: _publish(*one), name=lambda one: f"{one[0].slug}/{one[1]}")
+
+
+def _publish(course, kind):
+    answers = CourseFeedback.objects.filter(enrolment__course=lock_course(course), kind=kind, is_withheld=True)
+    if answers.update(is_withheld=False):
+        record_change(course, by=None, old="", new="feedback closed")  # cached yearly sums follow the audit log

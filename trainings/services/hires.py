@@ -1,14 +1,18 @@
-"""Publishing hires in batches, so that no change of a public sum reveals what one employer reported."""
+"""Publishing a year's hires, 90 days after its end. No sum, and no change of one, reveals an employer."""
 
 import datetime as dt
+from collections import defaultdict
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Count, Sum
+from django.db.models import Count, F, Max, Q, Sum
 
 from members.batching import releasable
-from persian.jalali import year_bounds, year_of
+from persian.jalali import today, year_bounds, year_of
+from post.tasks.failed_jobs import do_each
 from trainings.models import PublishedHires, Vacancy
+
+AFTER_YEAR_END = dt.timedelta(days=90)
 
 
 def lock_hires() -> None:
@@ -18,31 +22,51 @@ def lock_hires() -> None:
 
 @transaction.atomic
 def publish_hires(*, closed_on: dt.date, is_sample: bool = False) -> bool:
-    """Publish the pending outcomes and corrections of that day's year if they come from at least five employers.
+    """Publish that day's year if it is due and five employers reported. Later corrections need five employers too.
 
-    Sample vacancies form batches of their own: their figures are known, so they would hide nothing.
+    Sample vacancies are published separately: their figures are known, so they would hide nothing.
     """
+    if closed_on > _last_day_due():
+        return False
     lock_hires()
     closed = Vacancy.objects.filter(closed_on__range=year_bounds(year_of(closed_on)), is_sample=is_sample)
-    vacancies: list[Any] = list(closed.order_by("pk"))
-    sums = PublishedHires.objects.filter(vacancy__in=closed).values_list("vacancy")
-    published = {pk: rest for pk, *rest in sums.annotate(Count("pk"), Sum("taken_on"), Sum("from_course"))}
-    counted_on = max((vacancy.closed_on for vacancy in vacancies), default=closed_on)
-    pending = []
-    for vacancy in vacancies:
-        rows, taken_on, from_course = published.get(vacancy.pk, (0, 0, 0))
-        change = {
-            "offers": 0 if rows else 1,
-            "taken_on": vacancy.taken_on - taken_on,
-            "from_course": vacancy.from_course - from_course,
-        }
-        if any(change.values()):
-            pending.append(PublishedHires(vacancy=vacancy, counted_on=counted_on, **change))
-    batch = releasable(
-        pending, cells=figures_moved, source=lambda row: (row.vacancy.firm_id, row.vacancy.institution_id)
-    )
+    batch, counted_on = _safe(_unpublished(closed)), closed.aggregate(last=Max("closed_on"))["last"]
+    for row in batch:
+        row.counted_on = counted_on
     PublishedHires.objects.bulk_create(batch)
     return bool(batch)
+
+
+def publish_due_hires() -> None:
+    """Scheduled job. One query unless there is something to publish."""
+    years = defaultdict(list)
+    for row in _unpublished(Vacancy.objects.filter(closed_on__lte=_last_day_due())):
+        years[year_of(row.vacancy.closed_on), row.vacancy.is_sample].append(row)
+    due = [rows[0].vacancy for rows in years.values() if _safe(rows)]
+    do_each("publication of hires", due, lambda one: publish_hires(closed_on=one.closed_on, is_sample=one.is_sample))
+
+
+def _last_day_due() -> dt.date:
+    """The end of the latest year that ended at least 90 days ago."""
+    last: dt.date = year_bounds(year_of(today() - AFTER_YEAR_END + dt.timedelta(days=1)) - 1)[1]
+    return last
+
+
+def _unpublished(closed: Any) -> list[PublishedHires]:
+    """Unsaved rows for the outcomes and corrections that the public sums lack."""
+    vacancies = closed.annotate(
+        times=Count("published_hires"),
+        hired=F("taken_on") - Sum("published_hires__taken_on", default=0),
+        trained=F("from_course") - Sum("published_hires__from_course", default=0),
+    )
+    return [
+        PublishedHires(vacancy=one, offers=0 if one.times else 1, taken_on=one.hired, from_course=one.trained)
+        for one in vacancies.filter(~Q(times__gt=0, hired=0, trained=0)).order_by("pk")
+    ]
+
+
+def _safe(rows: list[PublishedHires]) -> list[PublishedHires]:
+    return releasable(rows, cells=figures_moved, source=lambda row: (row.vacancy.firm_id, row.vacancy.institution_id))
 
 
 def figures_moved(row: PublishedHires) -> list[str]:

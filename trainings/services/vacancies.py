@@ -22,7 +22,6 @@ from trainings.jobs.matching import fitting_learners
 from trainings.models import Learner, Vacancy
 from trainings.models.vacancy import offered_on
 from trainings.notices import jobs as notices
-from trainings.services.hires import lock_hires, publish_hires
 
 State = Vacancy.State
 LONGER = dt.timedelta(days=30)
@@ -134,7 +133,6 @@ def close_and_tell(
     *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: User
 ) -> tuple[Vacancy, Outcome]:
     """``close_vacancy()``, with what was queued. After a correction only those newly hired are notified."""
-    lock_hires()
     vacancy, people = lock_vacancy(vacancy), people or set()
     check_outcome(taken_on, from_course, len(people))
     learners_know = vacancy.state == State.CLOSED or vacancy.is_paused
@@ -150,7 +148,6 @@ def close_and_tell(
     ):
         rows.update(is_taken_on=is_taken_on)
     record_change(vacancy, by=by, old=old, new=State.CLOSED, why=f"{taken_on}/{from_course}")
-    publish_hires(closed_on=vacancy.closed_on, is_sample=vacancy.is_sample)
     if not learners_know and vacancy.last_day >= today():
         mark_revised(vacancy)
     applicants = vacancy.applications.originals()

@@ -5,30 +5,39 @@ from typing import Any
 
 from core.charts.trends import Series
 from documents.cells import quiet, stacked, strong
+from editions.outputs.report import released_cards
 from editions.outputs.report.parts import nothing, words
+from persian.jalali import year_name
 from persian.wording import gettext as _
 from reports.pages.price_note import price_note
 from reports.results import record_cards, survey_cards
 from reports.results.figures import Results
-from reports.results.verdict_card import verdict_card
-from reports.results.wording import Chart
+from reports.results.verdict_card import best_and_worst, verdict_heading
+from reports.results.wording import Card, Chart
 
 Block = dict[str, Any]
 MOST_PERIODS = 6  # labels that fit side by side
 
 
-def findings(results: Results) -> Iterator[Block]:
-    found = [*survey_cards.all_cards(results), record_cards.reach_card(results), record_cards.training_card(results)]
-    cards, verdict = [card for card in found if card], verdict_card(results)
+def year_cards(results: Results, *, as_released: bool) -> list[Card]:
+    """``as_released``: for a report that release 0.4.0 published."""
+    surveys = released_cards.all_cards(results) if as_released else survey_cards.all_cards(results)
+    cards = [*surveys, record_cards.reach_card(results), record_cards.training_card(results)]
+    if answered := [row for row in results.years if row.verdict]:
+        heading = (best_and_worst if as_released else verdict_heading)(answered[-1].verdict)
+        cards.append(Card("verdict", f"{_('Members’ verdict')} ({year_name(answered[-1].year)})", heading))
+    return [card for card in cards if card]
+
+
+def findings(results: Results, cards: list[Card]) -> Iterator[Block]:
     for card in cards:
-        text = stacked(quiet(card.topic), strong(card.heading), quiet(card.note))
+        steps = _("; ").join(f"{year}: {change}" for year, change, *_bar in card.bars)
+        text = stacked(quiet(card.topic), strong(card.heading), *map(quiet, filter(None, (steps, card.note))))
         has_trend = card.plot and known_periods(card.plot) > 1
         yield {"kind": "finding", "text": text, "chart": trend(card.plot)} if card.plot and has_trend else words(text)
-    if verdict:
-        yield words(stacked(quiet(f"{_('Members’ verdict')} ({verdict['year']})"), strong(verdict["heading"])))
     if results.surveyed:
         yield words(quiet(price_note({row.year: row.index for row in results.years if row.survey})))
-    if not cards and not verdict:
+    if not cards:
         yield nothing(_("No data"))
 
 

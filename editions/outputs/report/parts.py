@@ -1,7 +1,7 @@
 """Parts of the report that stand after the plans: what is behind, decisions, money, courses, firms, gaps, hand-over."""
 
 from core.governance import gettext as _
-from editions.labels import is_before_schema_5
+from editions.labels import awaits_survey, is_before_schema_5
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
@@ -223,6 +223,9 @@ def firms(reader, figures=firm_figures):
     yield heading(_("Firms and jobs"))
     if found is None:
         yield nothing(_("No firms have answered this year’s annual survey."))
+        return
+    if awaits_survey(reader.document):
+        yield nothing(_("The annual survey was still open, so its totals had not been published."))
         return
     if found["closed_on"]:
         yield words(_("The annual survey closed on %(day)s.") % {"day": reader.day(found["closed_on"])})

@@ -9,9 +9,10 @@ from django.utils.text import Truncator
 from actionplans.models import Indicator
 from documents.cells import Cell, beside, figure, quiet, stacked
 from editions.document.results import report_results
+from editions.labels import is_before_schema_6
 from editions.outputs.reader import Reader
 from editions.outputs.report import parts
-from editions.outputs.report.findings import Block, findings
+from editions.outputs.report.findings import Block, findings, year_cards
 from editions.outputs.report.parts import chapter, heading, nothing, table, words
 from editions.result_lines import Document
 from editions.told import late_plans
@@ -31,9 +32,10 @@ def summary(reader: Reader) -> Iterator[Block]:
         yield from part(reader)
     results = report_results(reader.document)
     yield chapter(_("What changed for firms"), new_page=len(results.years) > 1)
-    if lead := survey_cards.summary(survey_cards.all_cards(results), reader.words):
+    cards = year_cards(results, as_released=is_before_schema_6(reader.document))
+    if lead := survey_cards.summary(cards, reader.words):
         yield words(lead)
-    yield from findings(results)
+    yield from findings(results, cards)
     if results.surveyed:
         yield words(
             quiet(_("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."))
