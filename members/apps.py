@@ -24,12 +24,10 @@ class MembersConfig(AppConfig):
         from members.panels import desk_panels
         from members.queues import waiting_items
         from members.return_queues import waiting_items as return_items
-        from members.services import exports
+        from members.services import exports, snapshots, survey_closing
         from members.services.directory import republishing
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
-        from members.services.snapshots import publish_due_snapshots
-        from members.services.survey_closing import close_overdue_surveys
         from members.staff.overview import register_parts
         from members.start import firm_parts
         from post.tasks import clock
@@ -43,8 +41,8 @@ class MembersConfig(AppConfig):
         clock.register(gettext_noop("files of imports"), forget_files)
         clock.register(gettext_noop("files of exports"), exports.forget_files)
         clock.register(gettext_noop("yearly returns"), returns.remind)
-        clock.register(gettext_noop("survey snapshots"), publish_due_snapshots)
-        clock.register(gettext_noop("closing of surveys"), close_overdue_surveys)
+        clock.register(gettext_noop("survey snapshots"), snapshots.publish_due_snapshots)
+        clock.register(gettext_noop("closing of surveys"), survey_closing.close_overdue_surveys)
         clock.register_work(gettext_noop("imports of firms"), run_waiting)
         clock.register_work(gettext_noop("exports of lists"), exports.run_waiting)
         lists.register(firms.FIRMS, lists.Kind("members.export_firm", _("Firms"), firms.open_firms))

@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from members.models import Firm, ReviewReason
-from members.services.snapshots import publish_due_snapshots
+from members.services.returns import close_round
 from post.models import Message
 from tests import build
 from tests.browser.buttons import press
@@ -116,11 +116,10 @@ def test_a_firm_is_asked_approved_found_renamed_and_counted(visit, as_person, of
     phone.select_option("[name=sales_band]", "1_to_10")
     press(phone, "#return button")
     phone.wait_for_selector(".notice--good")
-    publish_due_snapshots()
     assert "۱۱۵" in jobs(visitor)  # one more firm moves nothing
     for _number in range(4):
         build_firms.firm_return(is_published=False, staff=10)
-    publish_due_snapshots()
+    close_round(return_round=build_firms.return_round(), by=None)
     assert "۱۷۰" in jobs(visitor)  # 115, the 15 of this firm and the 40 of the others
 
 

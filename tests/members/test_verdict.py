@@ -1,4 +1,4 @@
-"""The members' verdict is counted in batches, and nobody sees how a single firm answered."""
+"""The members' verdict is counted once, at closing, and nobody sees how a single firm answered."""
 
 import pytest
 from django.urls import reverse
@@ -9,8 +9,7 @@ from members.models import Firm, FirmReturn, ReturnRound, VerdictBallot
 from members.services.merging import merge_firms
 from members.services.returns import close_round
 from members.services.verdict import count_verdict, record_verdict
-from members.verdict import Tally, tallies
-from post.tasks import clock
+from members.verdict import Tally, verdict_of
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of, edit, messages_of, url
 
@@ -26,8 +25,7 @@ def answer(*answers, question="heard", **fields):
 
 
 def published():
-    clock.jobs()["survey snapshots"]()
-    return tallies(ReturnRound.objects.get().verdict)
+    return verdict_of(close_round(return_round=ReturnRound.objects.get(), by=None))
 
 
 @pytest.fixture
@@ -62,34 +60,34 @@ def test_a_refused_form_keeps_the_answers_and_saves_nothing(client, form_page, m
     assert not FirmReturn.objects.exists()
 
 
-def test_a_counted_answer_is_erased_and_not_asked_again(client, form_page):
-    client.post(form_page, FIGURES | {"verdict-heard": "disagree"})
-    answer("disagree", "disagree", "agree", "agree", "agree")
-    assert published() == [Tally("heard", 6, 3, 0, 3)]
+def test_question_counted_by_an_earlier_release_is_not_asked_again(client, form_page):
+    VerdictBallot.objects.create(round=ReturnRound.objects.get(), firm=Firm.objects.get(), counted=["heard"])
 
     client.post(form_page, FIGURES | {"verdict-heard": "agree"})
 
     page = client.get(form_page).text
-    assert ("verdict-heard" in page, "verdict-skills" in page) == (False, True)
-    assert [ballot.pending for ballot in VerdictBallot.objects.all()] == [{}] * 6
+    assert "verdict-heard" not in page
+    assert "verdict-skills" in page
+    assert VerdictBallot.objects.get().pending == {}
 
 
-def test_each_question_moves_only_by_five_new_firms():
-    first = answer(*["agree"] * 4)
-    answer("agree", question="skills")
-    assert published() == []
-    first += answer("agree")
-    assert published() == [Tally("heard", 5, 5, 0, 0)]
-
-    for firm in first:
-        record_verdict(firm=firm, return_round=build_firms.return_round(), answers={"heard": "disagree"})
+def test_every_answer_is_counted_at_closing():
+    answer(*["agree"] * 5)
+    count_verdict(ReturnRound.objects.get())
+    assert ReturnRound.objects.get().verdict == {}
     answer(*["disagree"] * 4)
-    assert published() == [Tally("heard", 5, 5, 0, 0)]
-    answer("disagree")
-    assert published() == [Tally("heard", 10, 5, 0, 5)]
+
+    assert published() == [Tally("heard", 9, 5, 0, 4)]
 
 
-def test_closing_counts_a_last_batch_and_discards_what_is_too_few(staff):
+def test_loaded_counts_wait_for_closing():
+    survey = build_firms.return_round(verdict={"heard": {"agree": 24, "neutral": 1}}, is_verdict_whole=True)
+
+    assert verdict_of(survey) == []
+    assert published() == [Tally("heard", 25, 24, 1, 0)]
+
+
+def test_closing_discards_a_question_with_too_few_answers(staff):
     firms = answer(*["agree"] * 5) + answer("disagree", question="skills")
 
     survey = close_round(return_round=build_firms.return_round(), by=staff)
@@ -106,12 +104,6 @@ def test_sample_firms_do_not_fill_a_real_batch():
     assert published() == []
 
 
-def test_a_small_count_is_hidden_with_the_next_smallest():
-    counts = {"heard": {"agree": 20, "neutral": 6, "disagree": 1}, "skills": {"agree": 4}}
-
-    assert tallies(counts) == [Tally("heard", 27, 20, None, None)]
-
-
 def test_staff_see_the_public_totals_and_cannot_answer_for_a_firm(client, staff):
     firms = answer(*["agree"] * 6, "neutral", "neutral", "neutral", "disagree")
     published()
@@ -120,13 +112,13 @@ def test_staff_see_the_public_totals_and_cannot_answer_for_a_firm(client, staff)
     survey = client.get(reverse("admin:members_returnround_change", args=[ReturnRound.objects.get().pk]))
     entry = client.get(reverse("admin:members_firm_survey", args=[firms[0].pk, 1403]))
 
-    assert [counts for _statement, counts in survey.context["verdict"]] == [[10, 6, None, None]]
+    assert [counts for _statement, counts in survey.context["verdict"]] == [[10, 6, 3, 1]]
     assert (entry.status_code, "verdict-" in entry.text) == (200, False)
 
 
 def test_a_merged_firm_is_not_counted_again(staff):
     counted = answer(*["agree"] * 5)
-    count_verdict(build_firms.return_round())
+    VerdictBallot.objects.update(pending={}, counted=["heard"])
     (keep,) = answer("disagree")
 
     merge_firms(keep=keep, duplicate=counted[0], by=staff)

@@ -11,8 +11,7 @@ from django.db import transaction
 from actionplans.measures import with_live
 from actionplans.models import Indicator
 from filing.models import StateChange
-from members.services.returns import file_return
-from members.services.snapshots import publish_due_snapshots
+from members.services.returns import close_round, file_return
 from reports import courses_kept, people_counts
 from reports.measures import MEASURES, TRAINED
 from reports.reading import ended_courses, read_years
@@ -25,6 +24,7 @@ from trainings.distributions import Kind, read_distributions, summed
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, SessionAttendance
 from trainings.services.certificates import issue_batch, revoke_certificate
 from trainings.services.courses import close_course
+from trainings.services.feedback import publish_due_feedback
 
 pytestmark = pytest.mark.django_db
 SEEDS = range(2)
@@ -234,19 +234,32 @@ def test_a_year_whose_days_change_counts_other_courses(reads, year):
     assert shown().courses == 0
 
 
-def test_jobs_come_from_the_sums_of_the_returns_and_are_hidden_below_five(year, staff, django_assert_num_queries):
+def test_jobs_come_from_the_sums_of_the_returns_and_wait_for_closing(year, staff, django_assert_num_queries):
     build.indicator(year.one, measure="jobs")
     assert shown().counted[0]["live"] is None
     called, counts = build_firms.return_round(year.one.year), []
     for people in (5, 8, 20, 30, 40):
         figures = build_firms.figures(people, women=0, graduates=0)
         file_return(firm=build_firms.firm(), return_round=called, figures=figures, by=staff)
-        publish_due_snapshots()
+        if people == 40:
+            close_round(return_round=called, by=staff)
         with django_assert_num_queries(2):
             counts.append(shown().counted[0]["live"])
 
     assert counts == [None, None, None, None, 103]
     assert with_live(Indicator.objects.filter(measure="jobs")).get().live == 103
+
+
+def test_published_feedback_reaches_cached_sums(year):
+    course = held(year.one, (7, 1))
+    for _person in range(5):
+        answer(came(course), 4)
+    CourseFeedback.objects.update(is_withheld=True)
+    assert shown().grade_4 == 0
+
+    publish_due_feedback()
+
+    assert shown().grade_4 == 5
 
 
 def test_half_a_hundredth_of_a_percent_is_rounded_up_as_the_databases_do():

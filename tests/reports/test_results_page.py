@@ -50,7 +50,9 @@ def test_equal_sales_with_an_index_of_100_and_145_are_a_fall(client, equal_sales
     assert "At current prices the amount did not change, while prices rose 45%." in page
     assert "10 of 10 firms responded for 2024/25 (100%)" in page
     assert "Change is not proof of impact" in page
-    assert "فروش استانی بنگاه‌های یکسان در سال ۱۴۰۳ به قیمت ثابت ۳۱" in client.get("/results/").text
+    assert (
+        "در سال ۱۴۰۳، فروش استانی بنگاه‌های پاسخ‌دهنده در دو سال متوالی به قیمت ثابت ۳۱" in client.get("/results/").text
+    )
 
 
 def test_without_an_index_the_page_says_so(client, equal_sales):
@@ -91,11 +93,11 @@ def test_new_firms_are_not_growth(client):
 
     found = headings(client)
 
-    assert found["jobs"] == "The same firms employed as many people in 2024/25 as the year before"
+    assert found["jobs"] == "Employment in the same firms did not change in 2024/25"
     assert found["local_sales"] == "The same firms’ local sales did not change in real terms in 2024/25"
 
 
-def test_totals_are_compared_and_called_so_where_the_same_firms_would_expose_a_newcomer(client):
+def test_totals_are_levels_where_the_same_firms_would_expose_a_newcomer(client):
     same = members(9)
     survey(1402, same, local_sales=BILLION)
     survey(1403, same + members(1), local_sales=BILLION)
@@ -104,8 +106,29 @@ def test_totals_are_compared_and_called_so_where_the_same_firms_would_expose_a_n
 
     found = headings(client)
 
-    assert found["jobs"] == "Reported jobs rose 11% between 2023/24 and 2024/25"
-    assert found["local_sales"] == "Reported local sales fell 23% in real terms between 2023/24 and 2024/25"
+    assert found["jobs"] == "Responding firms employed 100 people in 2024/25"
+    assert found["local_sales"] == "Firms reported local sales of 10 billion rials in 2024/25"
+    assert [card.chart for card in client.get(PAGE).context["cards"]] == [""] * 3
+
+
+def test_absent_large_firms_are_no_loss(client):
+    firms, largest = members(12), members(3)
+    for year, staff in ((1401, 10), (1402, 11), (1403, 12)):
+        for firm in largest if year < 1403 else ():
+            build_firms.firm_return(firm, build.year(year), is_published=False, staff=100)
+        survey(year, firms, staff=staff)
+
+    page = client.get(PAGE)
+
+    assert page.context["lead"] == "In 2024/25, member firms added jobs."
+    assert "The same firms added 24 jobs between 2022/23 and 2024/25." in page.text
+    assert "144 people in 2024/25. This total covers 12 of 15 firms (80%)." in page.text
+
+
+def test_one_dissenter_hides_nothing(client):
+    survey(1403, members(5), verdict=["agree"] * 4 + ["disagree"])
+
+    assert client.get(PAGE).context["verdict"]["heading"].startswith("80% of firms say membership is worth")
 
 
 def test_a_survey_that_few_have_answered_so_far_is_no_fall(client):

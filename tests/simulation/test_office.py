@@ -46,7 +46,7 @@ def test_the_ledger_holds_through_a_cancellation_and_the_undoing_of_an_import(db
 def test_verdict(db):
     statistics = simulate(Verdict)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
-    assert {"a later batch was counted", "a firm with waiting answers was merged"} <= set(statistics.reached)
+    assert {"a question was counted", "a firm with waiting answers was merged"} <= set(statistics.reached)
 
 
 def test_a_merge_with_a_newer_record_does_not_start_the_reminders_again(db):

@@ -4,6 +4,7 @@ import datetime as dt
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
@@ -19,7 +20,9 @@ from tests.trainings.certifying import ended_course, taught
 from trainings.asking.panels import feedback_panel
 from trainings.asking.views import ask, feedback_token
 from trainings.distributions import Kind, read_distributions, shown, summed
+from trainings.message_kinds import has_not_answered
 from trainings.models import Course, CourseFeedback, Enrolment
+from trainings.services.feedback import publish_due_feedback, receive_feedback
 from trainings.services.learners import erase_learner
 
 pytestmark = pytest.mark.django_db
@@ -117,7 +120,7 @@ def test_forged_and_old_links_and_those_of_removed_people_open_nothing(client):
 
     assert client.get(changed).status_code == 404
     assert client.get("/en/trainings/feedback/x/").status_code == 404
-    for days, status in ((182, 200), (184, 410)):
+    for days, status in ((20, 200), (32, 410), (184, 410)):
         with time_machine.travel(timezone.now() + dt.timedelta(days=days)):
             assert client.get(path).status_code == status
     erase_learner(learner=enrolment.learner, by=None)
@@ -306,16 +309,61 @@ def test_what_was_written_half_a_year_later_is_read_too(cast):
     assert feedback_panel(course, cast["facilitator"])["context"]["comments"] == ["در کار به دردم خورد"] * 5
 
 
-@pytest.mark.parametrize(("kind", "typed"), [(Kind.AFTER, GOOD), (Kind.FOLLOW_UP, {"use": "never", "effect": "job"})])
-def test_the_public_sums_move_five_answers_at_a_time(client, kind, typed):
-    course, counts = ended_course(), []
-    for _person in range(11):
-        client.post(sheet(taught(course), kind), typed)
-        panel = client.get(f"/en/trainings/{course.slug}/").context["panel"]
-        sums = panel["after" if kind == Kind.AFTER else "later"]
-        counts.append(sums and sums["answers"])
+def days_later(days):
+    return time_machine.travel(timezone.now() + dt.timedelta(days=days))
 
-    assert counts == [None] * 4 + [5] * 5 + [10, 10]
+
+def published_after(days):
+    with days_later(days):
+        publish_due_feedback()
+    return CourseFeedback.objects.published().count()
+
+
+def test_follow_up_has_its_own_period(client):
+    course = ended_course()
+    for _person in range(7):
+        client.post(sheet(taught(course), Kind.FOLLOW_UP), {"use": "never", "effect": "job"})
+
+    assert published_after(182 - 7 + 29) == 0
+    assert published_after(182 - 7 + 30) == 7
+
+
+def test_late_invitation_gets_30_days(client):
+    course = ended_course()
+    client.post(sheet(taught(course)), GOOD)
+    taught(course)
+    Enrolment.objects.update(ended_at=timezone.now())
+    with days_later(10):
+        ask()
+
+    assert published_after(39) == 0
+    assert published_after(40) == 1
+    with days_later(40):
+        assert not has_not_answered(letters().get())
+
+
+def test_late_answer_is_refused(client):
+    enrolment = taught(ended_course())
+
+    with days_later(32):
+        page = client.post(sheet(enrolment), GOOD)
+        with pytest.raises(ValidationError) as refusal:
+            receive_feedback(enrolment=enrolment, kind=Kind.AFTER, answers=GOOD)
+
+    assert "Feedback on this course has closed." in page.text
+    assert GOOD["comment"] in page.text
+    assert refusal.value.code == "closed"
+
+
+@pytest.mark.parametrize(("earlier", "later", "published"), [(4, 2, 6), (5, 4, 5), (5, 6, 11)])
+def test_sums_of_an_earlier_release_take_five_or_none(client, earlier, later, published):
+    course = ended_course()
+    for _person in range(earlier):
+        answered(course, (5, 5, 5, 5, 5))
+    for _person in range(later):
+        client.post(sheet(taught(course)), GOOD)
+
+    assert published_after(32) == published
 
 
 def test_a_withheld_answer_is_in_no_indicator_or_yearly_page_and_its_comment_is_not_shown(client, facilitator):
@@ -326,9 +374,9 @@ def test_a_withheld_answer_is_in_no_indicator_or_yearly_page_and_its_comment_is_
     )
     indicator = build.indicator(year.one, number=50, measure="satisfaction")
     for _person in range(5):
-        client.post(sheet(taught(course)), GOOD | {"overall": "5", "comment": ""})
+        answered(course, (5, 5, 5, 5, 5))
 
-    client.post(sheet(taught(course)), GOOD)
+    CourseFeedback.objects.create(enrolment=taught(course), kind=Kind.AFTER, is_withheld=True, **GOOD)
 
     assert with_live(Indicator.objects.filter(pk=indicator.pk)).get().live == 100
     assert KEPT.of([year.one.year])[0].opinions[Kind.AFTER].answers == 5

@@ -15,6 +15,7 @@ from tests import build
 from tests.reports.build_year import small_year
 from tests.trainings import build_jobs
 from trainings.models import Application, Vacancy
+from trainings.services.hires import publish_due_hires, publish_hires
 
 pytestmark = pytest.mark.django_db
 
@@ -97,12 +98,13 @@ def plan():
 
 
 def public_sums(last):
-    """Both indicators and their breakdown, up to that day."""
+    """Both indicators and their breakdown, up to that day, after the scheduler has run."""
+    publish_due_hires()
     rows = with_live(Indicator.objects.filter(measure__startswith="taken-on"), last).order_by("number")
     return [row.live for row in rows], breakdown_of(rows[0], last)[1]
 
 
-def test_hires_become_public_five_employers_at_a_time(plan):
+def test_hires_need_five_employers(plan):
     first, last = plan.year.start, plan.year.end
     firm = closed(first, 3, 1).firm
     for _other in range(3):
@@ -123,6 +125,7 @@ def test_hires_become_public_five_employers_at_a_time(plan):
 def test_a_correction_of_hires_waits_for_a_batch(plan):
     last = plan.year.end
     vacancies = [closed(last) for _firm in range(5)]
+    publish_due_hires()
     for vacancy in vacancies[1:]:
         report(vacancy, 1)
 
@@ -132,6 +135,13 @@ def test_a_correction_of_hires_waits_for_a_batch(plan):
     for _firm in range(5):
         closed(last)
     assert public_sums(last) == ([13, 0], [[10, 13, 0]])
+
+
+def test_running_year_is_not_published():
+    for _firm in range(5):
+        closed(today())
+
+    assert not publish_hires(closed_on=today())
 
 
 def test_the_upgrade_publishes_stored_hires_in_batches(plan):

@@ -95,6 +95,7 @@ def test_closed_years_have_a_published_report_and_a_closed_survey(settings, live
 
     for found in (published, surveys):
         assert sorted(found.values_list("year__year", "is_sample")) == [(1403, True), (1404, True)]
+    assert all(0.55 < survey.response_count / survey.asked < 0.85 for survey in ReturnRound.objects.all())
     call_command("verify_editions")
 
 
@@ -145,7 +146,10 @@ def test_pages_api_and_files_give_the_same_figures(client, settings, live_media)
     findings = [results["lead"], results["prices"], results["verdict"]["heading"]]
     findings += [text for card in (*results["cards"], *results["records"]) for text in (card.heading, card.note)]
     closing = [text_at(client, f"/progress/closing-report.{ending}") for ending in ("pdf", "docx")]
-    assert [missing(findings, text) for text in (*closing, pdf, word)] == [[]] * 4
+    assert [missing(findings, text) for text in (pdf, word)] == [[]] * 2
+    added = sum(row["jobs_added"] or 0 for row in client.get("/api/v1/results").json()["rows"])
+    overall = [f"The same firms added {added} jobs between 2022/23 and 2025/26", results["prices"]]
+    assert [missing(overall, text) for text in closing] == [[]] * 2
 
 
 def test_something_waits_for_each_role_and_the_data_checks_find_nothing():

@@ -4,7 +4,7 @@ import datetime as dt
 import re
 from collections import Counter, defaultdict
 
-from members.models import Firm, VerdictBallot
+from members.models import Firm, ReturnRound, VerdictBallot
 from members.services.returns import close_round, open_round
 from members.verdict import Answer, Question
 from tests import build
@@ -12,19 +12,19 @@ from tests.members import build_firms
 from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import Member, Office, url
 
-BATCH, FEWEST_SHOWN = 5, 3
+FEWEST = 5
 FIGURES = {"women": 0, "graduates": 0, "sales_band": "under_1", "exports": 0, "local_sales": 0}
 
 
 class Verdict(Office):
-    """``pending`` holds each question's answers by firm, ``counted`` its firms, and ``totals`` the answers by year."""
+    """``pending`` holds each question's answers by firm, and ``totals`` the counted answers by year."""
 
     history_length = 70
     seeds = (1,)
 
     def set_up(self):
         self.survey, self.totals, self.links = None, {}, {}
-        self.pending, self.counted = defaultdict(dict), defaultdict(set)
+        self.pending, self.warned_on = defaultdict(dict), None
         super().set_up()
         build_firms.allow_producers()
         for _ in range(13):
@@ -37,7 +37,7 @@ class Verdict(Office):
 
     def answer(self, firm, form, more=None):
         offered = [question for question in Question.values if f"verdict-{question}" in form.names]
-        assert offered == [question for question in Question.values if firm not in self.counted[question]]
+        assert offered == Question.values
         chosen = {question: self.pick([*Answer.values, "agree", "none"]) for question in self.some(offered, 4)}
         self.note(f"{firm}: {chosen}")
         self.send(form, {f"verdict-{question}": answer for question, answer in chosen.items()} | (more or {}))
@@ -47,28 +47,29 @@ class Verdict(Office):
 
     def count(self):
         for question, answers in self.pending.items():
-            if len(answers) >= BATCH:
-                self.reach("a later batch was counted" if self.counted[question] else "a batch was counted")
+            if len(answers) >= FEWEST:
+                self.reach("a question was counted")
                 self.totals[self.survey.year.year][question].update(answers.values())
-                self.counted[question] |= set(answers)
-                answers.clear()
+        assert not VerdictBallot.objects.exists()
+        self.survey, self.pending, self.warned_on, self.links = None, defaultdict(dict), None, {}
 
     def run_scheduler(self):
         super().run_scheduler()
-        self.count()
+        if self.survey and (self.today - self.survey.due_on).days >= 16:
+            self.warned_on = self.warned_on or self.today
+            if (self.today - self.warned_on).days >= 14:
+                self.reach("a survey closed by itself")
+                self.count()
+        assert ReturnRound.objects.open().first() == self.survey
 
     def on_merged(self, keep, duplicate):
         super().on_merged(keep, duplicate)
         self.links.pop(duplicate, None)
         for question in Question.values:
-            pending, counted = self.pending[question], self.counted[question]
+            pending = self.pending[question]
             if duplicate in pending:
                 pending.setdefault(keep, pending.pop(duplicate))
                 self.reach("a firm with waiting answers was merged")
-            if duplicate in counted:
-                counted.add(keep)
-            if keep in counted:
-                pending.pop(keep, None)
 
     def on_sent(self, sent):
         if found := re.search(r"\S+/opinion/\S+", sent.message.body):
@@ -83,11 +84,9 @@ class Verdict(Office):
 
     @action(weight=1.5)
     def close_survey(self):
-        self.require(self.survey and any(len(firms) >= 2 * BATCH for firms in self.counted.values()))
+        self.require(self.survey and any(len(firms) >= FEWEST for firms in self.pending.values()))
         close_round(return_round=self.survey, by=self.secretary)
         self.count()
-        assert not VerdictBallot.objects.exists()
-        self.survey, self.pending, self.counted, self.links = None, defaultdict(dict), defaultdict(set), {}
         self.reach("a survey was closed")
 
     @action(weight=8)
@@ -115,6 +114,4 @@ class Verdict(Office):
                 given, row = totals[question], rows[year]
                 assert row[f"{question}_firms"] == (given.total() or None), (year, question)
                 shown = {answer: row[f"{question}_{answer}"] for answer in Answer.values}
-                assert all(count in (None, given[answer]) for answer, count in shown.items()), (shown, given)
-                assert not any(0 < count < FEWEST_SHOWN for count in shown.values() if count), shown
-                assert list(shown.values()).count(None) != 1, f"The hidden count can be worked out: {shown}"
+                assert shown == {answer: given[answer] if given else None for answer in Answer.values}

@@ -256,12 +256,14 @@ class MemberActions:
             returns.close_round(return_round=survey, by=self.secretary.user)
 
     def watch_public_total(self):
-        """The public total moves only after five firms have changed, or a difference would reveal a firm's figures."""
+        """The public total appears once, at closing, and needs five firms."""
         if not self.unpublished:
             return
         rows = self.as_visitor().open("/api/v1/firm-returns").json()["rows"]
         total = next((row["staff"] for row in rows if row["table"] == "total"), None)
         if total != self.public_total:
             assert len(self.unpublished) >= 5, f"The total went from {self.public_total} to {total}: {self.unpublished}"
-            self.reach("survey sums were corrected" if self.public_total else "survey sums were published")
+            assert not self.public_total, "The total was published twice."
+            assert not ReturnRound.objects.open().exists(), "The total of an open survey is public."
+            self.reach("survey sums were published")
             self.public_total, self.unpublished = total, set()
