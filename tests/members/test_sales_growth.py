@@ -59,7 +59,7 @@ def test_a_row_of_an_older_annual_report_cannot_be_used_to_single_out_a_newcomer
     survey(1403, dict.fromkeys(same + firms(1), 1100), staff=60)
     assert growth() == {"local_sales": "10.0"}
     row = ReturnRound.objects.get(year__year=1403)
-    row.published["money_moves"], row.sales_growth = {"local_sales": row.published["moves"]}, None
+    row.published["money_moves"], row.sales_growth = {"local_sales": {"size/small": [1]}}, None
     row.save()
 
     clock.jobs()["survey snapshots"]()

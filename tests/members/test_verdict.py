@@ -106,11 +106,11 @@ def test_sample_firms_do_not_fill_a_real_batch():
 
 def test_staff_see_the_public_totals_and_cannot_answer_for_a_firm(client, staff):
     firms = answer(*["agree"] * 6, "neutral", "neutral", "neutral", "disagree")
-    published()
     client.force_login(staff)
+    entry = client.get(reverse("admin:members_firm_survey", args=[firms[0].pk, 1403]))
+    published()
 
     survey = client.get(reverse("admin:members_returnround_change", args=[ReturnRound.objects.get().pk]))
-    entry = client.get(reverse("admin:members_firm_survey", args=[firms[0].pk, 1403]))
 
     assert [counts for _statement, counts in survey.context["verdict"]] == [[10, 6, 3, 1]]
     assert (entry.status_code, "verdict-" in entry.text) == (200, False)

@@ -250,10 +250,10 @@ def test_jobs_come_from_the_sums_of_the_returns_and_wait_for_closing(year, staff
     assert with_live(Indicator.objects.filter(measure="jobs")).get().live == 103
 
 
-def test_published_feedback_reaches_cached_sums(year):
-    course = held(year.one, (7, 1))
-    for _person in range(5):
-        answer(came(course), 4)
+def test_published_feedback_reaches_cached_sums(reads, year, by):
+    for place in held(year.one, by, [(None, None, 2)] * 5).enrolments.all():
+        answer(place, 4)
+    Enrolment.objects.update(ended_at="2024-07-10T12:00Z")
     CourseFeedback.objects.update(is_withheld=True)
     assert shown().grade_4 == 0
 

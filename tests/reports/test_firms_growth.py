@@ -5,6 +5,7 @@ import pytest
 from members.models import ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew
+from members.services.returns import close_round
 from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year
@@ -65,10 +66,11 @@ def test_corrections_on_both_sides_move_the_growth(staff):
         assert opened.growth == grown_anew(opened) == [1, growth, 0, 0]
 
 
-def test_under_five_firms_nothing_is_shown_not_even_how_many(client):
+def test_under_five_firms_no_figure_is_shown(client):
     small_year()
     for _number in range(4):
         build_firms.firm_return(staff=77)
+    close_round(return_round=build_firms.return_round(), by=None)
 
     page, home = client.get(YEAR), client.get("/").content.decode()
 

@@ -24,10 +24,11 @@ def results(*changes):
     years = []
     for step, change in enumerate((None, *changes)):
         growth = {} if change is None else {"local_sales": Decimal(change)}
-        survey = Survey(Sums(firms=10, staff=500 - 100 * step, local_sales=1000), 14, False, change, growth)
+        total = Sums(firms=10, staff=500 - 100 * step, local_sales=1000)
+        survey = Survey(total, asked=14, is_open=False, jobs_added=change, growth=growth)
         records = {"trained": 20 + 10 * step, "reached": 5 + step, "members": 20}
         verdict = [Tally("heard", 10, 5 + step, 5 - step, 0)]
-        years.append(YearResults(1400 + step, False, survey=survey, verdict=verdict, **records))
+        years.append(YearResults(1400 + step, is_running=False, survey=survey, verdict=verdict, **records))
     return Results(years, Prices({1400: Decimal(100), years[-1].year: Decimal(200)}))
 
 

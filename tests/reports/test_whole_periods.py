@@ -35,7 +35,7 @@ PEOPLE, MONEY = ("staff", "women", "graduates"), ("local_sales", "exports")
 
 class Calendar:
     def __init__(self, traveller, seed):
-        self.traveller, self.random, self.events = traveller, random.Random(seed), defaultdict(list)
+        self.traveller, self.random, self.events = traveller, random.Random(seed), defaultdict(list)  # noqa: S311
 
     def jump_to(self, day):
         self.traveller.shift(day - today())
@@ -106,7 +106,7 @@ def check_rows(client, year, given):
         inside = [
             one
             for firm, one in given.items()
-            if row["table"] == "total" or row["key"] in (size_of(one["staff"]), str(firm.sector.order))
+            if row["table"] == "total" or row["group"] in (size_of(one["staff"]), str(firm.sector.order))
         ]
         is_withheld = row["staff"] is None
         assert is_withheld or len(inside) not in (1, 2)
