@@ -45,6 +45,12 @@ def is_before_schema_6(document):
     return int(document["schema"].rpartition("/")[2]) < 6
 
 
+def awaits_survey(document):
+    """Whether the report lacks the survey's totals because they are published at closing."""
+    firms = document["firms"]
+    return bool(firms) and not (firms["closed_on"] or firms["total"] or is_before_schema_6(document))
+
+
 def names_of(document):
     """A context in which the governing body and the verifier are called as they were in the report."""
     return governance.using(governance.Names(**document.get("governance", {})))

@@ -19,6 +19,7 @@ from filing.services import record_changes
 from members.models import Capability, Firm
 from persian.jalali import today
 from post.models import Message, reference_to
+from trainings.feedback_period import OPEN_FOR, invitation_day
 from trainings.jobs import loading as jobs_part
 from trainings.models import (
     Certificate,
@@ -289,7 +290,8 @@ def take_feedback(people, course):
 
 def answer(one, kind, ends_on, days, **told):
     at = noon(ends_on + dt.timedelta(days=days))
-    return CourseFeedback(enrolment=one.enrolment, kind=kind, at=at, **told)
+    is_open = timezone.localdate() < invitation_day(kind, ends_on, ends_on) + OPEN_FOR
+    return CourseFeedback(enrolment=one.enrolment, kind=kind, at=at, is_withheld=is_open, **told)
 
 
 def remove_courses():

@@ -18,8 +18,11 @@ from editions.loading import remove_sample
 from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
 from editions.outputs.reader import Reader
+from editions.outputs.report import parts
+from editions.outputs.report.summary import summary
 from editions.outputs.tables import tables_of
 from editions.public.changes import change_rows
+from editions.result_lines import figure_lines
 from editions.services import publish_closing_report
 from editions.verifying import faults
 from filing.data_checks import open_findings
@@ -99,8 +102,8 @@ def test_an_annual_report_holds_and_shows_the_results(client, edition):
         "reach": {"reached": 6, "members": 10},
         "same_firms": {"jobs_added": 20, "local_sales_change": "100.00", "exports_change": None},
         "verdict": [
-            {"question": "worthwhile", "firms": 10, "agree": 7, "neutral": None, "disagree": None},
-            {"question": "customers", "firms": 10, "agree": None, "neutral": None, "disagree": 7},
+            {"question": "worthwhile", "firms": 10, "agree": 7, "neutral": 2, "disagree": 1},
+            {"question": "customers", "firms": 10, "agree": 1, "neutral": 2, "disagree": 7},
         ],
         "is_sample": False,
     }
@@ -127,14 +130,33 @@ def test_the_tables_give_rounded_amounts_and_no_data_for_what_is_withheld(editio
     found = tables(json.loads(edition.document))
 
     assert [row[:2] + row[4:] for row in found["Firms and jobs"]] == [
-        ["2023/24", "10", "14.5", "10", "No data", "No data"],
-        ["2024/25", "10", "20", "20", "No data", "No data"],
+        ["2023/24", "10 (100%)", "14.5", "10", "No data", "No data"],
+        ["2024/25", "10 (100%)", "20", "20", "No data", "No data"],
     ]
-    assert found["Change in the same firms"] == [["2024/25", "20", "+37.9", "+100.0", "No data", "No data"]]
+    assert found["Yearly change in the same firms"] == [["2024/25", "20", "+37.9", "+100.0", "No data", "No data"]]
     assert found["Money and progress by year"][0][2:5] == ["0", "4.32", "145"]
     assert [row[1:4] for row in found["Money and results by plan"]] == [["40.0", "4.32", "0"], ["No data"] * 3]
     assert found["The cluster’s reach"][1] == ["2024/25", "6", "10", "No data"]
-    assert found["Members’ verdict"][0] == ["Membership is worth our time", "10", "7", "hidden", "hidden"]
+    assert found["Members’ verdict"][0] == ["Membership is worth our time", "10", "7", "2", "1"]
+
+
+@pytest.mark.parametrize(("schema", "closing_format", "is_released"), [("5", 1, True), ("6", 2, False)])
+def test_only_released_reports_compare_totals(edition, schema, closing_format, is_released):
+    document, stored = json.loads(edition.document), closing_document(ClosingReport()) | {"format": closing_format}
+    document["schema"] = document["schema"][:-1] + schema
+
+    for language, released in (("en", "Reported jobs rose"), ("fa", "های یکسان")):
+        with translation.override(language):
+            assert (released in str([*Content([document], stored).blocks()])) == is_released
+            assert (released in str([*summary(Reader(document, language)), figure_lines(document)])) == is_released
+
+
+def test_report_says_that_the_survey_was_open(edition):
+    document = json.loads(edition.document)
+    document["firms"] |= {"closed_on": None, "total": None}
+
+    with translation.override("en"):
+        assert "was still open" in str([*parts.firms(Reader(document, "en"))])
 
 
 def test_after_a_change_of_base_it_still_says_what_the_results_page_says(client, edition):
