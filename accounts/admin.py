@@ -20,7 +20,7 @@ from accounts.editing import account_words, facts_of, following_roles, settle_ed
 from accounts.forms import GroupForm, PasswordByAdministratorForm, PseudonymiseForm, UserAddForm, UserForm
 from accounts.invitations import tell_appointed
 from accounts.models import User
-from accounts.personal_data import pseudonymise_user
+from accounts.personal_data import erasure_notices, pseudonymise_user
 from accounts.proof import proved_addresses
 from core.admin.admin import column
 from core.admin.pages import for_who_may
@@ -113,6 +113,7 @@ def user_pseudonymise(request, object_id):
     context = admin.site.each_context(request) | {
         "opts": User._meta,
         "title": _("Remove a person's data"),
+        "notices": erasure_notices([person]),
         "person": person,
         "form": form,
     }

@@ -23,6 +23,7 @@ from post.models import Message
 
 _erasers = {}
 _finders = {}
+_notices = {}
 
 
 def register(name, eraser):
@@ -37,6 +38,15 @@ def register(name, eraser):
 def register_addresses(name, finder):
     """``finder(user)`` gives the addresses that a room's rows know as this person's, before anything is taken out."""
     _finders[name] = finder
+
+
+def register_notice(name, provider):
+    """``provider(rows)`` gives a ``template`` and its values for the page that erases these rows, or None."""
+    _notices[name] = provider
+
+
+def erasure_notices(rows):
+    return [notice for provider in _notices.values() if (notice := provider(rows))]
 
 
 def addresses_of(user):

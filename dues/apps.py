@@ -8,16 +8,17 @@ class DuesConfig(AppConfig):
     verbose_name = _("Dues")
 
     def ready(self) -> None:
-        from accounts import waiting
+        from accounts import personal_data, waiting
         from actionplans import measures
         from council.panels import fee_panels
         from dues import erasing, merging, notifications, panels, services
         from dues.account import amounts_owed
         from dues.balances import paid_for
+        from dues.data_checks import UNPAID_COURSES
         from dues.joining import fee_panel
         from dues.measures import MEASURES
         from dues.models import Receipt
-        from filing import access
+        from filing import access, data_checks
         from members.desk import export
         from members.services.erasure import register_eraser
         from members.staff import registry
@@ -41,3 +42,6 @@ class DuesConfig(AppConfig):
         payments.register(paid_for)
         merging.register_rules()
         register_eraser(erasing.erase_receipts)
+        personal_data.register_notice("dues", erasing.ledger_notice)
+        erasing.register_blanks()
+        data_checks.register(UNPAID_COURSES)

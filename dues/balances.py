@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import BigIntegerField, Case, CharField, F, OuterRef, Q, Sum, When
 from django.db.models.functions import Cast, Coalesce, Greatest, Length, Power
 
+from accounts.current_user import AnyUser
 from core import modules
 from dues.models import Charge, FeeSchedule, Payment, PublishedPayment, sum_of
 from members.batching import LEAST_CHANGED
@@ -21,7 +22,7 @@ Subject = Charge | Enrolment
 
 @dataclass(frozen=True)
 class Account:
-    """A negative ``balance`` is a credit: the fee was lowered, or the learner withdrew, after it was paid."""
+    """A negative ``balance`` is a credit: too much was paid, or the fee fell after it was paid."""
 
     subject: Any
     fee: int
@@ -58,13 +59,26 @@ class Account:
 
     @property
     def is_called_off(self) -> bool:
-        """The learner withdrew or got no place, or the course was cancelled."""
-        subject = self.subject
-        return isinstance(subject, Enrolment) and (subject.state in Enrolment.OVER or subject.course.is_cancelled)
+        """The learner withdrew before attending or got no place, or the course was cancelled."""
+        row = self.subject
+        return isinstance(row, Enrolment) and (
+            row.course.is_cancelled or (row.state in Enrolment.OVER and not row.fee_stands)
+        )
+
+    @property
+    def is_recorded(self) -> bool:
+        return is_recorded(self.subject, self.payments)
+
+    @property
+    def waivable(self) -> int:
+        """After a late withdrawal even a paid fee can be waived, which makes it a refund due."""
+        row = self.subject
+        has_left = isinstance(row, Enrolment) and row.fee_stands and row.state not in OWES_COURSE_FEE
+        return max(self.fee - self.waived, 0) if has_left else self.outstanding
 
     @property
     def payable(self) -> int:
-        """The most that can be recorded as received. A transfer may be noticed only after the learner withdrew."""
+        """The most that is recorded without a question. A transfer may be noticed only after the learner withdrew."""
         return max(self.balance + (self.subject.fee if self.is_called_off else 0), 0)
 
     @property
@@ -84,7 +98,13 @@ class Account:
 def fee_of(subject: Subject) -> int:
     if isinstance(subject, Charge):
         return subject.schedule.fee_for(subject.size) if subject.amount is None else subject.amount
-    return subject.fee if subject.state in OWES_COURSE_FEE and not subject.course.is_cancelled else 0
+    owes = subject.state in OWES_COURSE_FEE or subject.fee_stands
+    return subject.fee if owes and not subject.course.is_cancelled else 0
+
+
+def is_recorded(subject: Subject, payments: list[Payment]) -> bool:
+    """On a course whose fees are not recorded here, only learners who already have an entry have a balance."""
+    return isinstance(subject, Charge) or subject.course.records_fees or any(not one.is_reversed for one in payments)
 
 
 def accounts_of(subjects: list[Any]) -> list[Account]:
@@ -98,7 +118,13 @@ def accounts_of(subjects: list[Any]) -> list[Account]:
     payments: dict[int, list[Payment]] = defaultdict(list)
     for row in marked.select_related("reversal", "charge", "recorded_by"):
         payments[row.account].append(row)
-    return [Account(subject, fee_of(subject), payments[subject.pk]) for subject in subjects]
+    accounts = []
+    for subject in subjects:
+        own = payments[subject.pk]
+        for row in own:
+            row.subject = subject
+        accounts.append(Account(subject, fee_of(subject) if is_recorded(subject, own) else 0, own))
+    return accounts
 
 
 def account_of(subject: Subject) -> Account:
@@ -140,11 +166,19 @@ def overpaid_enrolments() -> Any:
     entries = Payment.objects.counting().exclude(enrolment=None)
     replaced = Enrolment.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(replaced_by=OuterRef(OuterRef("pk"))))
     own = entries.filter(enrolment__in=replaced.values("pk"))
-    owes = Q(state__in=OWES_COURSE_FEE) & ~Q(course__state=Course.State.CANCELLED)
+    owes = (Q(state__in=OWES_COURSE_FEE) | Q(fee_stands=True)) & ~Q(course__state=Course.State.CANCELLED)
     fee = Case(When(owes, then=Coalesce("agreed_fee", "course__fee")), default=0, output_field=BigIntegerField())
     rows: Any = Enrolment.objects.filter(pk__in=entries.values(account=Coalesce("enrolment__replaced_by", "enrolment")))
     rows = rows.alias(paid=sum_of(own.filter(is_waiver=False)), settled=sum_of(own))
     return rows.filter(settled__gt=fee, paid__gt=F("retained_fee"))
+
+
+def hides_course_fees(user: AnyUser) -> bool:
+    """Whether there are course fees that this user's lists and totals leave out."""
+    if user.has_perm("trainings.view_enrolment"):
+        return False
+    charged = Q(course__records_fees=True) & (Q(course__fee__gt=0) | Q(agreed_fee__gt=0))
+    return Enrolment.objects.filter(charged | Q(fee_payments__isnull=False)).exists()
 
 
 @dataclass(frozen=True)
@@ -185,7 +219,7 @@ def year_totals() -> list[YearTotals]:
     for schedule, fee, paid, waived in rows:
         year = totals[schedule]
         year.members += 1
-        year.payers += paid > 0
+        year.payers += paid > 0 and fee > waived
         year.charged += fee
         year.paid += paid
         year.waived += waived

@@ -6,13 +6,15 @@ from functools import partial
 from itertools import islice
 from typing import Any
 
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.http import HttpResponse
 
 from accounts.models import User
-from dues.balances import Account, Subject, accounts_of
+from dues.balances import Account, Subject, accounts_of, hides_course_fees
 from dues.models import Charge, Payment
 from persian.jalali import format_day, today, year_bounds
+from members.exchange.sending import file_response
+from persian.wording import gettext as _
+from persian.wording import gettext_lazy, released
 from trainings.models import Enrolment
 
 Row = list[str | int]
@@ -64,8 +66,9 @@ def payment_rows(user: User, year: int | None, *, refunds: bool) -> Iterator[Row
     rows = Payment.objects.visible_to(user).filter(is_waiver=False).with_subject().order_by("paid_on", "pk")
     rows = rows.filter(amount__lt=0) if refunds else rows.filter(amount__gt=0)
     for one in (rows.filter(paid_on__range=year_bounds(year)) if year else rows).iterator(CHUNK):
-        amounts = [0, one.unsigned_amount, one.reversal.reason] if one.is_reversed else [one.unsigned_amount, 0, ""]
-        yield [one.key, format_day(one.paid_on, "numeric"), *subject_cells(one.subject), one.reference, *amounts]
+        amounts = [0, one.unsigned_amount] if one.is_reversed else [one.unsigned_amount, 0]
+        cells = [one.key, format_day(one.paid_on, "numeric"), *subject_cells(one.subject), one.reference]
+        yield [*cells, *amounts, one.shown_reversal_reason]
 
 
 def in_rials(head: str) -> str:
@@ -78,3 +81,20 @@ EXPORTS: dict[str, tuple[Any, Callable[[User, int | None], Iterator[Row]]]] = {
     "refunds": (gettext_lazy("Refunds"), partial(payment_rows, refunds=True)),
     "arrears": (gettext_lazy("Arrears"), partial(charge_rows, only_arrears=True)),
 }
+
+
+def with_omissions(rows: Iterator[Row], user: User) -> Iterator[Row]:
+    """The file is passed on without its page, so its last row says what it leaves out."""
+    heads = next(rows)
+    yield heads
+    yield from rows
+    if hides_course_fees(user):
+        yield [_("Course fees are left out of this file."), *[""] * (len(heads) - 1)]
+
+
+@released()
+def export_response(user: User, kind: str, year: int | None) -> HttpResponse:
+    title, rows = EXPORTS[kind]
+    name = f"{kind}-{year or 'all'}"
+    response: HttpResponse = file_response(with_omissions(rows(user, year), user), name, "xlsx", str(title))
+    return response

@@ -1,5 +1,7 @@
 """Forms for payments, waivers and the receipts that members send."""
 
+from collections.abc import Iterator
+
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
@@ -18,6 +20,11 @@ class ReceiptForm(PaymentForm):
     upload = forms.FileField(
         label=_("Photo or PDF of the receipt"), required=False, widget=forms.FileInput({"accept": ACCEPTED})
     )
+    allows_surplus = forms.BooleanField(label=_("The amount is right: I transferred more than I owe"), required=False)
+
+    def __iter__(self) -> Iterator[forms.BoundField]:
+        is_asked = self.has_error("amount", "surplus") or self["allows_surplus"].value()
+        return (field for field in super().__iter__() if is_asked or field.name != "allows_surplus")
 
 
 class ReasonForm(forms.Form):

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import BigIntegerField, Case, Count, Q, Subquery, Sum, Value, When
+from django.db.models import BigIntegerField, Case, Count, F, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, NullIf
 from django.db.models.lookups import GreaterThan
 from django.utils.translation import gettext as _
@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from actionplans.measures import Measure
 from dues.balances import rounded_sum
-from dues.models import Payment, PublishedPayment
+from dues.models import Charge, Payment, PublishedPayment
 
 ACCOUNT = Coalesce("charge__merged_into", "charge")
 MEMBERS = Count(Coalesce("charge__merged_into__firm", "charge__firm"), distinct=True)
@@ -21,16 +21,14 @@ def as_one_group(rows: Any, count: Any) -> Any:
 
 
 def paying_members(first: Any, last: Any) -> Any:
-    """Members who had paid some of the dues of a year that overlaps the period, and were not refunded in full.
+    """Members who had paid some of the dues of a year that overlaps the period, unless all of it is or was refundable.
 
     NULL where dues are not used.
     """
     overlaps = Q(charge__schedule__starts_on__lte=last, charge__schedule__ends_on__gte=first)
     paid: Any = Payment.objects.received().filter(overlaps, paid_on__lte=last)
-    money: Any = Payment.objects.counting().filter(is_waiver=False, charge__isnull=False)
-    net = money.order_by().values(account=ACCOUNT).annotate(net=Sum("amount"))
-    refunded = net.filter(net__lte=0).values("account")
-    return as_one_group(paid.alias(account=ACCOUNT).exclude(account__in=refunded), NullIf(MEMBERS, 0))
+    paying = Charge.objects.with_balance().filter(paid__gt=0, fee__gt=F("waived")).values("pk")
+    return as_one_group(paid.alias(account=ACCOUNT).filter(account__in=paying), NullIf(MEMBERS, 0))
 
 
 def income(first: Any, last: Any) -> Any:

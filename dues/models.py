@@ -1,6 +1,7 @@
 """Yearly fees, what each member is charged, and the payments against charges and course fees."""
 
 import datetime as dt
+from functools import cached_property
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -258,12 +259,27 @@ class Payment(models.Model):
     def key(self) -> str:
         return str(self.pk)
 
-    @property
+    @cached_property
     def subject(self) -> Any:
         """The charge or the enrolment that it counts for."""
         if self.enrolment:
             return self.enrolment.replaced_by or self.enrolment
         return self.charge and (self.charge.merged_into or self.charge)
+
+    @property
+    def is_anonymous(self) -> bool:
+        """Whether its learner or producer was erased. Its reasons may name them, so they are not shown."""
+        subject = self.subject
+        is_removed = isinstance(subject, Enrolment) and subject.learner.is_removed
+        return is_removed or (subject.firm is not None and subject.firm.is_erased)
+
+    @property
+    def shown_reason(self) -> str:
+        return self.reason if self.reason and not self.is_anonymous else ""
+
+    @property
+    def shown_reversal_reason(self) -> str:
+        return self.reversal.reason if self.is_reversed and not self.is_anonymous else ""
 
     @property
     def is_refund(self) -> bool:

@@ -18,6 +18,7 @@ register(
         code=("dues.*",),
         message_kinds=("dues.*",),
         jobs=("charge dues to new members", "publish dues totals", "dues reminders"),
+        fields=("records_fees",),
         help_pages=("dues",),
         unfinished=(
             (_("Bank receipts awaiting confirmation"), lambda: Receipt.objects.pending().count()),

@@ -22,12 +22,12 @@ def waiting_items(user: User) -> list[WaitingItem]:
         return []
     receipts = f"{reverse('admin:dues_receipt_changelist')}?state__exact={Receipt.State.PENDING}"
     arrears = f"{reverse('admin:dues_charge_changelist')}?status=overdue"
-    refunds = overpaid_charges().count()
+    refunds, title = overpaid_charges().count(), _("Refunds of membership dues")
     if user.has_perm("trainings.view_enrolment"):
-        refunds += overpaid_enrolments().count()
+        refunds, title = refunds + overpaid_enrolments().count(), _("Refunds due")
     return [
         WaitingItem(Receipt.objects.pending().count(), _("Bank receipts to confirm"), receipts, kind=Kind.PERSON),
-        WaitingItem(refunds, _("Refunds due"), reverse("admin:dues_refunds"), kind=Kind.PERSON),
+        WaitingItem(refunds, title, reverse("admin:dues_refunds"), kind=Kind.PERSON),
         WaitingItem(Charge.objects.overdue().count(), _("Dues in arrears"), arrears, is_task=False),
     ]
 
@@ -41,7 +41,7 @@ def member_figure(firm: Firm, user: User) -> registry.Figure | None:
     if not accounts:
         return None
     owed = sum(account.outstanding for account in accounts)
-    note = _("Left to pay: %(balance)s") % {"balance": rial_in_words(owed)} if owed else _("Nothing is owed.")
+    note = _("Left to pay: %(balance)s") % {"balance": rial_in_words(owed)} if owed else _("No dues are owed.")
     paid = accounts[0].paid
     return registry.Figure(str(accounts[0].subject.schedule), rial_in_words(paid), _("paid"), note)
 
@@ -83,7 +83,10 @@ def firm_export(firm: Firm, _user: Any) -> tuple[list[dict[str, Any]], list[Any]
             "year": account.subject.schedule.year,
             "fee": account.fee,
             "balance": account.balance,
-            "payments": [{name: getattr(payment, name) for name in columns} for payment in account.payments],
+            "payments": [
+                {name: getattr(payment, name) for name in columns} | {"reason": payment.shown_reason}
+                for payment in account.payments
+            ],
         }
         for account in accounts_of_firms([firm])
     ]

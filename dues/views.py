@@ -16,7 +16,7 @@ from core.cache.caching import public_page
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
 from dues.account import by_course
-from dues.balances import Account, accounts_of_firms, course_accounts_of_firms, public_totals
+from dues.balances import Account, account_of, accounts_of_firms, course_accounts_of_firms, public_totals
 from dues.forms import ReceiptForm
 from dues.models import Payment, Receipt
 from members.batching import LEAST_CHANGED
@@ -86,4 +86,9 @@ def payment_receipt(request: HttpRequest, pk: int) -> HttpResponse:
     payments: Any = Payment.objects.visible_to(request.user).filter(is_waiver=False)
     payment = get_object_or_404(payments, pk=pk)
     contact = "" if payment.subject.firm else payment.subject.learner.address
-    return render(request, "dues/receipt.html", {"room": "members", "payment": payment, "payer_contact": contact})
+    context = {"room": "members", "payment": payment, "payer_contact": contact}
+    if not (payment.is_refund or payment.is_reversed):
+        account = account_of(payment.subject)
+        later = [one for one in account.counting if one.pk > payment.pk or one.paid_on > payment.paid_on]
+        context |= {"refunds": [one for one in later if one.is_refund], "credit": account.credit}
+    return render(request, "dues/receipt.html", context)

@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 _conditions: dict[str, dict[str, Callable[[], Q]]] = defaultdict(dict)
+_blanks: dict[str, dict[str, Callable[[], Q]]] = defaultdict(dict)
 
 
 def register(label: str, name: str, condition: Callable[[], Q]) -> None:
@@ -19,3 +20,14 @@ def exclude_sealed(rows: QuerySet[Any]) -> QuerySet[Any]:
     for condition in _conditions[rows.model._meta.label].values():
         rows = rows.exclude(condition())
     return rows
+
+
+def register_blank(label: str, column: str, condition: Callable[[], Q]) -> None:
+    """``condition()`` selects append-only rows that are exported without the text in ``column``."""
+    _blanks[label][column] = condition
+
+
+def blanked_columns(rows: QuerySet[Any]) -> dict[str, set[Any]]:
+    """By column, the primary keys of the rows that are exported without it."""
+    conditions = _blanks[rows.model._meta.label].items()
+    return {column: set(rows.filter(condition()).values_list("pk", flat=True)) for column, condition in conditions}

@@ -43,13 +43,19 @@ def erase_person(user):
     representations = Representative.objects.filter(user=user)
     if representations.exists():
         own = representations.values("firm_id")
-        for producer in Firm.objects.filter(pk__in=own, legal_kind=Firm.LegalKind.PRODUCER):
-            if match_key(user.full_name) in name_keys(producer):
-                erase_with_linked(producer)
+        for producer in own_producers(user):
+            erase_with_linked(producer)
         erase_contacts(user, addresses, Firm.objects.filter(Q(pk__in=own) | Q(merged_into__in=own)))
         take_back(ExportJob.objects.filter(kind=FIRMS))
     representations.update(position="", removal_reason="")
     representations.current().update(left_at=timezone.now())
+
+
+def own_producers(user):
+    """The individual producers that are erased with this account."""
+    own = Representative.objects.filter(user=user).values("firm_id")
+    producers = Firm.objects.filter(pk__in=own, legal_kind=Firm.LegalKind.PRODUCER)
+    return [producer for producer in producers if match_key(user.full_name) in name_keys(producer)]
 
 
 def erase_enquiries(enquiries):

@@ -148,6 +148,7 @@ def load_course(place, row, loading):
         syllabus="\n".join(row.get("syllabus", [])),
         opens_on=one_day(place, row, "opens"),
         closes_on=one_day(place, row, "closes"),
+        records_fees=False,  # the files hold no payments
         starts_on=days[0],
         ends_on=days[-1],
         is_sample=True,

@@ -17,12 +17,13 @@ from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
-from dues.admin.forms import ChangeFeeForm, RefundForm, RetainForm
-from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of
-from dues.forms import PaymentForm, ReasonForm, WaiverForm
+from dues.admin.forms import ChangeFeeForm, RefundForm, RetainForm, SplitForm, TransferForm
+from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
+from dues.forms import ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
 from dues.services.payments import may_waive
 from dues.services.receipts import obstacle_to_confirming, question_about
+from dues.services.surplus import offered_splits
 from filing.idempotency import claim_post, new_key
 from persian.jalali import today
 from trainings.models import Course, Enrolment
@@ -45,9 +46,13 @@ class AccountPage:
 
     def add_actions(self, account: Account) -> None:
         subject, amount = account.subject, {"amount": account.outstanding or None}
-        pay, waive = partial(services.record_payment, subject=subject), partial(services.waive, subject=subject)
-        self.add("pay", PaymentForm, pay, _("The payment was recorded."), amount | {"paid_on": today()})
-        self.add("waive", WaiverForm, waive, _("The amount was waived."), amount)
+        pay, waive = partial(services.record_transfer, subject=subject), partial(services.waive, subject=subject)
+        user = signed_in_user(self.request)
+        transfer_form = partial(TransferForm, account=account, user=user)
+        self.add("pay", transfer_form, pay, _("The payment was recorded."), amount | {"paid_on": today()})
+        self.add(
+            "waive", WaiverForm, waive, _("The amount was waived."), {"amount": account.outstanding or account.waivable}
+        )
         refund, due = partial(services.record_refund, subject=subject), {"amount": account.credit, "paid_on": today()}
         self.add("refund", RefundForm, refund, _("The refund was recorded."), due)
         for payment in account.payments:
@@ -60,6 +65,10 @@ class AccountPage:
             for name, answer in (("confirm", None), ("attach", False), ("separate", True)):
                 service = partial(confirm, is_separate=answer)
                 self.actions[f"{name}{receipt.pk}"] = (None, service, _("The receipt was confirmed."))
+            if receipt.state == Receipt.State.PENDING or self.posted == f"split{receipt.pk}":
+                splits = offered_splits(account, amount=receipt.amount, paid_on=receipt.paid_on, user=user)
+                form, service = partial(SplitForm, splits=splits), partial(confirm, is_separate=True)
+                self.add(f"split{receipt.pk}", form, service, _("The receipt was confirmed."))
         if isinstance(subject, Charge):
             resize = partial(services.use_current_size, charge=subject)
             self.actions["resize"] = (None, resize, _("The fee was recalculated."))
@@ -94,20 +103,21 @@ class AccountPage:
                 messages.info(self.request, _("This has already been done."))
         return form is None or not form.errors
 
-    def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str, str, Payment | None]:
+    def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str, str, Payment | None, Any]:
         is_pending = receipt.state == Receipt.State.PENDING
         obstacle = obstacle_to_confirming(self.account, receipt) if is_pending else ""
         question, similar = question_about(self.account, receipt) if is_pending else ("", None)
-        return receipt, self.form(f"reject{receipt.pk}", is_possible=is_pending), obstacle, question, similar
+        split = self.form(f"split{receipt.pk}", is_possible=bool(obstacle) and receipt.amount > self.account.payable)
+        return receipt, self.form(f"reject{receipt.pk}", is_possible=is_pending), obstacle, question, similar, split
 
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():
             return redirect(self.request.path)
-        is_owed, can_waive = self.account.balance > 0, may_waive(self.account.subject, signed_in_user(self.request))
+        is_owed, can_waive = self.account.waivable > 0, may_waive(self.account.subject, signed_in_user(self.request))
         context |= {
             "account": self.account,
             "may_record": bool(self.actions),
-            "pay_form": self.form("pay", is_possible=self.account.payable > 0),
+            "pay_form": self.form("pay", is_possible=self.account.is_recorded),
             "refund_form": self.form("refund", is_possible=self.account.credit > 0),
             "fee_form": self.form("fee", is_possible=can_waive),
             "retain_form": self.form("retain", is_possible=self.account.is_called_off and self.account.paid > 0),
@@ -153,10 +163,19 @@ def course_list(request: HttpRequest) -> HttpResponse:
     return render(request, "admin/dues/courses.html", frame(request, title=_("Course fees"), courses=courses))
 
 
-@require_safe
-@permission_required(MAY_SEE_COURSE_FEES, raise_exception=True)
+@for_who_may(MAY_SEE_COURSE_FEES)
 def course_page(request: HttpRequest, pk: int) -> HttpResponse:
     course = get_object_or_404(Course, pk=pk)
+    if request.method == "POST":
+        if not request.user.has_perm(MAY_RECORD):
+            raise PermissionDenied
+        if (answer := request.POST.get("records_fees")) in ("yes", "no"):
+            services.set_fee_recording(course=course, is_on=answer == "yes", by=signed_in_user(request))
+            messages.success(request, _("Saved."))
+        return redirect(request.path)
     enrolments = course.enrolments.filter(replaced_by=None).select_related("course", "learner").order_by("number")
-    accounts = [one for one in accounts_of(list(enrolments)) if one.fee or one.payments or one.payable]
-    return render(request, "admin/dues/course.html", frame(request, title=course, accounts=accounts))
+    everyone = accounts_of(list(enrolments))
+    accounts = [one for one in everyone if one.payments or (one.is_recorded and one.subject.fee)]
+    at_stake = sum(fee_of(one.subject) for one in everyone if not one.counting)
+    context = frame(request, title=course, course=course, accounts=accounts, at_stake=at_stake)
+    return render(request, "admin/dues/course.html", context)

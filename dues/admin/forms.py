@@ -1,5 +1,6 @@
 """Admin forms for fees, single charges, refunds and exports."""
 
+from collections.abc import Mapping
 from copy import copy
 from typing import Any
 
@@ -8,7 +9,10 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from dues.exports import EXPORTS
-from dues.forms import ReasonForm
+from accounts.models import User
+from dues.balances import Account
+from dues.forms import PaymentForm, ReasonForm
+from dues.services.surplus import Split, offered_splits
 from dues.models import FeeSchedule
 from dues.services.charges import chargeable_firms, recalculated
 from filing.versions import VersionedModelForm
@@ -47,6 +51,37 @@ class ChargeForm(forms.Form):
     amount = RialOrZeroField(
         label=_("Amount, in rials"), required=False, help_text=_("Leave it empty to charge the fee for its size.")
     )
+
+
+def split_field(splits: Mapping[str, Split]) -> forms.CharField:
+    """The service validates the answer, against the balances that it has locked."""
+    widget = forms.RadioSelect(choices=[(key, str(split)) for key, split in splits.items()])
+    return forms.CharField(label=_("How should it be recorded?"), required=False, widget=widget)
+
+
+class TransferForm(PaymentForm):
+    """An amount above the balance adds the question ``split``."""
+
+    def __init__(self, *args: Any, account: Account, user: User, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.account, self.user = account, user
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors:
+            return data
+        if splits := offered_splits(self.account, amount=data["amount"], paid_on=data["paid_on"], user=self.user):
+            self.fields["split"], self.hides_optional = split_field(splits), True
+            data["split"] = self["split"].data or ""
+        return data
+
+
+class SplitForm(forms.Form):
+    hides_optional = True
+
+    def __init__(self, *args: Any, splits: Mapping[str, Split], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["split"] = split_field(splits)
 
 
 class ChangeFeeForm(ReasonForm):

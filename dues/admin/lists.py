@@ -16,7 +16,7 @@ from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, colum
 from dues import services
 from dues.admin import accounts, pages
 from dues.admin.forms import FeeScheduleForm
-from dues.balances import year_totals
+from dues.balances import hides_course_fees, year_totals
 from dues.importing import blank_payments, payments_importer
 from dues.models import Charge, FeeSchedule, Payment, Receipt
 from dues.services.charges import missing_charges
@@ -139,6 +139,7 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
     list_display = ("paid_for", "rials", "day", "reference", "status")
     list_filter = (choice_filter(_("type"), "kind", KINDS), choice_filter(_("recorded by"), "recorded", RECORDERS))
     search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
+    change_list_template = "admin/dues/payment_list.html"
     import_permission = accounts.MAY_RECORD
     import_title = _("Import dues payments")
     import_about = _(
@@ -154,6 +155,9 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
 
     def get_queryset(self, request: HttpRequest) -> Any:
         return Payment.objects.visible_to(request.user).with_subject().with_self_recorded()
+
+    def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
+        return super().changelist_view(request, {"is_partial": hides_course_fees(request.user)} | (extra_context or {}))
 
     def importer(self, request: HttpRequest) -> Any:
         return payments_importer(signed_in_user(request))

@@ -14,11 +14,10 @@ from core.forms.errors import refusal_in
 from dues import services
 from dues.admin.accounts import frame
 from dues.admin.forms import ChargeForm, ExportForm
-from dues.balances import accounts_of, course_accounts, overpaid_charges, overpaid_enrolments
-from dues.exports import EXPORTS
+from dues.balances import accounts_of, course_accounts, hides_course_fees, overpaid_charges, overpaid_enrolments
+from dues.exports import export_response
 from dues.models import FeeSchedule
 from dues.services.charges import missing_charges
-from members.exchange.sending import file_response
 from persian.digits import sent_number
 from persian.jalali import today
 from persian.numbers import number, rial
@@ -64,7 +63,7 @@ def refunds_due(request: HttpRequest) -> HttpResponse:
     if request.user.has_perm("trainings.view_enrolment"):
         accounts += course_accounts(overpaid_enrolments())
     context = frame(request, title=_("Refunds due"), accounts=accounts, total=sum(one.credit for one in accounts))
-    return render(request, "admin/dues/refunds.html", context)
+    return render(request, "admin/dues/refunds.html", context | {"is_partial": hides_course_fees(request.user)})
 
 
 @require_safe
@@ -72,9 +71,8 @@ def refunds_due(request: HttpRequest) -> HttpResponse:
 def export(request: Any) -> HttpResponse:
     form = ExportForm(request.GET if "kind" in request.GET else None, initial={"kind": "payments"})
     if form.is_valid():
-        kind, year = form.cleaned_data["kind"], form.cleaned_data["year"]
-        title, rows = EXPORTS[kind]
-        response: HttpResponse = file_response(rows(request.user, year), f"{kind}-{year or 'all'}", "xlsx", str(title))
-        return response
-    context = frame(request, title=_("Export for the accountant"), form=form)
+        return export_response(request.user, **form.cleaned_data)
+    context = frame(
+        request, title=_("Export for the accountant"), form=form, is_partial=hides_course_fees(request.user)
+    )
     return render(request, "admin/dues/export.html", context, status=REFUSED if form.is_bound else 200)

@@ -46,8 +46,13 @@ def by_account(ids: Collection[int]) -> list[tuple[Account, list[Payment]]]:
 
 
 @transaction.atomic
-def record_payments(*, payments: list[Payment], balances: Mapping[Subject, int], by: User) -> None:
-    """Save all or none. ``balances``: what the caller saw when it looked for duplicates; a change since is refused."""
+def record_payments(
+    *, payments: list[Payment], balances: Mapping[Subject, int], by: User, overpaid: Collection[Subject] = ()
+) -> None:
+    """Save all or none. ``balances``: what the caller saw when it looked for duplicates; a change since is refused.
+
+    ``overpaid``: the accounts for which a surplus was confirmed.
+    """
     ids = (
         {one.charge_id for one in payments if one.charge_id},
         {one.enrolment_id for one in payments if one.enrolment_id},
@@ -62,9 +67,10 @@ def record_payments(*, payments: list[Payment], balances: Mapping[Subject, int],
     for subject, own in groups.items():
         if subject not in accounts or accounts[subject].balance != balances[subject]:
             raise ValidationError(_("A balance has just changed. Check the preview and import again."))
+        total = sum(payment.amount for payment in own)
         days = [payment.paid_on for payment in own]
         for day in {min(days), max(days)}:
-            check_payment(accounts[subject], amount=sum(payment.amount for payment in own), paid_on=day)
+            check_payment(accounts[subject], amount=total, paid_on=day, allows_surplus=subject in overpaid)
     Payment.objects.bulk_create(payments)
     record_changes(payments, by=by, old="", new="recorded")
     left = {subject: balances[subject] - sum(one.amount for one in own) for subject, own in groups.items()}

@@ -45,30 +45,42 @@ def earliest_payment_day(subject: Subject) -> dt.date:
     return min(enrolled_on, subject.course.starts_on or enrolled_on) - IN_ADVANCE
 
 
-def check_payment(account: Account, *, amount: int, paid_on: dt.date, reference: str = "") -> None:
+def above_balance(account: Account) -> str:
+    if not account.payable:
+        return _("Nothing is owed.")
+    return _("This is more than the balance of %(balance)s.") % {"balance": rial(account.payable)}
+
+
+def check_payment(
+    account: Account, *, amount: int, paid_on: dt.date, reference: str = "", allows_surplus: bool = False
+) -> None:
     """Raises ValidationError, by field, for a payment that this account cannot take."""
     errors = {}
     if paid_on > today():
         errors["paid_on"] = _("The date is in the future. Record the payment after it has been made.")
     elif paid_on < (earliest := earliest_payment_day(account.subject)):
         errors["paid_on"] = _("Check the date. It cannot be before %(day)s.") % {"day": format_day(earliest)}
-    if not account.payable:
-        errors["amount"] = _("Nothing is owed.")
-    elif amount > account.payable:
-        errors["amount"] = _("This is more than the balance of %(balance)s.") % {"balance": rial(account.payable)}
+    if not account.is_recorded:
+        errors["amount"] = _("This course’s fees are not recorded in the portal.")
+    elif amount > account.payable and not allows_surplus:
+        errors["amount"] = above_balance(account)
     if any(same_reference(reference, payment.reference) for payment in account.received):
         errors["reference"] = _("A payment with this bank reference is already recorded.")
     if errors:
         raise ValidationError(errors)
 
 
-def add_payment(subject: Subject, *, by: User, is_separate: bool | None = None, **facts: Any) -> Payment:
+def add_payment(
+    subject: Subject, *, by: User, is_separate: bool | None = None, allows_surplus: bool = False, **facts: Any
+) -> Payment:
     account = locked_account(subject)
     link = {"charge" if isinstance(subject, Charge) else "enrolment": account.subject}
     payment = Payment(**link, **facts, recorded_by=by, recorded_at=clock.now())
     payment.clean_fields()
     reference = payment.reference if is_separate is None else ""
-    check_payment(account, amount=payment.amount, paid_on=payment.paid_on, reference=reference)
+    check_payment(
+        account, amount=payment.amount, paid_on=payment.paid_on, reference=reference, allows_surplus=allows_surplus
+    )
     if is_separate is False:
         ask_if_separate(find_recorded(account, payment))
     payment.save(force_insert=True)
@@ -111,11 +123,14 @@ def may_waive(subject: Subject, user: User) -> bool:
 def waive(*, subject: Subject, amount: int, reason: str, by: User) -> Payment:
     """Reduce the balance without a payment."""
     account = locked_account(subject)
-    if not account.outstanding:
+    if not account.waivable:
         raise ValidationError({"amount": _("Nothing is owed.")})
     if not may_waive(account.subject, by):
         raise ValidationError(_("You represent this member, so someone else must waive its dues."))
-    return add_payment(subject, is_waiver=True, amount=amount, paid_on=today(), reason=required_reason(reason), by=by)
+    if amount > account.waivable:
+        raise ValidationError({"amount": _("At most %(amount)s can be waived.") % {"amount": rial(account.waivable)}})
+    why = required_reason(reason)
+    return add_payment(subject, is_waiver=True, amount=amount, paid_on=today(), reason=why, by=by, allows_surplus=True)
 
 
 def obstacle_to_reversing(account: Account, payments: list[Payment]) -> str:

@@ -6,10 +6,10 @@ from operator import attrgetter
 from typing import Any
 
 from django.db import transaction
-from django.db.models import BigIntegerField, Case, OuterRef, When
+from django.db.models import BigIntegerField, Case, F, OuterRef, Q, When
 from django.db.models.functions import Coalesce
 
-from dues.models import FeeSchedule, Payment, PublishedPayment, sum_of
+from dues.models import Charge, FeeSchedule, Payment, PublishedPayment, sum_of
 from members.batching import releasable
 
 
@@ -17,13 +17,8 @@ from members.batching import releasable
 def publish_payments() -> None:
     """A scheduled job. Each year has its own batches, and so have sample members, whose amounts would hide nothing."""
     list(FeeSchedule.objects.select_for_update().order_by("pk").values_list("pk"))  # one run at a time
-    published = sum_of(PublishedPayment.objects.filter(payment=OuterRef("pk")))
-    payments: Any = Payment.objects.filter(charge__isnull=False, is_waiver=False).annotate(
-        change=Case(When(reversal=None, then="amount"), default=0, output_field=BigIntegerField()) - published,
-        account=Coalesce("charge__merged_into", "charge"),
-    )
     pending = defaultdict(list)
-    for payment in payments.exclude(change=0).select_related("charge__firm").order_by("paid_on", "pk"):
+    for payment in unpublished():
         pending[payment.charge.schedule_id, payment.charge.firm.is_sample].append(payment)
     PublishedPayment.objects.bulk_create(
         PublishedPayment(payment=payment, amount=payment.change, counted_on=batch[-1].paid_on)
@@ -31,6 +26,28 @@ def publish_payments() -> None:
         for batch in batches(waiting)
         for payment in batch
     )
+
+
+def unpublished() -> list[Any]:
+    """By date, the entries with their ``change`` to the public sum. Money above the fee, and its refund, add nothing."""
+    payments: Any = Payment.objects.filter(charge__isnull=False, is_waiver=False).annotate(
+        net=Case(When(reversal=None, then="amount"), default=0, output_field=BigIntegerField()),
+        published=sum_of(PublishedPayment.objects.filter(payment=OuterRef("pk"))),
+        account=Coalesce("charge__merged_into", "charge"),
+    )
+    differing = Q(pk__in=payments.exclude(net=F("published")).values("account")) | Q(balance__lt=0)
+    charges = Charge.objects.with_balance().filter(differing).order_by()
+    limits = {pk: max(fee - waived, 0) for pk, fee, waived in charges.values_list("pk", "fee", "waived")}
+    rows = list(payments.filter(account__in=limits).select_related("charge__firm").order_by("paid_on", "pk"))
+    paid: Counter[int] = Counter()
+    changes: Counter[int] = Counter()
+    for row in rows:
+        before, limit = paid[row.account], limits[row.account]
+        paid[row.account] += row.net
+        row.change = min(paid[row.account], limit) - min(before, limit) - row.published
+        changes[row.account] += row.change
+    corrected = {row.account for row in rows if row.change and not row.net}
+    return [row for row in rows if row.change and (changes[row.account] or row.account in corrected)]
 
 
 def batches(payments: list[Any]) -> list[list[Any]]:

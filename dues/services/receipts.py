@@ -13,7 +13,8 @@ from dues import notifications
 from dues.balances import Account
 from dues.models import Charge, Payment, Receipt
 from dues.services.duplicates import entry_of, find_recorded
-from dues.services.payments import check_payment, locked_account, record_payment, required_reason
+from dues.services.payments import above_balance, check_payment, locked_account, required_reason
+from dues.services.surplus import lock_debts, record_transfer
 from filing.same_payment import Entry, Ledger, Match, ask_if_separate, similar_text
 from filing.services import move_row, record_change
 from filing.uploads import store_file
@@ -46,10 +47,12 @@ def send_receipt(
     reference: str = "",
     upload: Any = None,
     is_separate: bool | None = None,
+    allows_surplus: bool = False,
 ) -> Receipt:
     """Raises ValidationError for a receipt that was sent before, or for more than is left to pay.
 
     ``is_separate``: False asks about a receipt that resembles an earlier one.
+    ``allows_surplus``: the member has confirmed that it transferred more than it owes.
     """
     account = locked_account(charge)
     receipt = Receipt(charge=account.subject, amount=amount, paid_on=paid_on, reference=reference, sent_by=by)
@@ -60,11 +63,12 @@ def send_receipt(
     earlier = live_receipts(account.subject)
     if any(is_same_transfer(receipt, other) for other in earlier):
         raise ValidationError(_("You have already sent this receipt."))
-    check_payment(account, amount=amount, paid_on=paid_on)
+    check_payment(account, amount=amount, paid_on=paid_on, allows_surplus=True)
     left = account.balance - sum(other.amount for other in earlier if other.state == State.PENDING)
-    if amount > left:
+    if amount > left and not allows_surplus:
         text = _("Allowing for receipts awaiting confirmation, only %(left)s is left to pay.")
-        raise ValidationError({"amount": text % {"left": rial(max(left, 0))}})
+        text = above_balance(account) if amount > account.payable else text % {"left": rial(max(left, 0))}
+        raise ValidationError({"amount": ValidationError(text, code="surplus")})
     if upload:
         receipt.file = store_file(upload, by=by, is_sample=account.subject.schedule.is_sample)
         if receipt.file.sha256 in {other.file.sha256 for other in earlier if other.file}:
@@ -115,11 +119,14 @@ def obstacle_to_confirming(account: Account, receipt: Receipt) -> str:
 
 
 @transaction.atomic
-def confirm_receipt(*, receipt: Receipt, by: User, is_separate: bool | None = None) -> Payment:
+def confirm_receipt(*, receipt: Receipt, by: User, is_separate: bool | None = None, split: str = "") -> Payment:
     """Record the payment, unless the same transfer is recorded already: then the receipt is attached to that.
 
     ``is_separate`` is the answer about a near match. Raises ValidationError if one is needed, or no longer fits.
+    ``split``: as for ``record_transfer()``.
     """
+    if split:
+        lock_debts(receipt.charge, receipt.paid_on, by)
     account, receipt = locked_receipt(receipt)
     question, payment = question_about(account, receipt)
     if question and is_separate is None:
@@ -128,7 +135,7 @@ def confirm_receipt(*, receipt: Receipt, by: User, is_separate: bool | None = No
         raise ValidationError(_("There is no longer a payment to attach this receipt to."))
     if payment is None or (question and is_separate):
         facts = {name: getattr(receipt, name) for name in ("amount", "paid_on", "reference")}
-        payment = record_payment(subject=account.subject, **facts, by=by, is_separate=True)
+        payment = record_transfer(subject=account.subject, **facts, by=by, is_separate=True, split=split)[0]
     move_row(receipt, State.CONFIRMED, by=by, payment=payment)
     return payment
 

@@ -14,7 +14,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from filing.content import pieces
-from filing.hidden_rows import exclude_sealed
+from filing.hidden_rows import blanked_columns, exclude_sealed
 from persian.jalali import format_day
 from post import kinds
 
@@ -127,8 +127,10 @@ class Pack:
 def table_lines(model, count):
     """The table as JSON lines, some thousand at a time; ``count(n)`` hears how many rows were written."""
     names = columns_of(model)
+    blanks = blanked_columns(QuerySet(model))
     piece = []
     for row in rows_of(model).values(*names).iterator(chunk_size=AT_A_TIME):
+        row.update({name: "" for name, keys in blanks.items() if row[model._meta.pk.attname] in keys})
         piece.append(json.dumps(row, cls=ExactEncoder, ensure_ascii=False))
         if len(piece) == AT_A_TIME:
             yield from written(piece, count)

@@ -5,7 +5,7 @@ has no rule or one that cannot work for it (``problems()``).
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from django.db import models
@@ -23,6 +23,7 @@ class Merge:
     keep: Firm
     duplicate: Firm
     by: User | None = None
+    variant: str = ""  # for ``settle``: the chosen key of ``OnePer.variants``
 
 
 @dataclass(frozen=True)
@@ -53,6 +54,9 @@ class OnePer(Move):
     other, merge)`` may end or delete the other; if that still clashes, it stays behind. The preview names the conflict
     by ``subject(row, other)``, unless that is empty, and explains it by ``outcome``. Staff choose between the two if
     ``describe(row)`` gives a text for both.
+
+    Where more is at stake than the row, ``variants(row, other)`` gives the choices instead, and none is preselected.
+    Each key is the retained row's ID, a colon and any text. ``version(row)`` changes with all that they depend on.
     """
 
     fields: tuple[str, ...] = ()
@@ -62,6 +66,8 @@ class OnePer(Move):
     subject: Callable[[Any, Any], str] = lambda _row, _other: ""
     describe: Callable[[Any], str] = lambda _row: ""
     outcome: Any = ""
+    variants: Callable[[Any, Any], dict[str, str]] | None = None
+    version: Callable[[Any], Any] = lambda row: getattr(row, "row_version", 0)
 
 
 @dataclass(frozen=True)
@@ -83,6 +89,8 @@ class Conflict:
     @property
     def options(self) -> list[tuple[str, str]]:
         """What staff choose between; empty if the rule decides."""
+        if self.rule.variants:
+            return list(self.rule.variants(*self.rows).items())
         found = [(str(row.pk), self.rule.describe(row)) for row in self.rows]
         return found if self.subject and all(text for _key, text in found) else []
 
@@ -118,11 +126,12 @@ class Relation:
         retained = set()
         for conflict in self.conflicts(merge):
             first, second = conflict.rows
-            if conflict.options and choices.get(conflict.key) == str(second.pk):
+            chosen = choices[conflict.key] if choices.get(conflict.key) in dict(conflict.options) else ""
+            if chosen.partition(":")[0] == str(second.pk):
                 first, second = second, first
             retained.add(first.pk)
             if conflict.rule.settle:
-                conflict.rule.settle(first, second, merge)
+                conflict.rule.settle(first, second, replace(merge, variant=chosen))
         staying = []
         for conflict in self.conflicts(merge):
             first, second = sorted(conflict.rows, key=lambda row: row.pk not in retained)

@@ -288,6 +288,10 @@ class Firm(models.Model):
         return mobile_of(self.contact_phone)
 
     @property
+    def is_erased(self):
+        return self.slug == f"removed-{self.tracking_code.lower()}"
+
+    @property
     def is_producer(self):
         return self.legal_kind == self.LegalKind.PRODUCER
 

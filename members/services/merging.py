@@ -72,7 +72,7 @@ def conflicts_of(keep: Firm, duplicate: Firm) -> list[rules.Conflict]:
 def stamp_of(keep: Firm, duplicate: Firm) -> str:
     """Changes with anything that the preview asks about."""
     facts = [(firm.pk, firm.row_version) for firm in (keep, duplicate)]
-    asked = [(one.key, [getattr(row, "row_version", 0) for row in one.rows]) for one in conflicts_of(keep, duplicate)]
+    asked = [(one.key, [one.rule.version(row) for row in one.rows]) for one in conflicts_of(keep, duplicate)]
     return hashlib.sha256(repr((facts, sorted(asked))).encode()).hexdigest()[:16]
 
 

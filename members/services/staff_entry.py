@@ -1,5 +1,6 @@
 """Staff entry of a member's record, consent and survey answers. The member is notified each time."""
 
+import datetime as dt
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -34,9 +35,14 @@ DETAILS: tuple[str, ...] = (*Firm.REVIEWED_FIELDS, *Firm.KEPT_FIELDS, "capabilit
 
 
 @transaction.atomic
-def add_member(*, values: Mapping[str, Any], by: User, channel: str = "") -> FirmReview:
-    """An active member from today. With ``channel`` it has agreed to be listed. Raises ValidationError."""
-    firm = Firm(tracking_code=new_code(), state=State.ACTIVE, applied_at=timezone.now(), active_since=today())
+def add_member(
+    *, values: Mapping[str, Any], by: User, channel: str = "", joined_on: dt.date | None = None
+) -> FirmReview:
+    """An active member since ``joined_on`` or today. With ``channel`` it agreed to be listed. Raises ValidationError."""
+    joined_on = joined_on or today()
+    if joined_on > today():
+        raise ValidationError({"joined_on": _("This date is in the future.")})
+    firm = Firm(tracking_code=new_code(), state=State.ACTIVE, applied_at=timezone.now(), active_since=joined_on)
     firm.confirmed_until = today() + CONFIRMED_FOR
     _assign(firm, {name: value for name, value in values.items() if name in DETAILS})
     if firm.is_producer and not allows_producers():

@@ -8,6 +8,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.personal_data import erasure_notices
 from filing.versions import VersionedFormMixin
 from members import personal_records
 from members.consents import agreed_since
@@ -19,7 +20,7 @@ from members.models import Capability, Channel, Firm
 from members.models.firm import allows_producers
 from members.services.duplicates import TO_SETTLE, likeness, possible_duplicates
 from members.services.staff_entry import CONSENTS, DETAILS
-from persian.forms import NormalisedCharField
+from persian.forms import JalaliDateField, NormalisedCharField
 from persian.identifiers import check_postal_code
 from persian.jalali import format_day
 
@@ -112,6 +113,11 @@ class MemberForm(ReviewedForm):
 
 
 class AddMemberForm(MemberForm):
+    joined_on = JalaliDateField(
+        label=gettext_lazy("Member since"),
+        help_text=gettext_lazy("For an existing member, enter the date it joined. If left blank, it joins today."),
+        required=False,
+    )
     channel = forms.ChoiceField(
         label=gettext_lazy("Agreed to be listed in the public directory"),
         help_text=gettext_lazy("The name, city, size, sectors, capabilities, description and website become public."),
@@ -179,6 +185,7 @@ class EraseForm(ConfirmNameForm):
     def __init__(self, *args: Any, firm: Firm, **kwargs: Any) -> None:
         super().__init__(*args, firm=firm, **kwargs)
         found = personal_records.find(firm) if firm.is_producer else []
+        self.notices = erasure_notices([firm, *(one.row for one in found if one.erase)])
         self.linked = [one for one in found if one.erase and one.is_linked]
         self.staying = [one for one in found if not one.erase]
         if choices := [(one.key, one.label) for one in found if one.erase and not one.is_linked]:

@@ -46,7 +46,7 @@ class MergeForm(forms.Form):
                     label=one.subject,
                     help_text=one.rule.outcome,
                     choices=options,
-                    initial=options[0][0],
+                    initial=None if one.rule.variants else options[0][0],
                     widget=forms.RadioSelect,
                 )
 

@@ -129,7 +129,8 @@ def member_add(request: Any) -> HttpResponse:
     form = AddMemberForm(posted(request))
     if form.is_valid():
         with refusal_in(form, at_fields=True):
-            step = staff_entry.add_member(values=form.values(), by=request.user, channel=form.cleaned_data["channel"])
+            facts = {name: form.cleaned_data[name] for name in ("channel", "joined_on")}
+            step = staff_entry.add_member(values=form.values(), by=request.user, **facts)
             messages.success(request, _("%(firm)s was added as a member.") % {"firm": step.firm})
             outcome_of(step).report(request)
             return redirect(request.path if "another" in request.POST else page_of(step.firm))

@@ -65,6 +65,7 @@ def pay_part(demo: Demo, account: Account, amount: int) -> None:
 
 def collect_course_fees(demo: Demo) -> None:
     """Learners pay on a course's first day. For a course that has not begun, every other one has paid."""
+    Course.objects.filter(is_sample=True).update(records_fees=modules.is_on("dues"))
     enrolments = Enrolment.objects.filter(course__is_sample=True, course__fee__gt=0).select_related("course")
     accounts = accounts_of(list(enrolments)) if modules.is_on("dues") else []
     for account in (account for account in accounts if account.outstanding):

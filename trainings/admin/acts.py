@@ -28,7 +28,7 @@ from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.hours import hours_fields
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
-from trainings.payments import paid_for
+from trainings.payments import paid_for, withdrawals
 from trainings.recipients import told_of_place
 from trainings.services import courses
 from trainings.services.series import add_series
@@ -46,9 +46,9 @@ def groups_of(course):
     """People by what holds of them at this moment: an offer whose time is over has lapsed."""
     now, groups = timezone.now(), {"placed": [], "offered": [], "waiting": [], "result": [], "gone": []}
     people = people_of(course)
-    paid = paid_for(people)
+    outcomes = withdrawals(people)
     for row in people:
-        row.course, row.now, row.paid = course, row.state_at(now), paid.get(row.pk)
+        row.course, row.now, row.withdrawal = course, row.state_at(now), outcomes[row.pk]
         groups[group_of(row.now)].append(row)
     for place, row in enumerate(groups["waiting"], start=1):
         row.place = place
@@ -82,7 +82,8 @@ def forecast(course, act):
 
 
 def to_refund(course, act):
-    return sum(paid_for(course.enrolments.live()).values()) if act == "cancel" else 0
+    owing = course.enrolments.live() | course.enrolments.filter(fee_stands=True)
+    return sum(paid_for(owing).values()) if act == "cancel" else 0
 
 
 def results(course):

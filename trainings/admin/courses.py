@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts import waiting
+from core import modules
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
 from core.db.numbering import insert_with_unique
 from core.db.pagination import how_many
@@ -86,6 +87,7 @@ class CourseAdmin(
                     "capabilities",
                     ("hours", "fee"),
                     "payment",
+                    "records_fees",
                 ]
             },
         ),
@@ -127,6 +129,9 @@ class CourseAdmin(
                 widget.can_add_related = widget.can_change_related = widget.can_delete_related = False
                 widget.can_view_related = False
         return form
+
+    def get_changeform_initial_data(self, request):
+        return super().get_changeform_initial_data(request) | {"records_fees": modules.is_on("dues")}
 
     def get_readonly_fields(self, request, obj=None):
         """Once a course runs nobody enrols by its window, and the rule by which people complete it stands."""

@@ -14,7 +14,7 @@ from trainings.admin.acts import groups_of, steps
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.models import Course, Enrolment
 from trainings.notices.terms import untold_of
-from trainings.payments import paid_for
+from trainings.payments import withdrawals
 from trainings.services import attendance, places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_person
@@ -124,7 +124,7 @@ def move(request, enrolment, act):
     if act == "withdraw":
         places.withdraw(enrolment=enrolment, by=request.user, why=request.POST.get("why", "")[:300])
         messages.success(request, _("%(person)s’s enrolment was withdrawn.") % person)
-        if paid := paid_for([enrolment]).get(enrolment.pk):
+        if paid := withdrawals([enrolment])[enrolment.pk].refund:
             messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
     else:
         places.promote(enrolment=enrolment, by=request.user, adds_place=act == "add_place")

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.forms import PseudonymiseForm
+from accounts.personal_data import erasure_notices
 from core.admin.admin import column, isolated
 from core.admin.pages import REFUSED, for_who_may
 from core.db.pagination import how_many
@@ -127,6 +128,7 @@ def learner_erase(request, pk):
     context = admin.site.each_context(request) | {
         "opts": Learner._meta,
         "title": _("Remove a learner's data"),
+        "notices": erasure_notices([learner]),
         "learner": learner,
         "form": form,
         "courses": learner.enrolments.count(),

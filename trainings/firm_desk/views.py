@@ -31,7 +31,7 @@ from persian.numbers import rial
 from trainings import throttle
 from trainings.firm_desk import forms
 from trainings.models import Course, Enrolment
-from trainings.payments import paid_for
+from trainings.payments import withdrawals
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
 from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
@@ -96,9 +96,9 @@ def people_of(firm):
 def people_in(firm, course):
     """Those of the firm in one course, in their order."""
     rows = course.enrolments.filter(firm=firm).select_related("learner", "course").order_by("number")
-    paid = paid_for(rows)
+    outcomes = withdrawals(rows)
     for row in rows:
-        row.paid = paid.get(row.pk)
+        row.withdrawal = outcomes[row.pk]
     return standings(rows)
 
 
@@ -269,7 +269,7 @@ def act(request, firm, slug, number, service, done):
         if service is withdraw and enrolment.state == Enrolment.State.WAITING:
             done = _("%(person)s is no longer on the waiting list.")
         messages.success(request, done % {"person": enrolment.learner})
-        if service is withdraw and (paid := paid_for([enrolment]).get(enrolment.pk)):
+        if service is withdraw and (paid := withdrawals([enrolment])[enrolment.pk].refund):
             text = _("%(paid)s has been paid for this place. Contact the organisers about a refund.")
             messages.info(request, text % {"paid": rial(paid)})
     return redirect("trainings:firm_course", firm.tracking_code, slug)

@@ -18,7 +18,7 @@ from trainings import throttle
 from trainings.enrolling.views import ContactForm
 from trainings.links import OWN_COURSES, find_stopping
 from trainings.models import Course, Enrolment, Learner
-from trainings.payments import paid_for
+from trainings.payments import withdrawals
 from trainings.services.learners import choose_jobs, choose_letters
 from trainings.services.offers import is_for_all
 from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
@@ -114,7 +114,7 @@ def own_page(request, learners, here, *, refusal="", status=200):
     if request.GET.get("withdraw"):
         enrolment = chosen(request.GET.get("withdraw"), learners)
         context = {"enrolment": enrolment, "course": enrolment.course, "here": here, "sample": False}
-        context["paid"] = paid_for([enrolment]).get(enrolment.pk)
+        context["withdrawal"] = withdrawals([enrolment])[enrolment.pk]
         context["has_begun"] = enrolment.course.starts_on <= today()
         return render(request, "trainings/mine_withdraw.html", context | {"room": "trainings"})
     coming, over = with_words(enrolments_of(learners))

@@ -22,7 +22,7 @@ from trainings.links import OWN_COURSES, learner_token
 from trainings.models import Enrolment
 from trainings.notices.details import changes_between, coming, lines_of, short_lines, with_fee, without_link
 from trainings.notices.terms import remember_told, terms_of
-from trainings.payments import paid_for
+from trainings.payments import withdrawals
 from trainings.recipients import told_of_place
 
 State = Enrolment.State
@@ -88,7 +88,8 @@ class Letters:
     def __init__(self, course, occasion, enrolments=()):
         self.course, self.occasion, self.cluster = course, occasion, Cluster.objects.first()
         self.sessions, self.terms, self.calendars = [], None, {}
-        self.paid = paid_for(enrolments) if occasion in (State.WITHDRAWN, LEFT, CANCELLED) else {}
+        self.withdrawals = withdrawals(enrolments) if occasion in (State.WITHDRAWN, LEFT, CANCELLED) else {}
+        self.paid = {pk: one.refund for pk, one in self.withdrawals.items()}
         if occasion in DETAILED or occasion in IN_CALENDARS:
             self.sessions = list(course.sessions.all())
         if occasion in DETAILED:
@@ -146,6 +147,7 @@ class Letters:
             "course": self.course,
             "enrolment": enrolment,
             "paid": rial(self.paid[enrolment.pk]) if self.paid.get(enrolment.pk) else "",
+            "withdrawal": self.withdrawals.get(enrolment.pk),
             "until": format_moment(enrolment.offered_until) if enrolment.offered_until else "",
             "has_begun": self.course.starts_on is not None and self.course.starts_on <= day,
             "may_return": self.course.is_open_on(day),

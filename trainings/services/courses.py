@@ -10,6 +10,7 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from core import modules
 from filing.services import move_row, record_change, record_changes, require_step
 from persian.jalali import format_day, to_jalali, today
 from persian.text import normalise, search_key
@@ -202,7 +203,7 @@ def cancel_and_tell(*, course, by, why):
 @transaction.atomic
 def copy_course(*, course, by):
     """A draft like this one, without its days and people: its window begins today and is to be set."""
-    made = Course(row_version=0, is_sample=False)
+    made = Course(row_version=0, is_sample=False, records_fees=course.records_fees and modules.is_on("dues"))
     for name in COPIED:
         setattr(made, name, getattr(course, name))
     made.opens_on = made.closes_on = today()

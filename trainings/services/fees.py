@@ -27,4 +27,13 @@ def carry_payments_over(course: Course, enrolments: list[Enrolment]) -> None:
     earlier = [row for row in ended if (row.learner_id, row.firm_id) in latest]
     for row in earlier:
         row.replaced_by = latest[row.learner_id, row.firm_id]
+        row.replaced_by.fee_stands |= row.fee_stands
     Enrolment.objects.bulk_update(earlier, ["replaced_by"])
+    Enrolment.objects.bulk_update([row for row in enrolments if row.fee_stands], ["fee_stands"])
+
+
+def let_fee_stand(enrolment: Enrolment) -> None:
+    """Call it at a withdrawal. It is stored, so that withdrawals under the earlier rule keep their balance."""
+    if enrolment.fee and enrolment.attendances.filter(is_present=True).exists():
+        enrolment.fee_stands = True
+        enrolment.save(update_fields=["fee_stands"])

@@ -183,12 +183,17 @@ def letters_about(learner):
     return Message.objects.filter(about)
 
 
-def erase_person(user):
-    """What ``accounts.personal_data`` calls for a user who is removed: also rows that only bear their addresses."""
+def own_learners(user):
+    """The learners that are erased with this account."""
     addresses = addresses_of(user)
     untied = Q(email__in=addresses) | Q(mobile__in=addresses)
-    learners = list(Learner.objects.filter(Q(user=user) | Q(untied, user=None)))
-    EnrolmentRequest.objects.filter(contact__in=addresses).delete()
+    return list(Learner.objects.filter(Q(user=user) | Q(untied, user=None)))
+
+
+def erase_person(user):
+    """What ``accounts.personal_data`` calls for a user who is removed: also rows that only bear their addresses."""
+    learners = own_learners(user)
+    EnrolmentRequest.objects.filter(contact__in=addresses_of(user)).delete()
     lock_places(learners)
     for learner in learners:
         erase_learner(learner=learner, by=None)

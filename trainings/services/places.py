@@ -24,7 +24,7 @@ from post.tasks.failed_jobs import do_each
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notices.places import LEFT, OPEN, tell, tell_many
-from trainings.services.fees import carry_payments_over
+from trainings.services.fees import carry_payments_over, let_fee_stand
 from trainings.services.offers import first_day, is_for_all, is_last_call, offer_ends
 
 State, Door = Enrolment.State, Enrolment.Door
@@ -92,6 +92,7 @@ def withdraw(*, enrolment, by=None, why=""):
             code="state",
         )
     waited = enrolment.state == State.WAITING
+    let_fee_stand(enrolment)
     end(enrolment, State.WITHDRAWN, by=by, why=why)
     tell(enrolment, LEFT if waited else "")
     settle_course(enrolment.course, timezone.now())
