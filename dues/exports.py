@@ -11,10 +11,10 @@ from django.http import HttpResponse
 from accounts.models import User
 from dues.balances import Account, Subject, accounts_of, hides_course_fees
 from dues.models import Charge, Payment
-from persian.jalali import format_day, today, year_bounds
 from members.exchange.sending import file_response
+from persian.jalali import format_day, today, year_bounds
 from persian.wording import gettext as _
-from persian.wording import gettext_lazy, released
+from persian.wording import gettext_lazy, pgettext, released
 from trainings.models import Enrolment
 
 Row = list[str | int]
@@ -61,7 +61,8 @@ def charge_rows(user: User, year: int | None, *, only_arrears: bool) -> Iterator
 
 def payment_rows(user: User, year: int | None, *, refunds: bool) -> Iterator[Row]:
     """A reversed entry has its amount in a column of its own, so that the first one adds up to the bank's figure."""
-    heads = [_("Receipt number"), _("Date"), *subject_heads(), _("Bank reference")]
+    day, reference = pgettext("ledger export", "Date"), pgettext("ledger export", "Bank reference")
+    heads = [_("Receipt number"), day, *subject_heads(), reference]
     yield [*heads, in_rials(_("Amount")), in_rials(_("Reversed")), _("Reason for reversal")]
     rows = Payment.objects.visible_to(user).filter(is_waiver=False).with_subject().order_by("paid_on", "pk")
     rows = rows.filter(amount__lt=0) if refunds else rows.filter(amount__gt=0)

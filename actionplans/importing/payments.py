@@ -44,7 +44,7 @@ COLUMNS = (
     replace(
         MONEY["institution"],
         others=(*MONEY["institution"].others, "پرداخت‌کننده", "دستگاه", "نهاد", "Payer"),
-        pattern="(?:نام)?واریزکننده(?:ذینفع)?",
+        pattern="(?:نام)?واریزکننده(?:ذی[نت]فع)?",
     ),
     AMOUNT,
     replace(MONEY_UNIT, others=(*MONEY_UNIT.others, "واحد", "Unit")),
@@ -137,7 +137,7 @@ class Commitments:
 class Payments(PaymentRecords):
     """A payment that is recorded already is passed over, as often as it is there."""
 
-    heads = (COLUMNS[0].title, gettext_lazy("Amount, in rials"), gettext_lazy("Paid on"), gettext_lazy("Note"))
+    heads = (COLUMNS[0].title, gettext_lazy("Amount, in rials"), gettext_lazy("Paid on"), gettext_lazy("Description"))
 
     def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
@@ -152,6 +152,14 @@ class Payments(PaymentRecords):
         years = statement.years(line)
         year = years[0] if len(years) == 1 else None
         return self.commitments.of(line, line.quiet().day("paid_on"), year, is_from_bank=statement.is_from_bank)
+
+    def payer_names(self, transfer: Transfer) -> list[str]:
+        institution = transfer.payer.institution
+        return [institution.name, institution.short_name, str(institution), transfer.line.text("institution")]
+
+    def other_names(self, transfer: Transfer) -> list[str]:
+        funding = transfer.payer
+        return [funding.plan.title, str(funding.plan), funding.subject, "برنامه طرح پروژه سهم plan project"]
 
     def validate(self, line: Line, record: Transfer) -> None:
         funding, amount = record.payer, record.entry.amount
@@ -172,8 +180,8 @@ class Payments(PaymentRecords):
             line.warn(_("The amount is less than a thousandth of the pledge. Check the unit."))
 
     def shown(self, record: Transfer) -> list[str]:
-        payment = record.payments[0]
-        return [self.commitments.label(record.payer), rial(payment.amount), format_day(payment.paid_on), payment.note]
+        payment, text = record.payments[0], self.statement(record.line).description(record.line)
+        return [self.commitments.label(record.payer), rial(payment.amount), format_day(payment.paid_on), text]
 
     def write_all(self, records: list[Transfer]) -> list[Payment]:
         payments = [record.payments[0] for record in records]

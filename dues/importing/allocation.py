@@ -13,6 +13,7 @@ from dues.balances import Account, accounts_of, course_accounts
 from dues.models import Charge, Payment, Receipt
 from dues.services.duplicates import entry_of
 from dues.services.payments import check_payment, earliest_payment_day
+from dues.services.surplus import Split, split_over, splits_of
 from filing.same_payment import Entry, Ledger
 from members.matching import match_key
 from members.models import Firm
@@ -22,16 +23,13 @@ from persian.text import search_key
 from spreadsheets.importing.spec import Missing
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer
 from spreadsheets.payments.records import IMPLAUSIBLE
-from spreadsheets.payments.statement import Statement, description_of
+from spreadsheets.payments.remarks import COURSE
+from spreadsheets.payments.statement import Statement
 from spreadsheets.reading.columns import question_key
 from trainings.models import Enrolment
 
 DUES = re.compile("عضویت|معوق|dues|membership")
-OTHER_PURPOSE = re.compile(
-    r"\b(?:شهریه|دوره(?! عضویت| 1[34]\d\d)|کارگاه|کلاس|اموزشی?|ثبت ?نام|سمینار|همایش|نمایشگاه|غرفه|اجاره|وام|ودیعه|کمک"
-    r"|ورودیه|فاکتور|تبلیغات|course|tuition|training|workshop|rent|loan|donation)\b"
-)
-NO_PURPOSE = re.compile(r"(?:[\W\d]|و|سال|بدهی|مانده|تسویه|قسط|اول|دوم|سوم|اخر)*")
+NAMES_COURSE = re.compile(rf"\b(?!دوره (?:عضویت|مالی|1[34]\d\d))(?:{COURSE})")
 LONG_AGO = dt.timedelta(days=365)  # such a course's fee was probably paid without being recorded
 ALL_COURSES = "courses"
 
@@ -45,16 +43,20 @@ def listed(years: list[int]) -> str:
 
 
 class Debts:
-    """Every member's dues, oldest first, and course fees. ``left``: what each still takes after the rows so far."""
+    """Every member's dues, oldest first, and course fees. ``left``: what each still takes after the rows so far.
+
+    ``splits``: what the user chose for transfers above the debt.
+    """
 
     def __init__(self, user: User) -> None:
-        charges = Charge.objects.filter(merged_into=None).select_related("schedule", "firm")
+        charges = Charge.objects.filter(merged_into=None).select_related("schedule__network", "firm")
         self.accounts = accounts_of(list(charges.order_by("firm__sort_text", "firm", "schedule__year")))
         courses = course_accounts(Enrolment.objects.exclude(firm=None).order_by("pk"))
         self.left = {account.subject: account.outstanding for account in (*self.accounts, *courses)}
         self.balances = {account.subject: account.balance for account in (*self.accounts, *courses)}
         self.dues: dict[Firm, list[Account]] = defaultdict(list)
         self.courses: dict[Firm, list[Account]] = defaultdict(list)
+        self.splits: dict[Transfer, Split] = {}
         self.receipts: dict[int, list[Entry]] = defaultdict(list)
         for account in self.accounts:
             self.dues[account.subject.firm].append(account)
@@ -69,18 +71,47 @@ class Debts:
         accounts = self.other_purpose(transfer, statement)
         if accounts is None:
             accounts = self.dues_for(transfer, statement)
-        entry, rest = transfer.entry, transfer.entry.amount
-        for account in accounts:
-            if part := min(rest, self.left[account.subject]):
-                check_payment(account, amount=part, paid_on=entry.paid_on)
-                link = {"charge" if isinstance(account.subject, Charge) else "enrolment": account.subject}
-                transfer.payments.append(Payment(**link, amount=part, paid_on=entry.paid_on, reference=entry.reference))
-                rest -= part
-        for payment in transfer.payments:
-            self.left[payment.subject] -= payment.amount
+        entry, split = transfer.entry, self.split(transfer, accounts) if accounts else None
+        if split is None:
+            return
+        own = {one.subject: one for one in (*self.dues[transfer.payer], *self.courses[transfer.payer])}
+        for subject, part in split.amounts.items():
+            check_payment(own[subject], amount=part, paid_on=entry.paid_on, allows_surplus=bool(split.surplus))
+            link = {"charge" if isinstance(subject, Charge) else "enrolment": subject}
+            transfer.payments.append(Payment(**link, amount=part, paid_on=entry.paid_on, reference=entry.reference))
+        if split.surplus:
+            self.splits[transfer] = split
+        for subject, part in split.parts.items():
+            self.left[subject] -= part
         is_tiny = any(entry.amount * IMPLAUSIBLE <= account.fee for account in accounts)
         if is_tiny and self.left[accounts[0].subject]:
             transfer.line.warn(_("The amount is a thousandth of the fee or less. Check the unit."))
+
+    def split(self, transfer: Transfer, accounts: list[Account]) -> Split | None:
+        """None if it is skipped or asked about. A surplus may be a mistake of unit, so it has no answer for all."""
+        entry, own = transfer.entry, {account.subject: self.left[account.subject] for account in accounts}
+        if entry.amount <= self.total(accounts):
+            return split_over(entry.amount, own)
+        check_payment(accounts[0], amount=entry.amount, paid_on=entry.paid_on, allows_surplus=True)
+        visible = self.dues[transfer.payer] + (self.courses[transfer.payer] if self.sees_courses else [])
+        unpaid = (one.subject for one in visible if self.left[one.subject] and one.subject not in own)
+        others = {subject: self.left[subject] for subject in unpaid if earliest_payment_day(subject) <= entry.paid_on}
+        splits = splits_of(entry.amount, own, others)
+        text = _("“%(member)s” paid %(amount)s, but owes only %(balance)s after the other rows.")
+        text %= {"member": transfer.payer, "amount": rial(entry.amount), "balance": rial(self.total(accounts))}
+        hints = [text, _("Check the amount and its unit. If it is right, choose how to record it.")]
+        if not self.sees_courses and self.total(self.courses[transfer.payer]):
+            hints.append(
+                _(
+                    "Course fees are left out, because your role cannot see them. "
+                    "Ask the secretariat for the full figures."
+                )
+            )
+        choices = {key: str(split) for key, split in splits.items()} | {SKIP: _("Skip it")}
+        answer = transfer.line.decide("surplus", str(transfer), choices, " ".join(hints))
+        if answer == SKIP:
+            transfer.line.skip(_("You chose to skip it."))
+        return splits.get(answer)
 
     def total(self, accounts: list[Account]) -> int:
         return sum(self.left[account.subject] for account in accounts)
@@ -88,18 +119,18 @@ class Debts:
     def other_purpose(self, transfer: Transfer, statement: Statement) -> list[Account] | None:
         """None for dues. If it could be something else, the course fees that the user chose; empty to skip it."""
         line, amount = transfer.line, transfer.entry.amount
-        text = description_of(line)
+        text = statement.description(line)
         key, own_name = search_key(text), match_key(transfer.payer.name)
         is_dues = DUES.search(key) or line.has("year") or DUES.search(search_key(statement.head))
-        names_other = any(match_key(word) not in own_name for word in OTHER_PURPOSE.findall(key))
-        names_other |= not DUES.search(key) and not NO_PURPOSE.fullmatch(search_key(line.text("purpose")))
+        above = "" if DUES.search(key) else search_key(" ".join([statement.head, *statement.texts_above(line)]))
+        names_other = any(match_key(word) not in own_name for word in NAMES_COURSE.findall(f"{key} {above}"))
         unpaid = [account for account in self.courses[transfer.payer] if self.left[account.subject]]
         fees = [self.left[account.subject] for account in unpaid]
         equals_fees = amount == sum(fees) or any(amount % fee == 0 and amount <= fee * fees.count(fee) for fee in fees)
         fits_only_fees = self.total(self.dues[transfer.payer]) < amount <= sum(fees)
         if not names_other and (is_dues or not (equals_fees or fits_only_fees)):
             return None
-        offered = self.course_choices(unpaid, amount) if self.sees_courses else {}
+        offered = self.course_choices(unpaid or self.courses[transfer.payer], amount) if self.sees_courses else {}
         choices = {IMPORT: _("Dues"), **{pk: one[0] for pk, one in offered.items()}, SKIP: _("Not dues: skip it")}
         hint = _("This could be a course fee or another payment. What is it for?")
         day = transfer.entry.paid_on
@@ -115,7 +146,6 @@ class Debts:
         choices = {
             str(one.subject.pk): (text % {"learner": one.subject.learner, "course": one.subject.course}, [one])
             for one in unpaid
-            if amount <= self.left[one.subject]
         }
         if len(unpaid) > 1 and amount <= self.total(unpaid):
             choices[ALL_COURSES] = (_("The member’s course fees, oldest first"), unpaid)
@@ -130,11 +160,11 @@ class Debts:
             )
         unpaid = [account for account in accounts if self.left[account.subject]]
         begun = [one for one in unpaid if earliest_payment_day(one.subject) <= entry.paid_on]
-        unpaid = begun if entry.amount <= self.total(begun) and not transfer.years else unpaid
+        unpaid = begun if begun and not transfer.years else unpaid
         if entry.amount > self.total(unpaid):
-            text = _("“%(member)s” paid %(amount)s, but owes only %(balance)s after the other rows.")
-            facts = {"member": transfer.payer, "amount": rial(entry.amount), "balance": rial(self.total(unpaid))}
-            raise ValidationError({"amount": text % facts})
+            named = [account for account in accounts if year_of(account) in transfer.years]
+            current = [one for one in accounts if one.subject.schedule.starts_on <= entry.paid_on]
+            return named or unpaid or (current or accounts)[-1:]
         years = transfer.years or self.years_of_receipt(transfer) or years_of_title(statement, unpaid)
         named = [account for account in unpaid if not years or year_of(account) in years]
         if entry.amount > self.total(named) and not self.may_overflow(transfer, years, self.total(named)):

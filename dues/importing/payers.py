@@ -62,6 +62,7 @@ class Payers:
     def __init__(self, firms: list[Firm], remembered: dict[str, Firm]) -> None:
         self.remembered = remembered
         self.confirmed: dict[tuple[str, int], str] = {}
+        self.aliases: dict[Firm, list[str]] = defaultdict(list)
         self.firms = {str(firm.pk): firm for firm in firms}
         self.choices = tuple((key, str(firm)) for key, firm in self.firms.items())
         self.exact: dict[str, set[Firm]] = defaultdict(set)
@@ -72,9 +73,11 @@ class Payers:
                 self.add(record, firm)
         for pk, person in Representative.objects.current().values_list("firm", "user__full_name"):
             if person and str(pk) in self.firms:
+                self.aliases[self.firms[str(pk)]].append(person)
                 self.people[match_key(person)].add(self.firms[str(pk)])
 
     def add(self, record: Firm, firm: Firm) -> None:
+        self.aliases[firm] += [record.name, record.name_en, record.contact_person]
         for text in (record.name, record.name_en, record.national_id, record.licence_number, record.contact_mobile):
             if text:
                 self.exact[name_key(text)].add(firm)
@@ -103,6 +106,15 @@ class Payers:
             line.checked.note(text % {"payer": clue.name, "member": earlier})
             return earlier
         return self.ask(line, clue, earlier, is_from_bank=is_from_bank)
+
+    def names_in(self, line: Line, firm: Firm) -> list[str]:
+        """The member's names and people, and a stranger's name that the user matched to it."""
+        said = line.text("member")
+        if name_key(said) in self.exact:
+            return self.aliases[firm]
+        clue = self.clue(said, description_of(line))
+        is_stranger = not clue.firms or (said and not self.mentioned(said))
+        return [*self.aliases[firm], clue.name] if is_stranger else self.aliases[firm]
 
     def clue(self, said: str, description: str) -> Clue:
         text = BANK_NAME.sub(" ", f"{said} · {description}")

@@ -18,6 +18,7 @@ from dues.models import Payment
 from dues.services import bulk
 from dues.services.duplicates import ledger_of
 from dues.services.payments import obstacle_to_reversing
+from dues.services.surplus import purpose_of
 from filing.models import ImportBatch
 from members.models import Firm
 from persian.jalali import format_day
@@ -58,7 +59,8 @@ def payments_importer(by: User) -> Importer:
 class DuesPayments(PaymentRecords):
     """A payment that is recorded already is skipped, so that a bank statement can be imported again."""
 
-    heads = (MEMBER.title, AMOUNT.title, PURPOSE.title, PAID_ON.title, REFERENCE.title)
+    heads = (MEMBER.title, AMOUNT.title, PURPOSE.title, PAID_ON.title, REFERENCE.title, gettext_lazy("Description"))
+    accept_label = gettext_lazy("Dues or a course fee, received: import it")
 
     def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
@@ -77,6 +79,13 @@ class DuesPayments(PaymentRecords):
 
     def payer_of(self, line: Line) -> Firm | None:
         return self.payers.of(line, is_from_bank=self.statement(line).is_from_bank)
+
+    def payer_names(self, transfer: Transfer) -> list[str]:
+        return self.payers.names_in(transfer.line, transfer.payer)
+
+    def other_names(self, transfer: Transfer) -> list[str]:
+        network = self.debts.dues[transfer.payer][-1].subject.schedule.network
+        return [network.name, str(network)]
 
     def years_of(self, line: Line, payer: Any) -> list[int]:
         """A row that gives the fee of exactly one year is about that year."""
@@ -114,18 +123,28 @@ class DuesPayments(PaymentRecords):
 
     def shown(self, record: Transfer) -> list[str]:
         entry, payments = record.entry, record.payments
-        parts = [f"{purpose_of(one)}: {rial(one.amount)}" if len(payments) > 1 else purpose_of(one) for one in payments]
-        return [str(record.payer), rial(entry.amount), " + ".join(parts), format_day(entry.paid_on), entry.reference]
+        several = len(payments) > 1
+        parts = [
+            f"{purpose_of(one.subject)}: {rial(one.amount)}" if several else purpose_of(one.subject) for one in payments
+        ]
+        purpose, text = (
+            self.debts.splits.get(record) or " + ".join(parts),
+            self.statement(record.line).description(record.line),
+        )
+        return [str(record.payer), rial(entry.amount), str(purpose), format_day(entry.paid_on), entry.reference, text]
 
     def totals(self, records: list[Transfer]) -> list[tuple[Any, str]]:
         sums: Counter[str] = Counter()
         for payment in (payment for record in records for payment in record.payments):
-            sums[purpose_of(payment) if payment.charge else _("Course fees")] += payment.amount
-        return [*super().totals(records), *((label, number(sums[label])) for label in sorted(sums))]
+            sums[purpose_of(payment.subject) if payment.charge else _("Course fees")] += payment.amount
+        surplus = sum(split.surplus for split in self.debts.splits.values())
+        refunds = [(_("Of these, refunds due"), number(surplus))] if surplus else []
+        return [*super().totals(records), *((label, number(sums[label])) for label in sorted(sums)), *refunds]
 
     def write_all(self, records: list[Transfer]) -> list[Payment]:
         payments = [payment for record in records for payment in record.payments]
-        bulk.record_payments(payments=payments, balances=self.debts.balances, by=self.by)
+        overpaid = {next(iter(split.parts)) for split in self.debts.splits.values() if split.surplus}
+        bulk.record_payments(payments=payments, balances=self.debts.balances, by=self.by, overpaid=overpaid)
         confirmed = {}
         for one in self.transfers:
             rows = [part.row for part in one.match.parts] if one.match else one.payments
@@ -133,7 +152,3 @@ class DuesPayments(PaymentRecords):
                 confirmed[key] = rows[0]
         remember_payers(confirmed)
         return payments
-
-
-def purpose_of(payment: Payment) -> str:
-    return str(payment.charge.schedule if payment.charge else payment.enrolment)

@@ -29,7 +29,7 @@ def publish_payments() -> None:
 
 
 def unpublished() -> list[Any]:
-    """By date, the entries with their ``change`` to the public sum. Money above the fee, and its refund, add nothing."""
+    """By date, the entries with their ``change`` to the public sum. A surplus and its refund add nothing."""
     payments: Any = Payment.objects.filter(charge__isnull=False, is_waiver=False).annotate(
         net=Case(When(reversal=None, then="amount"), default=0, output_field=BigIntegerField()),
         published=sum_of(PublishedPayment.objects.filter(payment=OuterRef("pk"))),

@@ -38,7 +38,7 @@ DETAILS: tuple[str, ...] = (*Firm.REVIEWED_FIELDS, *Firm.KEPT_FIELDS, "capabilit
 def add_member(
     *, values: Mapping[str, Any], by: User, channel: str = "", joined_on: dt.date | None = None
 ) -> FirmReview:
-    """An active member since ``joined_on`` or today. With ``channel`` it agreed to be listed. Raises ValidationError."""
+    """A member since ``joined_on`` or today. With ``channel`` it agreed to be listed. Raises ValidationError."""
     joined_on = joined_on or today()
     if joined_on > today():
         raise ValidationError({"joined_on": _("This date is in the future.")})

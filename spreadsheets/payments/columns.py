@@ -101,7 +101,7 @@ OTHER_SUBJECT = re.compile(
     "(?<!حق )عضو|شرکت|بنگاه|پروانه|برنامه|طرح|پروژه|فعالیت|تاریخ|مبلغ|اعتبار|شماره|کد تایید"
     "|member|firm|plan|project|date|amount"
 )
-DISCOUNT = re.compile("تخفیف|بخشود|معافیت|discount|waive")
+RECEIVING = re.compile("دریافت|واریز|وصول|received")
 MATURITY = re.compile("سر ?رسید|تاریخ چک|cheque date")
 VALUE_DATE = "تاریخ(?:موثر|ثبت)|valuedate"
 PERIOD = re.compile(r"(?!.*(?:تاسیس|ثبت|تولد|ورود|شروع|از سال|found|join)).*\b(?:سال|دوره|مربوط|year|period)\b")
@@ -137,17 +137,17 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
     An unknown column that may hold payments, or any of money beside a fee, becomes a rival, which is asked about.
     """
     names = [by_content(table, at, name) for at, name in enumerate(suggested)]
+    if (opposite := opposite_column(table, names)) is not None:
+        names[opposite] = "debit"
     amounts = [at for at, name in enumerate(names) if name == "amount"]
     paid = [at for at in amounts if is_headed(PAID, table.heads[at])]
     possible = [at for at, name in enumerate(names) if name is None and may_hold_payments(table, at)]
-    is_clear, paid = bool(paid), paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
+    paid = paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
     for at, name in enumerate(names):
         if paid and name == "amount" and at not in paid:
             names[at] = "owed"
         elif name is None and "paid_on" not in names and is_headed(VALUE_DATE, table.heads[at]):
             names[at] = "paid_on"
-        elif name is None and not is_clear and DISCOUNT.search(search_key(table.heads[at])):
-            names[at] = "returned"  # so each of its values is asked about
         elif at in possible and (len(amounts + possible) > 1 or WAS_PAID.search(search_key(table.heads[at]))):
             names[at] = "amount"
         elif name is None and amounts and not paid:
@@ -156,6 +156,28 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
         for at in [at for at, other in enumerate(names) if other == name][:-1]:
             names[at] = PASSED
     return names
+
+
+def opposite_column(table: Table, names: list[str | None]) -> int | None:
+    """A column of sums, under any heading, in just the rows that have no amount. It may be the other direction."""
+    amounts = [at for at, name in enumerate(names) if name == "amount"]
+    if "debit" in names or not amounts:
+        return None
+    receiving = [at for at in amounts if RECEIVING.search(search_key(table.heads[at]))]
+    paying = [at for at in amounts if at not in receiving and "پرداخت" in search_key(table.heads[at])]
+    if len(receiving) == len(paying) == 1 and not rows_with_sums(table, *receiving) & rows_with_sums(table, *paying):
+        return paying[0]
+    unknown = [at for at, name in enumerate(names) if name is None and not may_hold_payments(table, at)]
+    taken = {row for at in amounts for row in rows_with_sums(table, at)} if unknown else set()
+    return (
+        next((at for at in unknown if (rows := rows_with_sums(table, at)) and rows.isdisjoint(taken)), None)
+        if taken
+        else None
+    )
+
+
+def rows_with_sums(table: Table, place: int) -> set[int]:
+    return {row for row, cells in table.rows if place < len(cells) and figure_of(cells[place])}
 
 
 def by_content(table: Table, place: int, name: str | None) -> str | None:

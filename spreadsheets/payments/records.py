@@ -8,7 +8,9 @@ from functools import cached_property
 from typing import Any
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
+from core import cluster_settings
 from filing.same_payment import Entry, Ledger, reference_key
 from persian.digits import localised
 from persian.numbers import number
@@ -21,7 +23,8 @@ from spreadsheets.payments import words
 from spreadsheets.payments.columns import figure_of, unsigned
 from spreadsheets.payments.dates import payment_day
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer, without_duplicates
-from spreadsheets.payments.remarks import is_harmless
+from spreadsheets.payments.remarks import name_words
+from spreadsheets.payments.screening import Screening
 from spreadsheets.payments.statement import Statement, description_of
 from spreadsheets.reading.cells import Fault
 from spreadsheets.reading.sheets import Sheet
@@ -35,16 +38,26 @@ DIFFERENCE = "difference"
 class PaymentRecords(Records):
     """A record is a ``Transfer``. Subclasses fill ``ledgers`` with what is recorded for each payer."""
 
+    accept_label: Any = gettext_lazy("Received: import it")
+
     def __init__(self, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
-        self.amounts = Amounts(sheets, "amount", checked, answers)
         self.statements = {id(sheet): Statement(sheet, checked, answers) for sheet in sheets}
+        self.amounts = Amounts(sheets, "amount", checked, answers)  # after the statements, which choose its column
         self.ledgers: dict[Hashable, Ledger] = defaultdict(Ledger)
         self.failed: list[Transfer] = []
 
     def payer_of(self, line: Line) -> Any:
         """None for a row that is refused, skipped or being asked about."""
         raise NotImplementedError
+
+    def payer_names(self, transfer: Transfer) -> list[str]:
+        """What a description may call the payer."""
+        return [str(transfer.payer)]
+
+    def other_names(self, transfer: Transfer) -> list[str]:
+        """What it may call the recipient and the purpose."""
+        return []
 
     def years_of(self, line: Line, payer: Any) -> list[int]:
         return self.statement(line).years(line)
@@ -100,10 +113,9 @@ class PaymentRecords(Records):
 
     def amount_of(self, line: Line) -> int | None:
         if line.has("amount"):
-            line.cells["amount"], is_negative = unsigned(line.cells["amount"])
-            if is_negative:
-                return 0
+            line.cells["amount"] = unsigned(line.cells["amount"])[0]
         amount = self.amounts.read(line)
+        amount = amount and abs(amount)  # the sign has told the direction
         if self.statement(line).lists_debts and amount:
             return amount - (self.remainders.read(line) or 0)
         return amount
@@ -133,7 +145,7 @@ class PaymentRecords(Records):
             if (match := self.ledgers[transfer.payer].find(transfer.entry)) and match.is_certain:
                 transfer.line.warn(text)
         for transfer in transfers:
-            if transfer.match and self.doubt_about(transfer):
+            if transfer.match and (self.doubt_about(transfer) or self.is_listed_as_returned(transfer.line)):
                 transfer.line.warn(text)
         return [(one.line, one) for one in new if self.has_arrived(one) and self.has_new_money(one)]
 
@@ -154,27 +166,29 @@ class PaymentRecords(Records):
         line = transfer.line
         if text := mentions_return(line):
             return _("The row says: “%(text)s”.") % {"text": text[:200]}
-        if text := self.statement(line).returned_section(line):
-            return _("The row is listed under “%(text)s”.") % {"text": text[:200]}
         for clue in (transfer.entry.code, transfer.payer, None):
-            if row := self.returns.get((self.statement(line).figures[line.row], clue)):
+            if row := self.returns.get((abs(self.statement(line).figures[line.row] or 0), clue)):
                 return _("Row %(row)s may take this payment back.") % {"row": localised(row)}
         return ""
 
-    def unclear_remark(self, transfer: Transfer) -> str:
-        """Unfamiliar words count only in a list of members with no status or credit column to confirm the payment."""
-        statement = self.statement(transfer.line)
-        is_confirmed = statement.has_statuses or statement.has_deposits or "debit" in statement.names
-        is_strict = not is_confirmed and (transfer.line.has("member") or transfer.line.has("identifier"))
-        for head, text in statement.remarks[transfer.line.row]:
-            if words.UNCERTAIN.search(search_key(text)) or (is_strict and not is_harmless(text, str(transfer.payer))):
-                return _("The row says: “%(text)s”.") % {"text": ": ".join(filter(None, (head, text[:200])))}
-        if is_strict and transfer.line.row in statement.stray:
-            return _("A cell has no column heading and will not be imported.")
-        return ""
+    def is_listed_as_returned(self, line: Line) -> bool:
+        return not line.has("status") and any(
+            words.RETURNED.search(search_key(text)) for text in self.statement(line).texts_above(line)
+        )
+
+    @cached_property
+    def screening(self) -> Screening:
+        names = (getattr(cluster_settings.cluster(), field, "") for field in ("name", "name_en"))
+        return Screening(self.statements.values(), name_words(names), str(self.accept_label))
 
     def has_arrived(self, transfer: Transfer) -> bool:
-        doubt = self.doubt_about(transfer) or self.unclear_remark(transfer)
+        """A payment that seems returned has its own question, so one answer for all unfamiliar words spares it."""
+        statement, doubt = self.statement(transfer.line), self.doubt_about(transfer)
+        payer, known = name_words(self.payer_names(transfer)), name_words(self.other_names(transfer))
+        if not self.screening.passes(
+            transfer, statement, payer, known, is_confirmed=bool(mentions_return(transfer.line))
+        ):
+            return False
         return not doubt or transfer.is_wanted(
             "returned",
             doubt,

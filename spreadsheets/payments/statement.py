@@ -3,8 +3,10 @@
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator
+from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
+from typing import Any
 
 from django.utils.translation import gettext as _
 
@@ -14,19 +16,41 @@ from spreadsheets.importing.records import PassedOver
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
-from spreadsheets.payments.columns import FEE, PAID, PAYING, figure_of, is_headed, may_hold_payments
+from spreadsheets.payments.columns import FEE, PAID, figure_of, is_headed, may_hold_payments
 from spreadsheets.payments.dates import payment_day, years_of_cell
-from spreadsheets.payments.remarks import ABOUT_THE_PAYER
-from spreadsheets.reading.cells import says_nothing, unmerged
+from spreadsheets.payments.directions import confirm_direction
+from spreadsheets.payments.remarks import ABOUT_THE_PAYER, WORD
+from spreadsheets.reading.cells import LOST, Fault, cell_text, says_nothing, unmerged
 from spreadsheets.reading.columns import PASSED, question_key
 from spreadsheets.reading.sheets import Sheet
 
 RECEIVED, OWED = "received", "owed"
+DESCRIBING = ("purpose", "note", "narration")
+FREE_TEXT = (*DESCRIBING, "reference", "year", "direction")
+
+
+@dataclass(frozen=True)
+class Remark:
+    """A cell that may say what a row is. ``field`` is None in a column that is not imported."""
+
+    field: str | None
+    head: str
+    text: str
+
+    def __str__(self) -> str:
+        return ": ".join(filter(None, (self.head, self.text[:200])))
+
+
+def remark_text(cell: Any) -> str:
+    """A cell whose letters are lost could say anything."""
+    if isinstance(cell, Fault):
+        return "???" if cell.reason == LOST else ""
+    return "" if says_nothing(cell) or cell_text(cell) in ("0", "۰") else cell_text(cell)
 
 
 def description_of(line: Line) -> str:
     quiet = line.quiet()
-    return " · ".join(filter(None, (quiet.text(name) for name in ("purpose", "note", "narration") if line.has(name))))
+    return " · ".join(filter(None, (quiet.text(name) for name in DESCRIBING if line.has(name))))
 
 
 def values_of(line: Line, name: str) -> list[str]:
@@ -63,6 +87,7 @@ class Statement:
 
     def __init__(self, sheet: Sheet, checked: Checked, answers: Answers) -> None:
         self.sheet, self.checked, self.answers = sheet, checked, answers
+        self.direction = confirm_direction(sheet, checked, answers)
         self.lines = list(lines_of(sheet, Checked(), answers))
         self.names, self.stray = set(sheet.table.names), set(sheet.table.stray)
         self.figures = {line.row: figure_of(line.cell("amount")) for line in self.lines}
@@ -82,24 +107,28 @@ class Statement:
         return {search_key(text) for line in self.lines for text in values_of(line, name)}
 
     @cached_property
-    def remarks(self) -> dict[int, list[tuple[str, str]]]:
-        """By row, the heading and text of its description, its reference and its cells in unread columns."""
+    def remarks(self) -> dict[int, list[Remark]]:
+        """By row, its free text and its cells in unread columns."""
         table = self.sheet.table
-        heads = dict(enumerate(table.heads))
-        ignored = {
-            at
+        fields = {
+            at: name if name in FREE_TEXT else None
             for at, name in enumerate(table.names)
-            if name not in ("note", "narration", "reference")
-            and (name not in (None, PASSED) or ABOUT_THE_PAYER.search(search_key(heads[at])))
+            if name in FREE_TEXT or (name in (None, PASSED) and not ABOUT_THE_PAYER.search(search_key(table.heads[at])))
         }
         return {
             row: [
-                (heads.get(at, ""), cell)
-                for at, cell in enumerate(map(unmerged, cells))
-                if at not in ignored and isinstance(cell, str) and not says_nothing(cell)
+                Remark(fields[at], table.heads[at], text)
+                for at, cell in enumerate(cells)
+                if at in fields and (text := remark_text(unmerged(cell)))
             ]
             for row, cells in table.rows
         }
+
+    def description(self, line: Line) -> str:
+        """What the row says of itself, for the preview."""
+        remarks = self.remarks[line.row]
+        shown = (one for one in remarks if one.field in DESCRIBING or (not one.field and WORD.search(one.text)))
+        return " · ".join(one.text[:200] for one in shown)
 
     def warn_about_other_payments(self) -> None:
         """Name the columns for years or instalments that were not chosen."""
@@ -125,13 +154,9 @@ class Statement:
         return self.answers.values.get(key) == OWED
 
     def is_withdrawal(self, line: Line) -> bool:
-        figure = self.figures[line.row]
-        if figure and figure < 0:
-            return True
-        if "debit" in self.names:
-            return not figure and bool(figure_of(line.cell("debit")))
-        text = search_key(line.text("direction"))
-        return bool(words.OUTGOING.search(text)) and not words.INCOMING.search(text)
+        if self.direction is None or line.row in self.direction.incoming:
+            return False
+        return line.row in self.direction.outgoing or (self.figures[line.row] or 0) < 0
 
     def failure(self, line: Line) -> str:
         """The words by which the row says that the money did not arrive."""
@@ -146,7 +171,7 @@ class Statement:
     def require_amount(self, line: Line) -> None:
         """Raises PassedOver for a row by which no money came in."""
         if self.is_withdrawal(line):
-            raise PassedOver(_("A withdrawal or a negative amount."))
+            raise PassedOver(_("Not among the rows that you chose as money received."))
         may_be_empty = self.is_from_bank or "owed" in self.names or not line.has("paid_on")
         says_unpaid = self.figures[line.row] is None and words.FAILED.match(search_key(line.quiet().text("amount")))
         if self.figures[line.row] == 0 or says_unpaid or (may_be_empty and not line.has("amount")):
@@ -160,7 +185,7 @@ class Statement:
         for text in values_of(line, "returned"):
             if text != "0" and not words.NO.fullmatch(search_key(text)):
                 require_received(line, "returned", text)
-        if "debit" in self.names or self.is_signed:
+        if self.direction and line.row in self.direction.incoming:
             return
         text = line.text("direction") or (_("(empty)") if self.has_deposits else "")
         key = search_key(text)
@@ -189,15 +214,8 @@ class Statement:
         years = words.years_in(text_above(self.year_headings, line)) or self.stated_years
         return years or relative_years(self.subject, line)
 
-    def returned_section(self, line: Line) -> str:
-        """A subheading, title or sheet name such as «چک‌های برگشتی», where rows have no status of their own."""
-        texts = () if self.names & {"status", "debit"} else (text_above(self.subheadings, line), *self.titles)
-        return next((text for text in texts if self.suggests_unpaid(search_key(text))), "")
-
-    def suggests_unpaid(self, title: str) -> bool:
-        if words.DEBTORS.search(title) and not (PAYING.search(f"{title} {search_key(self.head)}") or self.lists_debts):
-            return True
-        return bool(words.RETURNED.search(title))
+    def texts_above(self, line: Line) -> list[str]:
+        return [*self.titles, text_above(self.subheadings, line)]
 
     @cached_property
     def titles(self) -> list[str]:

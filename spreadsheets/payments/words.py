@@ -20,18 +20,16 @@ RETURNED = re.compile(
     r"|(?:کسری?|فاقد) موجودی|بلا ?محل|insufficient"
     r"|fail|unsuccessful|bounced|returned|revers|refund|cancel|void|declined|rejected|unpaid|not paid|pending)"
 )
-# Negated verbs, and credits that are not yet money. They raise a question, but never skip a row.
-UNCERTAIN = re.compile(
-    r"\b(?:ن(?:شد|کرد|داد|رسید|یامد|یومد|نشست|ریخت|پرداخت|گردید|خورد|بود)ه?(?:اند|ند)?|نیست|هنوز|سفته|تهاتر|کلر|مسدودی?"
-    r"|واگذاری چک|چک (?:مدت ?دار|ضمانت|تضمین|امانی)|not|uncleared)\b"
-)
 FAILED = re.compile(rf"{RETURNED.pattern}|\A(?:رد\Z|خطا|انصراف|منقضی|معلق|در حال|نشده?\Z|error|expired|nok\Z)")
 INCOMING = re.compile(
     r"\b(?:واریزی?|دریافتی?|بستانکار|بس|ورودی?|وارده|وصولی?|درامد|credit|deposit|income|cr|c|in|incoming)\b|\A\+\Z"
 )
-OUTGOING = re.compile(r"\b(?:برداشتی?|بدهکار|بد|خروجی?|صادره|کارمزد|debit|withdrawal|dr|d|out|outgoing)\b")
+OUTGOING = re.compile(
+    r"\b(?:برداشتی?|بدهکار|بد|خروجی?|صادره|کارمزد|debit|withdrawal|dr|d|out|outgoing)\b"
+    r"|\A(?:پرداختی?|هزینه|خرج|expense)\Z"
+)
+CREDIT = re.compile("بستانکار|بس|credit|cr|c")  # money in for a bank, money out in an accountant's books
 DIRECTION = re.compile("واریز|برداشت|بستانکار|درامد|credit|debit|deposit|withdrawal|income")
-DEBTORS = re.compile("بدهکاران|مطالبات|debtors")
 METHOD = re.compile("نقدی?|غیر ?نقدی|چک|فیش|کارت ?خوان|حق عضویت|قسط.*|cash|cheque")
 BANKS_OWN = re.compile(
     r"\b(?:سود (?:سپرده|حساب|بانکی|علی|ماه|کوتاه)|واریز سود|سود\Z|مانده (?:از )?(?:قبل|اول|ابتدا|پایان|انتها|دوره)"

@@ -112,7 +112,10 @@ def test_a_unit_that_is_not_certain_is_asked_without_a_default(desk, case):
         with case(unit=name):
             wizard = Wizard(desk, "payments", rows).choose()
             assert wizard.form("write") is None
-            assert amounts(wizard.choose("1000000")) == [120_000_000]
+            wizard.choose("1000000")
+            if "an amount" in name:  # the title is unfamiliar
+                wizard.choose("import")
+            assert amounts(wizard) == [120_000_000]
 
 
 def test_rials_are_not_proposed_however_large_the_amounts_are(desk, case):
@@ -177,13 +180,14 @@ def test_sheets_of_one_meaning_are_joined_and_all_others_are_named_or_asked(desk
     wizard = Wizard(desk, "payments", as_xlsx(*pages)).choose()
     assert "خلاصه" in wizard.text("//label")
 
-    skipped = " ".join(wizard.choose("omit").items("skipped"))
+    skipped = " ".join(wizard.choose("omit").choose("import").items("skipped"))
     assert [name for name in ("خلاصه", "راهنما", "اعداد", "کهنه", "شماره چک") if name not in skipped] == []
     assert amounts(wizard) == [12_000_000, 13_000_000]
 
 
 def test_a_table_above_the_one_that_is_read_is_a_warning(desk):
     wizard = Wizard(desk, "payments", [IN_RIALS, paid(12_000_000), [], [*IN_RIALS, "شرح"], paid(13_000_000)])
+    wizard.choose("import")
 
     assert [line[:6] for line in wizard.items("warnings")] == ["ردیف ۱"]
     assert amounts(wizard) == [13_000_000]

@@ -21,8 +21,11 @@ def test_a_table_in_any_combination_of_forms_is_stored_exactly(desk, case, impor
             file = RandomList(known, random.Random(f"{importer} {seed}"))  # noqa: S311  (the same lists at every run)
             wizard = Wizard(desk, importer, file.content(), f"list.{file.ending}")
             truths = {"hidden": "omit"} | ({"unit": str(file.factor)} if file.unit_place == "nowhere" else {})
-            for _page in ("layout", "unit"):
-                if wizard.questions:
+            for _page in ("layout", "unit", "remarks"):
+                if importer == "payments" and any("row_words" in name for name in wizard.questions):
+                    assert "فوری" in wizard.text()
+                    wizard.choose(*["import"] * len(wizard.questions))
+                elif wizard.questions:
                     assert all(name.startswith("value-file_") for name in wizard.questions), wizard.text()
                     wizard.choose(*(truths[name.split("_")[1]] for name in wizard.questions))
 

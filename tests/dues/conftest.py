@@ -4,10 +4,12 @@ import pytest
 import time_machine
 from django.contrib.auth.models import Group
 from django.test import Client
+from django.utils import translation
 
 from accounts import roles
 from persian.jalali import to_gregorian
 from tests import build
+from tests.cluster_portal.importers import Wizard
 from tests.dues import build_dues
 from tests.members import build_firms
 
@@ -56,3 +58,18 @@ def treasurer(firm):
 @pytest.fixture
 def member(firm):
     return signed_in(firm.person)
+
+
+@pytest.fixture
+def upload(treasurer, firm, english):
+    """Takes the lines of a text file, and answers the question about its directions, if there is one."""
+    build_dues.fees(1403, small=300_000)
+    build_dues.fees(1404, small=400_000)
+
+    def send(*lines, direction="first"):
+        translation.activate("en")  # each case starts in the default language
+        wizard = Wizard(treasurer, "dues", "\n".join(["مبالغ به هزار ریال", *lines]).encode(), "a.csv")
+        is_asked = any("file_direction" in name for name in wizard.questions)
+        return wizard.choose(direction) if is_asked and direction else wizard
+
+    return send

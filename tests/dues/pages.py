@@ -5,7 +5,7 @@ from django.utils import translation
 
 from dues.balances import account_of
 from dues.models import Charge
-from tests.simulation.browser import Browser
+from tests.simulation.browser import Browser, words_of
 
 
 def open_page(user, name, *args, **query):
@@ -25,3 +25,13 @@ def use(page, name, **values):
 
 def account(subject):
     return account_of(type(subject).objects.get(pk=subject.pk))
+
+
+def radios(page, prefix):
+    """By label, the answer to submit for each radio button whose name starts with ``prefix``."""
+    boxes = page.tree.xpath(f"//input[@type='radio'][starts-with(@name, '{prefix}')]")
+    return {words_of(box.getparent()): {box.name: box.get("value")} for box in boxes}
+
+
+def choose_split(page, name, label):
+    return page.form(button=("act", name)).submit(radios(page, f"{name}-split")[label] | {"act": name})

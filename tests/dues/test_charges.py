@@ -168,7 +168,7 @@ def test_the_exports_have_amounts_as_numbers_and_typed_text_as_text(facilitator,
     def cells(kind, first, user=facilitator, **query):
         book = openpyxl.load_workbook(BytesIO(open_page(user, "admin:dues_export", kind=kind, **query).content))
         assert "f" not in {cell.data_type for row in book.active for cell in row}
-        return [row[first:] for row in book.active.values][1:]
+        return [row[first:] for row in book.active.values if any(row[1:])][1:]
 
     services.reverse_payment(payment=pay(charge, 7, paid_on=dt.date(2025, 3, 1)), reason="Mistake", by=facilitator)
     pay(charge, 1000, reference="=1+1")

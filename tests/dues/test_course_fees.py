@@ -98,7 +98,7 @@ def test_cancelling_names_the_sum_and_lists_the_refunds_until_they_are_made(faci
     assert "1,000,000 rials has been received" in page.text
     assert "Refund due: 1,000,000 rials" in page.form("why").submit({"why": "No teacher"}).text
     assert "Total: 1,000,000 rials" in open_page(facilitator, "admin:dues_refunds").text
-    assert "No refund is due" in open_page(treasurer.user, "admin:dues_refunds").text
+    assert "No refund of membership dues" in open_page(treasurer.user, "admin:dues_refunds").text
 
     use(account_page(facilitator, paid), "refund").accepted()
 

@@ -53,10 +53,8 @@ def test_a_statement_does_not_count_again_what_was_recorded_for_last_years_dues(
     assert (account_of(build_dues.charge_of(firm, 1403)).paid, account_of(charge).paid) == (510_000, 0)
 
 
-def test_rows_that_together_exceed_the_fee_or_have_no_plausible_date_are_refused(treasurer, charge):
-    too_much = [["کارون", None, 150_000, f"1404/01/1{day}"] for day in (0, 1)]
-
-    for rows in (too_much, [["کارون", None, 1000, "1403/01/10"]], [["کارون", None, 1000, None]]):
+def test_implausible_dates_are_refused(treasurer, charge):
+    for rows in ([["کارون", None, 1000, "1403/01/10"]], [["کارون", None, 1000, None]]):
         assert len(problems(send(treasurer, reverse(IMPORT), xlsx([HEADS, *rows])))) == 1
     assert not Payment.objects.exists()
 

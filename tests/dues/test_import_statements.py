@@ -7,7 +7,6 @@ from django.contrib.auth.models import Permission
 from django.core.exceptions import ValidationError
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
-from django.utils import translation
 
 from dues import services
 from dues.erasing import erase_receipts
@@ -22,40 +21,9 @@ from post.models import Message
 from spreadsheets.importing.undo import undo_import
 from tests.cluster_portal.importers import Wizard
 from tests.dues import build_dues
+from tests.dues.statements import BANK, DAY, LIST, ROW, selected, told, written
 from tests.members import build_firms
 from tests.trainings import build_trainings
-
-DAY = "1404/01/20"
-LIST, ROW = "نام عضو|تاریخ|", f"کارون|{DAY}|"
-BANK = "تاریخ تراکنش|شرح سند|بستانکار|بدهکار"
-
-
-@pytest.fixture
-def upload(treasurer, firm, english):
-    """Takes the lines of a text file."""
-    build_dues.fees(1403, small=300_000)
-    build_dues.fees(1404, small=400_000)
-
-    def send(*lines):
-        translation.activate("en")  # each case starts in the default language
-        return Wizard(treasurer, "dues", "\n".join(["مبالغ به هزار ریال", *lines]).encode(), "a.csv")
-
-    return send
-
-
-def written(wizard):
-    """The year and amount of each new payment."""
-    wizard.press("write")
-    rows = Payment.objects.filter(pk__in=ImportBatch.objects.first().created).order_by("pk")
-    return [(row.charge and row.charge.schedule.year, row.amount // 1000) for row in rows]
-
-
-def selected(wizard):
-    return [wizard.form("answer").fields[name] for name in wizard.questions]
-
-
-def told(wizard, section="skipped"):
-    return " ".join(wizard.items(section))
 
 
 def undo(by):
@@ -91,6 +59,7 @@ def test_a_row_without_incoming_money_is_skipped_and_listed(upload, case):
         ("بستانکار Credit|بدهکار Debit", "100|", "|50"),
         ("مبلغ|سرانجام چک", "100|", "50|کسر موجودی"),
         ("مبلغ کل|نقداً اخذ شده", "300|100", "300|0"),
+        ("مبلغ|دسته", "100|درآمد", "50|هزینه"),
         ("مبلغ|D/C", "100|C", "50|D"),
         ("پرداختی", "100", "پرداخت نشده"),
         ("Amount|Paid", "300|100", "300|0"),
@@ -118,8 +87,7 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
         ("مبلغ|پرداخت تا امروز", ["300|100"], "1"),
         ("مبلغ|کد وضعیت", ["100|-51"], "received"),
         ("مبلغ|تأیید خزانه‌دار", ["100|دارد", "50|ندارد"], ""),
-        ("مبلغ|دسته", ["100|درآمد", "50|هزینه"], ""),
-        ("مبلغ|تخفیف", ["100|0", "50|20"], ""),
+        ("مبلغ|تخفیف", ["100|0", "50|20"], "skip"),
         ("مبلغ|سررسید چک", ["100|", "50|1404/06/01"], ""),
         ("مبلغ|توضیحات", ["100|معاف از کارمزد", "50|بخشوده شد"], "skip"),
         ("مبلغ|نوع پرداخت", ["100|حق عضویت", "50|شهریه"], "skip"),
@@ -128,7 +96,7 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
         ("مبلغ|شهر|محل چک", ["100|اهواز|", "50|اهواز|نزد صندوق"], "skip"),
         ("مبلغ|شماره پیگیری", ["100|TRX55", "50|بعداً"], "skip"),
         ("مبلغ|", ["100|", "50|پس گرفت"], "skip"),
-        ("واریز|برداشت|شرح", ["100||سامانه بام", "50||واگذاری چک"], "skip"),
+        ("واریز|برداشت|شرح", ["100||پایا", "50||واگذاری چک"], "skip"),
         ("مبلغ|کد رهگیری", ["100|7", "100|7"], "skip"),
     ]:
         with case(heads=heads, rows=rows):
@@ -297,9 +265,8 @@ def test_a_statement_proposes_members_and_is_never_refused(upload, firm):
     wizard = upload(BANK, *(f"{DAY}|{row}" for row in rows), f"{DAY}|کارمزد|0|1", "|پایان گزارش|صفحه آخر|")
 
     assert selected(wizard) == [str(firm.pk), str(firm.pk), ""]
-    skipped = wizard.choose().page.context["checked"].skipped.rows
+    skipped = wizard.choose().choose("skip").page.context["checked"].skipped.rows
     assert set().union(*skipped.values()) == {1, 4, 5, 6, 7, 8}
-    assert "Row 4" in told(wizard, "warnings")
     assert written(wizard) == [(1403, 100)]
 
 

@@ -97,7 +97,7 @@ def test_a_part_payment_a_waiver_and_a_reversal_move_the_balance(treasurer, char
 
 @pytest.mark.parametrize(
     ("fields", "wrong"),
-    [({"amount": "1999001"}, "amount"), ({"paid_on": "1404/01/21"}, "paid_on"), ({"reference": "۷۷ 1"}, "is_separate")],
+    [({"amount": "1999001"}, "split"), ({"paid_on": "1404/01/21"}, "paid_on"), ({"reference": "۷۷ 1"}, "is_separate")],
 )
 def test_a_wrong_payment_is_refused_at_its_field(treasurer, charge, fields, wrong):
     build_dues.pay(charge, 1000, reference="771")
@@ -153,7 +153,7 @@ def test_what_a_treasurer_enters_for_their_own_firm_stays_marked(treasurer, memb
 def test_a_receipt_that_no_longer_fits_says_why_instead_of_offering_to_confirm(treasurer, member, firm, charge):
     send(member, firm)
     other = build_dues.pay(charge, 1_600_000)
-    assert ('value="confirm' in (page := treasurer.get(page_of(charge)).text), "نمی‌توان تأیید" in page) == (False, True)
+    assert ('value="confirm' in (page := treasurer.get(page_of(charge)).text), 'value="split' in page) == (False, True)
 
     services.reverse_payment(payment=other, reason="اشتباه", by=treasurer.user)
     build_dues.pay(charge, 500_000, reference="12345")
@@ -165,7 +165,7 @@ def test_a_payment_typed_while_somebody_else_settled_the_account_is_not_lost(tre
 
     response = act(treasurer, page_of(charge), "pay", amount="5", paid_on="1404/01/15", reference="typed-9")
 
-    assert (errors(response), "typed-9" in response.text) == (["amount"], True)
+    assert (errors(response), "typed-9" in response.text) == (["split"], True)
 
 
 @pytest.mark.engines

@@ -1,15 +1,12 @@
 """Rewording the Persian catalogue changes no export, import or document of an earlier release."""
 
 import json
-from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from unittest import mock
 
 import pytest
 from django.contrib.auth.models import AnonymousUser
 from django.utils import translation
-from django.utils.translation import trans_real
 
 from council.documents.minutes_word import minutes_word
 from council.documents.pdf import minutes_pdf
@@ -29,28 +26,18 @@ from spreadsheets.importing.rows import words_of
 from spreadsheets.reading.columns import Column, Columns, head_key
 from tests.council.build_minutes import rich_meeting
 from tests.editions.build_document import document
+from tests.persian.rewording import NEW, reworded
 from tests.spreadsheets.test_released_english import headings, labels
 from tests.word_text import Word
 from trainings.certifying.pdf import certificate_pdf
 
 RELEASED = Path(__file__).parent.parent / "data" / "export_persian.json"
-NEW, HASH = "دگرگون", "c" * 64
+HASH = "c" * 64
 
 
 @pytest.fixture(autouse=True)
 def persian():
     with translation.override("fa"):
-        yield
-
-
-@contextmanager
-def reworded():
-    """Every Persian text starts with another word."""
-    catalogue = trans_real.translation("fa")
-    one, many = catalogue.gettext, catalogue.ngettext
-    with mock.patch.multiple(
-        catalogue, gettext=lambda text: f"{NEW} {one(text)}", ngettext=lambda *args: f"{NEW} {many(*args)}"
-    ):
         yield
 
 

@@ -3,7 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from spreadsheets.reading.cells import unmerged
+from spreadsheets.reading.cells import LOST, Fault, unmerged
 from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_ROWS, MAX_TAGS, refuse_hostile
 from spreadsheets.reading.table import read_table
@@ -43,3 +43,36 @@ REFUSED = {
 def test_a_refusal_names_its_cause(english, page, cause):
     with pytest.raises(ValidationError, match=cause):
         read(page.encode())
+
+
+def with_cell(markup, encoding="utf-8"):
+    return read(f"<table><tr><th>شهر<th>نام<tr>{markup}<td>دز</table>".encode(encoding))
+
+
+@pytest.mark.parametrize(
+    ("markup", "text"),
+    [
+        ("<table><tr><td><table><tr><td>400</table><td>تومان</table>", "400 تومان"),
+        ("<table><tr><td>400<tr><td>200</table>", "400؛ 200"),
+        ("<span hidden><span>9</span>9</span>400", "400"),
+    ],
+)
+def test_cell_is_read_as_shown(markup, text):
+    assert with_cell(f"<td>{markup}").rows == [(2, (text, "دز"))]
+
+
+def test_table_beside_menu_is_read():
+    page = "<table><tr><td>منو<td><table><tr><th>نام<th>شهر<tr><td>دز<td>اهواز</table></table>"
+
+    assert read(page.encode()).rows == [(3, ("دز", "اهواز"))]
+
+
+def test_lost_letters_are_a_fault():
+    assert with_cell("<td>ش?راز", "cp1256").rows[0][1][0] == Fault(LOST)
+
+
+def test_hidden_parts_are_reported():
+    table = read("<table><tr><th>نام<th hidden>شهر<tbody hidden><tr><td>دز</tbody><tr><td>نخل</table>".encode())
+
+    assert table.hidden_rows == [2]
+    assert table.hidden_columns == [1]

@@ -62,6 +62,9 @@ class Office(Simulation):
         """Each fourth form is sent twice."""
         return form.submit(values, twice=self.chance(0.25)).accepted()
 
+    def merge_answers(self, page, keep, duplicate):
+        return {}
+
     def on_merged(self, keep, duplicate):
         """Bring the simulation's own records together."""
 
@@ -88,7 +91,8 @@ class Office(Simulation):
 
     def merge_pair(self, keep, duplicate):
         self.note(f"{duplicate} into {keep}")
-        self.send(self.staff_page("admin:members_firm_merge", keep.row.pk, duplicate=duplicate.row.pk).form("seen"))
+        page = self.staff_page("admin:members_firm_merge", keep.row.pk, duplicate=duplicate.row.pk)
+        self.send(page.form("seen"), self.merge_answers(page, keep, duplicate))
         self.firms.remove(duplicate)
         keep.people += duplicate.people
         keep.periods += duplicate.periods

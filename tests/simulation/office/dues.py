@@ -11,6 +11,7 @@ from members.models import Firm
 from persian.jalali import to_gregorian, to_jalali, year_bounds
 from persian.numbers import rial
 from tests.dues import build_dues
+from tests.dues.pages import radios
 from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import Office, url
 
@@ -47,9 +48,17 @@ class Account:
         return self.fee - sum(line.amount for line in self.lines)
 
     @property
+    def waived(self):
+        return sum(line.amount for line in self.lines if line.is_waiver)
+
+    @property
     def refund_due(self):
-        waived = sum(line.amount for line in self.lines if line.is_waiver)
-        return max(self.paid - max(self.fee - waived, 0), 0)
+        return max(self.paid - max(self.fee - self.waived, 0), 0)
+
+    @property
+    def summary(self):
+        left = f"refund due {rial(self.refund_due)}" if self.refund_due else f"left to pay {rial(max(self.balance, 0))}"
+        return f"fee {rial(self.fee)}, waived {rial(self.waived)}, {left}"
 
     @property
     def unannounced(self):
@@ -82,13 +91,29 @@ class Dues(Office):
         super().run_scheduler()
         self.charge_members()
 
+    def merge_answers(self, page, keep, duplicate):
+        """One record's fee and waivers stand. The preview must offer the balance that the ledger then has."""
+        answers = super().merge_answers(page, keep, duplicate)
+        for year in sorted(keep.accounts.keys() & duplicate.accounts.keys()):
+            pair = [keep.accounts[year], duplicate.accounts[year]]
+            assert all(f"now: {one.summary}" in page.text for one in pair)
+            is_equal = len({(one.fee, one.waived) for one in pair}) == 1
+            chosen, other = sorted(pair, key=lambda one: -(one.months or 12)) if is_equal else self.some(pair, 2)
+            other.fee, other.size, other.months = chosen.fee, chosen.size, chosen.months
+            other.lines = [line for line in other.lines if not line.is_waiver]
+            label = f"After the merge: {Account(year, chosen.fee, lines=chosen.lines + other.lines).summary}."
+            assert label in page.text
+            charges = Charge.objects.filter(firm__in=[keep.row, duplicate.row], schedule__year=year)
+            if offered := radios(page, "-".join(["charge", *sorted(str(row.pk) for row in charges)])):
+                answers |= offered[label]
+                self.reach("a merge asked which fee stands")
+        return answers
+
     def on_merged(self, keep, duplicate):
         super().on_merged(keep, duplicate)
         for year, other in duplicate.accounts.items():
             account = keep.accounts.setdefault(year, other)
             if account is not other:
-                if (other.months or 12) > (account.months or 12):
-                    account.fee, account.size, account.months = other.fee, other.size, other.months
                 account.lines += other.lines
                 account.receipts += other.receipts
                 self.reach("both merged records were charged")

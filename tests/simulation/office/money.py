@@ -25,6 +25,7 @@ class Place(Account):
     course: Course
     email: str
     firm: Member | None
+    is_erased: bool = False
 
 
 class Money(Dues):
@@ -65,6 +66,9 @@ class Money(Dues):
         dues = [(firm, account) for firm in self.firms for account in firm.accounts.values()]
         return dues + [(place.firm, place) for place in self.places]
 
+    def open_places(self):
+        return [one for one in self.places if one.course in self.course_fees]
+
     def take_place(self, place):
         firm = place.firm.row.tracking_code if place.firm else ""
         form = self.course_page("desk", place.course.pk).form("full_name")
@@ -79,7 +83,7 @@ class Money(Dues):
 
     @action(weight=3)
     def enrol_again(self):
-        withdrawn = [one for one in self.places if not one.fee and one.course in self.course_fees]
+        withdrawn = [one for one in self.open_places() if not one.fee and not one.is_erased]
         place = self.pick([one for one in withdrawn if one.firm is None or one.firm.is_active])
         self.take_place(place)
         if place.paid:
@@ -87,7 +91,7 @@ class Money(Dues):
 
     @action(weight=5)
     def withdraw(self):
-        place = self.pick([one for one in self.places if one.fee and (one.paid or self.chance(0.2))])
+        place = self.pick([one for one in self.open_places() if one.fee and (one.paid or self.chance(0.2))])
         form = self.course_page("desk", place.course.pk).form(button=("act", "withdraw"))
         page = self.send(form, {"act": "withdraw", "enrolment": self.enrolment_of(place).pk})
         place.fee = 0
@@ -95,7 +99,7 @@ class Money(Dues):
 
     @action(weight=3)
     def cancel_course(self):
-        course = self.pick([one.course for one in self.places if one.fee and one.paid])
+        course = self.pick([one.course for one in self.open_places() if one.fee and one.paid])
         places = [one for one in self.places if one.course == course and one.fee]
         page = self.course_page("act", course.pk, "cancel")
         assert f" {rial(sum(one.paid for one in places))} has been received" in page.text

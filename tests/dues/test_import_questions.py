@@ -1,0 +1,128 @@
+"""Whatever may not be money received is a question, and a plain list is none."""
+
+from dues.models import Payment
+from tests.dues.build_dues import charge_of
+from tests.dues.pages import account
+from tests.dues.statements import DAY, LIST, ROW, selected, written
+from tests.trainings import build_trainings
+
+
+def test_unfamiliar_remarks_are_asked(upload, case):
+    remarks = (
+        "تخفیف مصوب هیئت مدیره|سوخت مطالبات|قرض الحسنه به شبکه|دریافت چک حق عضویت|پرداخت به کارون|معوق|ورودیه"
+        "|واریز به حساب شرکت کارون|پرداخت از حساب شبکه|برای وصول|انتقال از سال قبل|پرداخت در اسفند|واریز شد؟|loan1404"
+    )
+    for text in remarks.split("|"):
+        with case(text=text):
+            wizard = upload(LIST + "مبلغ|وضعیت|شرح", ROW + "100|موفق|حق عضویت", f"{ROW}50|موفق|{text}")
+            assert selected(wizard) == [""]
+            assert written(wizard.choose("skip")) == [(1403, 100)]
+
+
+def test_every_column_is_screened(upload, case):
+    for heads, good, bad in [
+        ("بستانکار|بدهکار|شرح", "100||", "50||وام"),
+        ("مبلغ|نوع تراکنش", "100|واریز", "50|واریز وام"),
+        ("مبلغ|بابت", "100|", "50|تخفیف حق عضویت"),
+        ("مبلغ|سال", "100|", "50|1403 تهاتر"),
+        ("مبلغ|نام حساب", "100|", "50|ودیعه"),
+        ("مبلغ|شماره چک", "100|", "50|445566"),
+        ("مبلغ|شرح", "100|دریافت نقدی", "50|پرداخت نقدی"),
+        ("مبلغ|شرح", "100|", "50|????"),
+    ]:
+        with case(heads=heads, bad=bad):
+            wizard = upload(LIST + heads, ROW + good, ROW + bad)
+            assert written(wizard.choose("skip")) == [(1403, 100)]
+
+
+def test_unfamiliar_titles_are_asked_once(upload, case):
+    for title, heads, more in [
+        ("صورتحساب‌های صادرشده حق عضویت", LIST + "مبلغ", ""),
+        ("صورت‌حساب حق عضویت", LIST + "مبلغ", ""),
+        ("حق عضویت معوق", LIST + "مبلغ", ""),
+        ("پرداخت به اعضا", LIST + "مبلغ", ""),
+        ("چک‌های دریافتی", LIST + "مبلغ", ""),
+        ("", LIST + "مبلغ چک", ""),
+        ("", LIST + "مبلغ|مهلت پرداخت", f"|{DAY}"),
+        ("", "ذینفع|تاریخ|مبلغ", ""),
+    ]:
+        with case(title=title, heads=heads):
+            wizard = upload(title, heads, f"{ROW}100{more}", f"{ROW}50{more}")
+            assert selected(wizard) == [""]
+            assert written(wizard.choose("each").choose("import", "skip")) == [(1403, 100)]
+
+
+def test_payments_below_receipts_are_asked(upload):
+    wizard = upload(LIST + "مبلغ", "دریافت‌ها", ROW + "100", "پرداخت‌ها", ROW + "50")
+
+    assert written(wizard.choose("skip")) == [(1403, 100)]
+
+
+def test_course_title_is_not_dues(upload):
+    assert "What is it for?" in upload("شهریه دوره", LIST + "مبلغ", ROW + "100").text()
+
+
+def test_plain_lists_need_no_question(upload, case):
+    for title, heads, cells in [
+        ("فهرست واریزی‌های اعضای شبکه", "مبلغ|شماره فیش|تلفن", "100|55|0613"),
+        ("وصول حق عضویت معوق", "مبلغ|نحوه پرداخت|بانک", "100|کارت به کارت|آینده"),
+        ("Membership payments", "Amount|Notes", "100|Paid by bank transfer"),
+        ("", "مبلغ|شرح", "100|واریز به حساب شبکه توسط شرکت کارون"),
+        ("", "مبلغ|شماره چک|وضعیت", "100|4455|وصول شد"),
+    ]:
+        with case(title=title, heads=heads):
+            assert written(upload(title, LIST + heads, ROW + cells)) == [(1403, 100)]
+
+
+def test_answer_for_all_spares_returns(upload):
+    rows = [f"{ROW}{amount}|سامانه بام" for amount in (1, 2, 3, 4)]
+    wizard = upload(LIST + "مبلغ|شرح", *rows, ROW + "50|برگشت خورد").choose("import")
+
+    assert len(written(wizard.choose("skip"))) == 4
+
+
+def test_user_chooses_the_direction(upload, case):
+    for heads, received, paid in [
+        ("بدهکار|بستانکار", "100|0", "0|50"),
+        ("درآمد|پرداختی", "100|", "|50"),
+        ("مبلغ", "-100", "50"),
+        ("مبلغ|ماهیت", "100|بدهکار", "50|بستانکار"),
+    ]:
+        with case(heads=heads):
+            wizard = upload(f"{LIST}{heads}|شرح", f"{ROW}{received}|قسط اول", f"{ROW}{paid}|طراحی", direction=None)
+            assert selected(wizard) == [""]
+            assert "Row 3: 100 · کارون · قسط اول" in wizard.text()
+            assert "Row 4: 50 · کارون · طراحی" in wizard.text()
+            assert written(wizard.choose("second")) == [(1403, 100)]
+
+
+def test_neither_direction_imports_nothing(upload):
+    wizard = upload(LIST + "دریافتی|پرداختی", ROW + "100|", ROW + "|50", direction="neither")
+
+    assert not wizard.questions
+    assert not wizard.page.context["checked"].rows
+
+
+def test_preview_shows_the_description(upload):
+    wizard = upload("واریز کننده/ ذیتفع|تاریخ|مبلغ|شرح", ROW + "100|قسط اول")
+
+    assert "قسط اول" in wizard.text("//td")
+
+
+def test_each_surplus_is_confirmed_singly(upload, firm):
+    wizard = upload(LIST + "مبلغ", *(f"{ROW}{amount}" for amount in (700, 1, 2, 3, 4)))
+    assert selected(wizard) == [""] * 4
+    refund = next(iter(wizard.questions.values()))["Refund due: 1,000 rials"]
+
+    written(wizard.choose(refund, "skip", "skip", "skip"))
+
+    assert account(charge_of(firm)).credit == 1000
+
+
+def test_surplus_hides_learners_from_treasurer(upload, firm):
+    enrolment = build_trainings.enrolment(build_trainings.course(fee=90_000), firm=firm)
+    wizard = upload(LIST + "مبلغ", ROW + "790")
+
+    assert "Course fees are left out" in wizard.text()
+    assert enrolment.learner.full_name not in wizard.text()
+    assert not Payment.objects.exists()
