@@ -11,14 +11,18 @@ import pytest
 from django.utils import translation
 
 from dues.exports import EXPORTS
+from editions.outputs.listing import listing
+from editions.outputs.workbook import workbook
 from opendata.tables import TABLES
 from tests.addresses import address, named_addresses
+from tests.editions.build_document import document
 from tests.first_rows import count_from_the_first
 from tests.persian.rewording import reworded
 from tests.world import make_world
 
 RELEASED = Path(__file__).parent.parent / "data" / "releases" / "49bef1ac" / "export-headings.json"
 DOWNLOAD = re.compile(r"(?:_csv|_xlsx|_workbook|_blank|_import_template|(?:firm|course)_export)\Z")
+HASH = "c" * 64
 DATE = re.compile(r"\d+[-/]\d+[-/]\d+")  # a course's list has a column for each session
 
 
@@ -31,9 +35,8 @@ def downloads(world):
     return found
 
 
-def headings(response):
+def headings(content):
     """The first row of each sheet."""
-    content = response.getvalue()
     if content.startswith(b"PK"):
         sheets = [sheet for sheet in openpyxl.load_workbook(BytesIO(content)) if sheet.sheet_state == "visible"]
         rows = [next(sheet.values, ()) for sheet in sheets]
@@ -49,7 +52,10 @@ def exported(client, world):
             for name, url in downloads(world).items():
                 response = client.get(url)
                 assert response.status_code == 200, url
-                found[f"{language} {name}"] = headings(response)
+                found[f"{language} {name}"] = headings(response.getvalue())
+        # A final report's files are stored, and those of the test world are placeholders.
+        found[f"{language} editions:report_csv"] = headings(listing(document(), HASH, language))
+        found[f"{language} editions:report_xlsx"] = headings(workbook(document(), HASH, HASH, language))
     return found
 
 
