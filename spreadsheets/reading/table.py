@@ -184,7 +184,7 @@ def faults_told() -> Iterator[None]:
 def text_grid(content: bytes) -> Grid:
     text = decoded(content, allow_markup=True)
     if is_markup(text):
-        return html_grid(text)
+        return html_grid(text, is_unicode=is_unicode(content))
     rows = text_rows(text)
     if b"?" in content and not is_unicode(content):
         rows = (tuple(Fault(LOST) if lost_letters(cell) else cell for cell in row) for row in rows)

@@ -4,6 +4,7 @@ from contextlib import closing
 
 import pytest
 
+from tests.simulation.office.debts import Debts
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
 from tests.simulation.office.money import Money
 from tests.simulation.office.verdict import Verdict
@@ -40,6 +41,32 @@ def test_the_ledger_holds_through_a_cancellation_and_the_undoing_of_an_import(db
             assert machine.perform(name, 1)
         machine.check_all()
         assert machine.statistics.done.total() == machine.statistics.steps
+
+
+@pytest.mark.simulation
+def test_debts(db):
+    statistics = simulate(Debts)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+
+
+@pytest.mark.simulation
+def test_ledger_invents_nothing(db):
+    steps = [
+        "enrol",
+        "pay_dues_and_a_course_fee_together",
+        "erase_a_learner",
+        "pay_too_much",
+        "refund",
+        "waive",
+        "merge",
+    ]
+    steps += ["switch_dues_on_over_a_course", "start_recording_fees", "pay_on_the_waiting_list"]
+    with closing(Debts()) as machine:
+        for name in [*steps, "withdraw_after_a_session", "add_an_earlier_member"]:
+            assert machine.perform(name, 1), name
+            machine.check_all()
+        assert machine.statistics.done.total() == machine.statistics.steps
+        assert "a merge asked which fee stands" in machine.statistics.reached
 
 
 @pytest.mark.simulation
