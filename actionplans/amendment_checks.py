@@ -1,23 +1,26 @@
-"""Records that faults of proposals and amendments in release 0.3.0 may have damaged. Only staff can judge them."""
+"""Records that faults of proposals and amendments in earlier releases may have damaged."""
 
 import datetime as dt
 from collections.abc import Iterator
 
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from actionplans.budget_checks import differing_budgets
 from actionplans.data_checks import EDIT, plan_finding
-from actionplans.models import Funding, PlanProposal
+from actionplans.detail.predecessors import label
+from actionplans.indicator_links import differing
+from actionplans.models import Funding, Indicator, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.past_values import TITLES
 from actionplans.planning.asking import weights_asked
 from actionplans.snapshots import INDICATORS, PLAN, redefined
+from core.governance import gettext as _
 from council import subjects
 from council.models import Decision, Meeting, ProgramYear
 from council.proposal_links import proposal_url
-from filing.data_checks import DataCheck, Finding, register
+from filing.data_checks import DataCheck, Finding, open_findings, register
 from persian.digits import localised
 from persian.direction import reference
 from persian.pairs import in_language
@@ -29,16 +32,30 @@ def redefined_indicators() -> Iterator[Finding]:
     rows = PlanProposal.objects.filter(payload__has_key=INDICATORS, decision__in=Decision.objects.adopted())
     text = _(
         "Decision %(number)s changed what “%(indicator)s” measures. Its earlier readings were of “%(title)s”, in "
-        "“%(unit)s”. Have them returned, or replace the indicator."
+        "“%(unit)s”. The supervisor can return them."
     )
     for proposal in rows.filter(before__isnull=False).select_related("plan__year", "decision"):
         before, decision = proposal.before or {}, proposal.decision
         for row in proposal.plan.indicators.current().filter(number__in=redefined(before, proposal.payload)):
             if row.readings.counting().filter(recorded_at__lte=decision.recorded_at).exists():
+                url = f"{reverse('admin:actionplans_plan_verified', args=[row.plan_id])}?indicator={row.number}"
                 was = before[f"{INDICATORS}:{row.number}"]
                 words = {name: in_language(was[name], was[f"{name}_en"]) for name in ("title", "unit")}
                 words |= {"number": reference(decision.number), "indicator": str(row)}
-                yield plan_finding(f"{proposal.pk}/{row.pk}", proposal.plan, text % words)
+                yield plan_finding(f"{proposal.pk}/{row.pk}", proposal.plan, text % words, url, _("See the readings"))
+
+
+def readings_to_return() -> Iterator[Finding]:
+    """For the supervisor, who alone can follow the advice. What staff have reviewed is left out."""
+    yield from open_findings("plans.redefined_indicators")
+
+
+def differing_links() -> Iterator[Finding]:
+    text = _("“%(later)s” shares a chart with “%(earlier)s” of %(year)s. Unlink them if they measure different things.")
+    for key, (earlier, row) in differing(Indicator.objects.current()).items():
+        problem = text % {"later": label(row), "earlier": label(earlier), "year": localised(earlier.plan.year.year)}
+        url = reverse("admin:actionplans_predecessor", args=[row.plan_id])
+        yield plan_finding(key, row.plan, problem, url, _("Check the link"))
 
 
 def dropped_changes() -> Iterator[Finding]:
@@ -53,7 +70,8 @@ def dropped_changes() -> Iterator[Finding]:
         moment = record.history_date, record.history_date + ONE_REQUEST
         newer = PlanProposal.history.filter(plan_id=record.plan_id, history_type="+", history_date__range=moment)
         if any(not record.payload.items() <= row.payload.items() or row.act != record.act for row in newer):
-            yield plan_finding(record.id, record.plan, text)
+            url = reverse("admin:actionplans_actionplan_history", args=[record.plan_id])
+            yield plan_finding(record.id, record.plan, text, url, _("History"))
 
 
 def empty_proposals() -> Iterator[Finding]:
@@ -72,6 +90,7 @@ def empty_proposals() -> Iterator[Finding]:
 
 def lost_short_titles() -> Iterator[Finding]:
     rows = PlanProposal.objects.filter(decision__revocation__isnull=False, before__isnull=False)
+    rows = rows.exclude(plan__year__state=ProgramYear.State.CLOSED)  # nobody can enter one any more
     for proposal in rows.select_related("plan__year"):
         was, plan = (proposal.before or {})[PLAN], proposal.plan
         for name in TITLES:
@@ -93,6 +112,9 @@ def unbalanced_proposals() -> Iterator[Finding]:
 def register_checks() -> None:
     for title, permission, find in (
         (gettext_lazy("Readings whose indicator was redefined"), EDIT, redefined_indicators),
+        (gettext_lazy("Readings to return"), "actionplans.verify_progress", readings_to_return),
+        (gettext_lazy("Linked indicators with different titles or units"), EDIT, differing_links),
+        (gettext_lazy("Budgets that differ from their last decision"), EDIT, differing_budgets),
         (gettext_lazy("Deferred changes that were deleted"), EDIT, dropped_changes),
         (gettext_lazy("Proposals without their linked items"), "council.adopt_decision", empty_proposals),
         (gettext_lazy("Short titles lost by a revocation"), EDIT, lost_short_titles),

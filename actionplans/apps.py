@@ -12,6 +12,7 @@ class ActionplansConfig(AppConfig):
         from accounts.start import on_start
         from actionplans import amendment_checks, correcting, data_checks, kinds, stale_indicators, visits
         from actionplans import subjects as linked
+        from actionplans.dependents import refuse_dependents
         from actionplans.leading import letters, reading
         from actionplans.leading.start import word_awaited
         from actionplans.models import Evidence, LeadReport, Payment, SupervisionVisit
@@ -27,7 +28,9 @@ class ActionplansConfig(AppConfig):
 
         for kind in (correcting.plan_kind(), correcting.activity_kind(), correcting.indicator_kind()):
             corrections.register(kind)
-        effects.register("plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans)
+        effects.register(
+            "plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans, guard=refuse_dependents
+        )
         effects.register("accept_fundings", accept_fundings, kinds=[kinds.ACCEPT_FUNDING], undo=undo_fundings)
         effects.register("earlier approval", lambda decision, by: None, undo=undo_earlier_approval)
         subjects.register("earlier approval", describe=None, move=None)

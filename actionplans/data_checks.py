@@ -23,9 +23,9 @@ from persian.numbers import number, rial
 EDIT = "actionplans.change_actionplan"
 
 
-def plan_finding(key: object, plan: Any, problem: str) -> Finding:
-    url = reverse("admin:actionplans_actionplan_change", args=[plan.pk])
-    return Finding(str(key), f"{localised(plan.year.year)} › {plan}: {problem}", url, _("Open the plan"))
+def plan_finding(key: object, plan: Any, problem: str, url: str = "", action: str = "") -> Finding:
+    url = url or reverse("admin:actionplans_actionplan_change", args=[plan.pk])
+    return Finding(str(key), f"{localised(plan.year.year)} › {plan}: {problem}", url, action or _("Open the plan"))
 
 
 def copied_twice() -> Iterator[Finding]:

@@ -3,19 +3,22 @@
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
+from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from actionplans.budget_lines import is_same_line
 from actionplans.change_lines import Describer, Line
 from actionplans.models import Baseline, Funding, Indicator, PlanProposal
 from actionplans.snapshots import (
     BUDGET,
     INDICATORS,
-    MEANING,
     REDUCTIONS,
+    REPLACED,
     Change,
     Row,
     Snapshot,
+    changes_wording,
     id_of,
     proposed_changes,
     redefined,
@@ -27,45 +30,60 @@ from council.models import Decision
 from council.subjects import Difference, ShownDifference
 from council.subjects.values import LANGUAGES
 
-SAME_LINE = ("institution", "kind", "subject")
-
 
 def retired_by(plan_id: int, before: Snapshot, payload: Row) -> set[int]:
     """The numbers of the indicators that adopting the payload now would retire: their readings keep their meaning."""
-    rows = Indicator.objects.filter(plan=plan_id, number__in=redefined(before, payload), readings__isnull=False)
+    if REPLACED in payload:
+        return set(payload[REPLACED])
+    has_past = Q(readings__isnull=False) | Q(copied_from__isnull=False) | Q(copies__isnull=False)
+    rows = Indicator.objects.filter(has_past, plan=plan_id, number__in=redefined(before, payload))
     return set(rows.values_list("number", flat=True))
 
 
 def amendment_changes(plan_id: int, before: Snapshot, payload: Row) -> list[Change]:
-    """What a pending amendment changes. A budget line that tops up an approved one reads as a higher amount."""
+    """What a pending amendment changes. An approved budget line is one row, with its whole amount."""
     changes = proposed_changes(before, payload)
     if not payload.get(BUDGET) and not payload.get(REDUCTIONS):
         return changes
     rows = Funding.objects.approved().filter(plan=plan_id)
     approved = {f"{BUDGET}:{row.pk}": values_of(BUDGET, row) | {"pledged": row.approved} for row in rows}
-    return [against_budget(change, approved) if change.kind == BUDGET else change for change in changes]
+    found: list[Change] = []
+    for change in changes:
+        new = against_budget(change, approved) if change.kind == BUDGET else change
+        same = [one for one in found if one.field == new.field == "pledged" and one.row is new.row]
+        if same:
+            found[found.index(same[0])] = replace(same[0], after=new.after)
+        else:
+            found.append(new)
+    return found
 
 
 def against_budget(change: Change, approved: Snapshot) -> Change:
     """Also applies the change to ``approved``, so that a further change of the same line starts from its result."""
-    if change.field:
-        approved.get(change.key, {})["pledged"] = change.after
-        return replace(change, row=approved.get(change.key, change.row))
-    same = [row for row in approved.values() if all(row[name] == change.row[name] for name in SAME_LINE)]
+    own = approved.get(change.key) if change.field else change.row
+    same = [row for row in approved.values() if own and is_same_line(row, own)]
     if not same:
         return change
     total = sum(row["pledged"] for row in same)
-    same[0]["pledged"] += change.row["pledged"]
-    return Change(change.key, "pledged", total, total + change.row["pledged"], change.row)
+    difference = change.after - change.before if change.field else change.row["pledged"]
+    same[0]["pledged"] += difference
+    return Change(change.key, "pledged", total, total + difference, same[0])
 
 
-def amendment_lines(changes: Sequence[Change], retired: Collection[int]) -> list[Line]:
-    lines, left = Describer().lines(changes), set(retired)
+def amendment_lines(changes: Sequence[Change], retired: Collection[int], *, was_asked: bool = False) -> list[Line]:
+    """``was_asked``: the author has said of each reworded indicator whether it is still the same."""
+    lines, noted = Describer().lines(changes), set()
     for place, change in enumerate(changes):
-        if change.kind == INDICATORS and change.field in MEANING and id_of(change.key) in left:
-            left -= {id_of(change.key)}
-            note = _("This indicator is retired with its readings, and a new one starts without readings.")
-            lines[place] = replace(lines[place], note=note)
+        if changes_wording(change) and change.key not in noted:
+            noted.add(change.key)
+            if id_of(change.key) in retired:
+                note = _(
+                    "This indicator is retired with its readings. The new one does not take over its starting value "
+                    "or automatic count."
+                )
+                lines[place] = replace(lines[place], note=note)
+            elif was_asked:
+                lines[place] = replace(lines[place], note=_("It measures the same thing and keeps its readings."))
         elif short := change.row.get(f"short_{change.field}"):
             lines[place] = replace(lines[place], note=_("The short title “%(title)s” is removed.") % {"title": short})
     return lines
@@ -73,7 +91,7 @@ def amendment_lines(changes: Sequence[Change], retired: Collection[int]) -> list
 
 def differences(proposal: PlanProposal, decision: Decision) -> list[Difference]:
     """In both languages. Those of an adopted decision are rebuilt, for one that did not store them."""
-    retired: set[int] = set()
+    retired: set[int] = set(proposal.payload.get(REPLACED, []))
     lines = decision.fundings.filter(plan=proposal.plan_id).order_by("pk")
     payload = proposal.payload | {BUDGET: [values_of(BUDGET, row) | {"id": row.pk} for row in lines]}
     if decision.state == Decision.State.ADOPTED:
@@ -86,16 +104,20 @@ def differences(proposal: PlanProposal, decision: Decision) -> list[Difference]:
     texts = {}
     for language in LANGUAGES:
         with translation.override(language):
-            texts[language] = [as_row(line) for line in amendment_lines(changes, retired)]
+            texts[language] = [
+                as_row(line) for line in amendment_lines(changes, retired, was_asked=REPLACED in payload)
+            ]
     return [
-        Difference(*compared(change), persian, english)
+        Difference(*compared(change, payload), persian, english)
         for change, persian, english in zip(changes, texts["fa"], texts["en"], strict=True)
     ]
 
 
-def compared(change: Change) -> tuple[str, object]:
+def compared(change: Change, payload: Row) -> tuple[str, object]:
     """A new budget line is compared as a linked item of its own, whatever else is approved in the meantime."""
     is_new_line = change.kind == BUDGET and (not change.field or change.after > change.before)
+    if change.kind == INDICATORS and id_of(change.key) in payload.get(REPLACED, []):
+        return f"{change.key}/{REPLACED}/{change.field}", change.after
     return ("", None) if is_new_line else (f"{change.key}/{change.field}", change.after)
 
 

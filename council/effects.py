@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 _effects = {}
 _undos = {}
+_guards = {}
 _kinds = {}
 
 
@@ -29,15 +30,18 @@ class Kind:
     is_way: bool = False
 
 
-def register(name, effect, kinds=(), undo=None):
+def register(name, effect, kinds=(), undo=None, guard=None):
     """``effect(decision, by)`` runs inside the adopting transaction; a ValidationError refuses the whole adoption.
 
     ``undo(decision, by, why)`` puts back what the effect did, inside the transaction that takes the decision back; a
     ValidationError says what rests on it already and refuses that. An effect without one refuses for all decisions of
-    its kinds. Called in ``AppConfig.ready()``.
+    its kinds. ``guard(decision)`` can refuse before any effect is undone. A ``BlockedError`` links to its cause.
+    Called in ``AppConfig.ready()``.
     """
     _effects[name] = effect
     _undos[name] = undo or refusing(kinds)
+    if guard:
+        _guards[name] = guard
     _kinds.update({kind.name: kind for kind in kinds})
 
 
@@ -49,6 +53,8 @@ def run_all(decision, by):
 
 def undo_all(decision, by, why):
     """Put everything back, what was done last first."""
+    for guard in _guards.values():
+        guard(decision)
     for undo in reversed(_undos.values()):
         undo(decision, by, why)
 

@@ -20,6 +20,10 @@ def proposal_url(decision: Any) -> str:
     return f"{item_url(item)}#dec-{decision.pk}"
 
 
+def revocation_url(decision: Decision) -> str:
+    return reverse("admin:council_decision_revoke", args=[decision.pk])
+
+
 def item_url(item: Any) -> str:
     return f"{reverse('admin:council_meeting_board', args=[item.meeting_id])}?item={item.pk}"
 

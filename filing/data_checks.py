@@ -14,6 +14,7 @@ from django.utils import timezone
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
+from core import modules
 from core.user_types import RequestUser
 from filing.models import AcknowledgedFinding
 from filing.services import record_change
@@ -54,7 +55,9 @@ def register(check: DataCheck) -> None:
 
 
 def checks_for(user: RequestUser) -> list[DataCheck]:
-    return [check for check in _checks.values() if user.has_perm(check.permission)]
+    """Without those of modules that are off, whose pages are closed."""
+    permitted = [check for check in _checks.values() if user.has_perm(check.permission)]
+    return [check for check in permitted if modules.allows("code", check.find.__module__)]
 
 
 def open_findings(name: str) -> list[Finding]:

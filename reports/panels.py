@@ -34,13 +34,17 @@ def decision_plans(decision, user):
     if not pairs:
         return None
     words = Words()
-    groups = [(act, [plan_line(plan, words) for one, plan in pairs if one == act]) for act in ACTS]
+    tabled = [item for item in (decision.snapshot or {}).get("approved", []) if "table" in item]
+    reweighted = {item["facts"][0]["value"]["en"] for item in tabled}
+    listed = [(act, plan) for act, plan in pairs if plan.key not in reweighted]
+    groups = [(act, [plan_line(plan, words) for one, plan in listed if one == act]) for act in ACTS]
     changes = {row.plan_id: adopted_changes(row, decision, words) for row in proposals}
     for _act, lines in groups:
         for line in lines:
             line["changes"] = changes.get(line["key"], [])
     context = {
         "groups": [{"act": act.value, "plans": plans} for act, plans in groups if plans],
+        "tables": subjects.display(tabled),
         "is_sample": any(plan.is_sample for _act, plan in pairs),
     }
     return {"template": "reports/decision_plans.html", "context": context}

@@ -12,7 +12,6 @@ from actionplans import arithmetic
 from actionplans.facts_read import put_together, read_baselines, read_entries
 from actionplans.models import ActionPlan, BaselineTarget, Indicator, Payment, Verification
 from persian.jalali import today
-from persian.text import search_key
 
 
 @dataclass(frozen=True)
@@ -50,13 +49,9 @@ class OtherYears:
     indicators: dict[int, Indicator] = field(default_factory=dict)
 
     def series(self, indicator: Indicator) -> tuple[set[int], bool]:
-        """The ids of the indicators on one chart, and whether a change of unit cuts off others."""
-        links = [(row.pk, row.copied_from_id) for row in self.indicators.values()]
-        unit = search_key(indicator.unit)
-        same = {pk for pk, row in self.indicators.items() if search_key(row.unit) == unit} | {indicator.pk}
-        found = lineage(indicator.pk, [(pk, source) for pk, source in links if {pk, source} <= same])
-        is_replacement = any(self.indicators.get(pk, indicator).replaces_id for pk in found)
-        return found, is_replacement or found != lineage(indicator.pk, links)
+        """The ids of the indicators on one chart, and whether one of them replaced another indicator."""
+        found = lineage(indicator.pk, [(row.pk, row.copied_from_id) for row in self.indicators.values()])
+        return found, any(self.indicators.get(pk, indicator).replaces_id for pk in found)
 
 
 def lineage(start: int, links: Iterable[tuple[int, int | None]]) -> set[int]:

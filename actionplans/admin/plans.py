@@ -15,6 +15,7 @@ from actionplans.amending import views as amending
 from actionplans.change_lines import share
 from actionplans.detail import views as detail
 from actionplans.detail.predecessors import plan_predecessor
+from actionplans.detail.verified import plan_verified
 from actionplans.editing import views as editing
 from actionplans.importing import views as importing
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
@@ -52,6 +53,7 @@ class ActionPlanAdmin(ListedAdmin):
         path("<int:pk>/stop/", amending.plan_stop, name="actionplans_stop"),
         path("<int:pk>/withdraw/", amending.plan_withdraw, name="actionplans_withdraw"),
         path("<int:pk>/predecessor/", plan_predecessor, name="actionplans_predecessor"),
+        path("<int:pk>/verified/", plan_verified, name="actionplans_plan_verified"),
         path("stale-indicators/", stale_list, name="actionplans_stale_indicators"),
         path("planning/", planning.planning, name="actionplans_planning"),
         path("planning/<int:year>/", planning.year_sheet, name="actionplans_sheet"),

@@ -84,7 +84,10 @@ def funding_withdraw(request, pk):
     decision = funding.decision_id
     with refusal_told(request):
         services.withdraw_funding(funding=funding, by=request.user)
-        messages.success(request, _("The pledge was removed from the decision. It remains a pledge only."))
+        if funding.raised_from is None:
+            messages.success(request, _("The pledge was removed from the decision. It remains a pledge only."))
+        else:
+            messages.success(request, _("The increase was withdrawn."))
     if decision is None:
         return redirect("admin:actionplans_funding_change", funding.pk)
     return redirect("admin:actionplans_funding_propose", decision)

@@ -11,9 +11,8 @@ from actionplans.editing.routes import Routes
 from actionplans.editing.workspace import Workspace
 from actionplans.editing.year_weights import YearWeightsForm
 from actionplans.figures import plan_progress
-from actionplans.proposal_changes import retired_by
 from actionplans.shares import FULL, sum_of
-from actionplans.snapshots import ACTIVITIES, PLAN, REMOVED, REWORDED, amended, id_of, keys_of, redefined
+from actionplans.snapshots import ACTIVITIES, PLAN, REMOVED, amended, id_of, keys_of
 from core.governance import gettext_lazy as _
 from council.models import ProgramYear
 from persian.forms import NormalisedCharField
@@ -56,13 +55,6 @@ class ReviewForm(AgendaForm, YearWeightsForm):
             self.add_weight_fields(self.plan.year, {self.plan.pk: self.weight}, pending)
         self.proposed = [self.plan] if routes.sent_count else []
         self.ask_about_deferred(self.proposed, agreed=again)
-        self.retired = retired_by(self.plan.pk, workspace.current, routes.payload) if routes.sent_count else set()
-        if self.retired - redefined(workspace.current, routes.payload | {REWORDED: True}):
-            self.fields[REWORDED] = forms.BooleanField(
-                label=_("The new title describes the same measurement: keep the indicator and its readings"),
-                required=False,
-                initial=bool(self.pending and self.pending.payload.get(REWORDED)),
-            )
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()

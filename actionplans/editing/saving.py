@@ -11,11 +11,14 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans import services
+from actionplans.approval_texts import following_plans
+from actionplans.budget_lines import RAISED_FROM
 from actionplans.correcting import TRANSLATED, follow_title
 from actionplans.editing.agenda import locked_decision
 from actionplans.editing.review import ReviewForm
 from actionplans.editing.routes import AT_ONCE, Routes
 from actionplans.editing.workspace import Workspace, open_plan, pending_proposal
+from actionplans.indicator_links import cut_links, keeping_links
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.amendments import drop_empty_proposal, proposal_texts
 from actionplans.services.baselines import save_changed
@@ -26,7 +29,6 @@ from actionplans.snapshots import (
     MANY_TO_MANY,
     MODELS,
     PLAN,
-    REWORDED,
     Change,
     Row,
     attributes,
@@ -65,17 +67,17 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: User, review: ReviewF
         pending, texts = workspace.pending, proposal_texts(workspace.plan, PlanProposal.Act.AMEND)
         decision = locked_decision(pending.decision_id) if pending else review.decision(texts)
         review.discard_deferred(by)
-    approval = approval_for_new_lines(workspace.plan, routes)
+    approval = touched_approval(workspace.plan, routes)
     plan = hold_unchanged(workspace, by)
-    write_changes(plan, routes.at_once, by)
-    if approval:
+    with following_plans(approval):
+        write_at_once(plan, routes, by)
+    if approval and routes.adds_pledges:
         services.propose_budgets(decision=approval, plans=[plan], by=by)
     for key, values in by_row(routes.corrections).items():
         correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
     if decision is None or review is None:
         return None
-    payload = routes.payload | ({REWORDED: True} if answers.get(REWORDED) else {})
-    send_to_council(plan, decision, payload, answers.get("council_reason", ""), by)
+    send_to_council(plan, decision, routes.payload, answers.get("council_reason", ""), by)
     reweigh(decision, review.weights, by)
     if not routes.payload:
         drop_empty_proposal(decision=decision, plan=plan, by=by)
@@ -83,9 +85,10 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: User, review: ReviewF
     return decision
 
 
-def approval_for_new_lines(plan: ActionPlan, routes: Routes) -> Decision | None:
-    """The locked proposal to approve the plan, if the edit adds budget lines: they join it."""
-    pending = pending_proposal(plan) if routes.adds_pledges and plan.state == ActionPlan.State.PROPOSED else None
+def touched_approval(plan: ActionPlan, routes: Routes) -> Decision | None:
+    """The locked proposal to approve the plan, if the edit adds budget lines to it or renames the plan."""
+    is_touched = routes.adds_pledges or any(one.key == PLAN and one.field.startswith("title") for one in routes.at_once)
+    pending = pending_proposal(plan) if is_touched and plan.state == ActionPlan.State.PROPOSED else None
     return locked_decision(pending.decision_id) if pending else None
 
 
@@ -113,6 +116,16 @@ def stored_row(plan: ActionPlan, key: str) -> Any:
         return plan
     rows = MODELS[kind].objects.select_for_update().filter(plan=plan)
     return rows.get(pk=id_of(key)) if kind == BUDGET else rows.get(number=id_of(key))
+
+
+def write_at_once(plan: ActionPlan, routes: Routes, by: User) -> None:
+    """The answers about a draft's indicators apply now; those about an approved plan wait for the council."""
+    answers = {stored_row(plan, key): is_same for key, is_same in routes.answers.items() if plan.is_draft}
+    for indicator, is_same in answers.items():
+        if not is_same:
+            cut_links(indicator)
+    with keeping_links(list(answers)):
+        write_changes(plan, routes.at_once, by)
 
 
 def write_changes(plan: ActionPlan, changes: list[Change], by: User) -> None:
@@ -180,6 +193,8 @@ def propose_line(plan: ActionPlan, decision: Decision, line: Row, by: User) -> F
         save_changed(funding, attributes(BUDGET, line))
     else:
         funding = add_row(plan, BUDGET, line)
+    if line.get(RAISED_FROM) is not None:
+        Funding.objects.filter(pk=funding.pk).update(raised_from=line[RAISED_FROM])
     if funding.decision_id != decision.pk:
         services.propose_funding(funding=funding, decision=decision, by=by)
     return funding

@@ -19,6 +19,7 @@ from accounts.current_user import signed_in_user
 from actionplans.change_lines import Describer, Line
 from actionplans.detail.proposals import agenda_link
 from actionplans.editing.editor import Editor, Seen
+from actionplans.editing.identity import IdentityForm, with_answers
 from actionplans.editing.review import ReviewForm, progress_effect
 from actionplans.editing.routes import Routes, sort_changes
 from actionplans.editing.saving import add_plan, save_edit
@@ -34,8 +35,8 @@ from actionplans.editing.workspace import (
     reopened,
 )
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.proposal_changes import amendment_changes, amendment_lines
-from actionplans.snapshots import PLAN, Change, Snapshot, diff
+from actionplans.proposal_changes import amendment_lines
+from actionplans.snapshots import PLAN, REPLACED, Change, Snapshot, diff
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in
 from core.governance import ngettext
@@ -141,7 +142,13 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
     if not may_edit(plan, signed_in_user(request)):
         raise ValidationError(_("The year is closed, so this draft can no longer be edited."))
     changes_meaning = workspace.mode == Mode.AMEND and f"{REVIEW}meaning" in request.POST
-    routes = sort_changes(workspace, wanted, changes_meaning=changes_meaning)
+    identity = IdentityForm(request.POST, workspace, sort_changes(workspace, wanted, changes_meaning=changes_meaning))
+    if not identity.is_answered:
+        carried = [pair for pair in posted(request) if not pair[0].startswith(f"{identity.prefix}-")]
+        context = frame(request, title=_("Is it the same indicator?"), plan=plan, form=identity, carried=carried)
+        return render(request, "admin/actionplans/plan/identity.html", context)
+    wanted = with_answers(workspace, wanted, identity.answers)
+    routes = sort_changes(workspace, wanted, changes_meaning=changes_meaning, answers=identity.answers)
     if routes.is_empty:
         messages.info(request, _("Nothing was changed."))
         return redirect(PLAN_PAGE, plan.pk)
@@ -180,7 +187,7 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
         form=form,
         at_once=describer.lines(routes.at_once),
         corrections=describer.lines(routes.corrections),
-        council=council_lines(workspace, routes, form.retired) if routes.is_revised else [],
+        council=council_lines(routes) if routes.is_revised else [],
         effect=progress_effect(workspace, routes) if routes.is_revised else None,
         pending_link=workspace.pending and agenda_link(workspace.pending.decision, signed_in_user(request)),
         changes_meaning=changes_meaning,
@@ -192,10 +199,11 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
     return render(request, "admin/actionplans/plan/review.html", context)
 
 
-def council_lines(workspace: Workspace, routes: Routes, retired: set[int]) -> list[Line]:
+def council_lines(routes: Routes) -> list[Line]:
     """What the council will be shown, with a note on each text that changes in one language only."""
-    changes = amendment_changes(workspace.plan.pk, workspace.current, routes.payload)
-    changed, lines = {(change.key, change.field) for change in changes}, amendment_lines(changes, retired)
+    changes = routes.council
+    changed = {(change.key, change.field) for change in changes}
+    lines = amendment_lines(changes, routes.payload.get(REPLACED, []), was_asked=True)
     for place, change in enumerate(changes):
         is_english = change.field.endswith("_en")
         twin = change.field.removesuffix("_en") if is_english else f"{change.field}_en"

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Max, QuerySet
 
 from accounts.models import User
+from actionplans.budget_lines import LOWERED_FROM, RAISED_FROM, is_same_line
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided, undecided
 from actionplans.services.drafts import next_number
@@ -37,6 +38,8 @@ from persian.jalali import today
 PROPOSE = "propose"  # of a budget line: it goes to the council with the amendment
 PLEDGE_ONLY = "pledge_only"  # of a new budget line: it is saved without going to the council
 STATUS = "status"  # of a budget line
+PARTS = "parts"  # of an approved line: the id, amount and payments of each of its rows, oldest first
+ADDED = "added"  # of an approved line: the rows that the pending amendment adds to it
 APPROVED, LOCKED, ELSEWHERE, OPEN = "approved", "locked", "elsewhere", "open"
 MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.add_decision")
 
@@ -129,8 +132,7 @@ def open_plan(plan: ActionPlan, user: User) -> Workspace:
     pending = pending if mode == Mode.AMEND else None
     current = snapshot_of(plan)
     current[PLAN] |= {name: plain(getattr(plan, name).all()) for name in MANY_TO_MANY}
-    for funding in plan.fundings.select_related("decision__agenda_item__meeting"):
-        current[f"{BUDGET}:{funding.pk}"] = budget_line(funding, pending)
+    current |= budget_lines(plan, pending)
     shown = with_proposal(current, pending.payload) if pending else current
     return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending)
 
@@ -141,6 +143,24 @@ def open_new_plan(year: ProgramYear, user: User) -> Workspace:
     plan = ActionPlan(year=year, number=next_number(year), weight=free)
     current = {PLAN: values_of(PLAN, plan) | {name: [] for name in MANY_TO_MANY}}
     return Workspace(plan, Mode.DRAFT, editable_kinds(user, Mode.DRAFT), current, current)
+
+
+def budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:
+    """One row for each approved line, whatever was added to it, and one for each pledge."""
+    fundings = plan.fundings.with_paid().select_related("decision__agenda_item__meeting").order_by("pk")
+    lines: Snapshot = {}
+    for funding in sorted(fundings, key=lambda row: row.is_open):
+        key, row = f"{BUDGET}:{funding.pk}", budget_line(funding, pending)
+        line = next((one for one in lines.values() if one[STATUS] == APPROVED and is_same_line(one, row)), None)
+        if not funding.is_open:
+            line = line or lines.setdefault(key, row | {"pledged": 0, PARTS: [], ADDED: []})
+            line["pledged"] += funding.approved
+            line[PARTS].append({"id": funding.pk, "amount": funding.approved, "paid": int(funding.paid)})
+        elif line and row.get(PROPOSE):
+            line[ADDED].append(values_of(BUDGET, funding) | {"id": funding.pk, RAISED_FROM: funding.raised_from})
+        elif funding.raised_from is None:
+            lines[key] = row
+    return lines
 
 
 def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
@@ -156,13 +176,21 @@ def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
 
 
 def with_proposal(current: Snapshot, payload: Row) -> Snapshot:
-    """The plan with the amendment applied. A reduction of an amount that has changed since is left out."""
+    """The plan with the amendment applied. Each approved line has the amount that was typed for it."""
     values = amended(current, payload)
-    for reduction in payload.get(REDUCTIONS, []):
-        row = values.get(f"{BUDGET}:{reduction['id']}", {})
-        if row.get(STATUS) == APPROVED and row["pledged"] == reduction["before"]:
-            row["pledged"] = reduction["after"]
+    for line in values.values():
+        if line.get(STATUS) == APPROVED:
+            line["pledged"] = proposed_amount(line, payload.get(REDUCTIONS, []), line[ADDED])
     return values
+
+
+def proposed_amount(line: Row, reductions: list[Row], added: list[Row]) -> int:
+    """A reduction of a row whose amount has changed since is left out."""
+    amounts = {part["id"]: part["amount"] for part in line[PARTS]}
+    cuts = [row for row in reductions if amounts.get(row["id"]) == row["before"]]
+    starts = [*(row.get(LOWERED_FROM) for row in cuts), *(row.get(RAISED_FROM) for row in added), line["pledged"]]
+    start = next(rials for rials in starts if rials is not None)
+    return int(start + sum(row["pledged"] for row in added) - sum(row["before"] - row["after"] for row in cuts))
 
 
 def reopened(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
@@ -172,6 +200,9 @@ def reopened(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
         row = values.get(f"{BUDGET}:{line.get('id')}", {})
         if row.get(STATUS) == OPEN:
             row[PROPOSE] = True
+        for approved in values.values() if line.get(RAISED_FROM) is not None else ():
+            if approved.get(STATUS) == APPROVED and is_same_line(approved, line):
+                approved["pledged"] = line[RAISED_FROM] + line["pledged"]
     return values
 
 

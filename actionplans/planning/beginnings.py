@@ -16,6 +16,7 @@ class Beginning:
 
     ``give_back(plan=, by=)``: the draft is dropped, and what it began from is offered again.
     ``inherit(plan=, by=)``: the plan takes over what its ``copied_from`` was linked to.
+    ``disinherit(plan=, by=)``: it gives that up, because its ``copied_from`` was wrong.
     ``links(draft_ids)``: the rows that are deleted with these drafts.
     """
 
@@ -26,6 +27,7 @@ class Beginning:
     give_back: Callable[..., None] | None = None
     inherit: Callable[..., None] | None = None
     links: Callable[[list[int]], QuerySet[Any]] | None = None
+    disinherit: Callable[..., None] | None = None
 
 
 _kinds: dict[str, Beginning] = {}
@@ -52,6 +54,13 @@ def inherit(plan: ActionPlan, by: User) -> None:
     for kind in _kinds.values():
         if kind.inherit:
             kind.inherit(plan=plan, by=by)
+
+
+def disinherit(plan: ActionPlan, by: User) -> None:
+    """Call it while the plan still has the predecessor that it is about to lose."""
+    for kind in _kinds.values():
+        if kind.disinherit and plan.copied_from_id:
+            kind.disinherit(plan=plan, by=by)
 
 
 def draft_links(drafts: list[int]) -> list[QuerySet[Any]]:

@@ -8,12 +8,12 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Sum
 from django.http import HttpResponse
-from django.utils import translation
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from actionplans import services
+from actionplans.approval_texts import approval_texts, following_plans, year_texts
 from actionplans.change_lines import share
 from actionplans.editing.saving import reweigh
 from actionplans.editing.year_weights import YearWeightsForm
@@ -138,10 +138,13 @@ class ProposalForm(YearWeightsForm):
     def propose(self, by: User) -> Decision:
         """Return the decision that the plans were added to. Raises ValidationError."""
         said = self.cleaned_data
-        decision = said["decision"] or new_proposal(self.year, len(said["plans"]), said.get("meeting"), said["held_on"])
+        decision = said["decision"] or new_proposal(
+            self.year, list(said["plans"]), said.get("meeting"), said["held_on"]
+        )
         self.discard_deferred(by)
         if plans := list(said["plans"]):
-            services.propose_plans(decision=decision, plans=plans, by=by)
+            with following_plans(decision):
+                services.propose_plans(decision=decision, plans=plans, by=by)
             services.propose_budgets(decision=decision, plans=plans, by=by)
             reweigh(decision, self.weights, by)
         for funding in said["fundings"]:
@@ -161,22 +164,10 @@ def open_meetings(year: ProgramYear) -> Any:
     return meetings.select_related("year").order_by("-held_on")
 
 
-def new_proposal(year: ProgramYear, count: int, meeting: Meeting | None, held_on: Any) -> Decision:
-    """Its text appears in the minutes in both languages. It gives no count, as plans may be withdrawn."""
-    texts = {}
-    for language, column in (("fa", ""), ("en", "_en")):
-        with translation.override(language):
-            title = _("Approval of the action plans for %(year)s")
-            text = ngettext(
-                "The proposed action plan for %(year)s is approved.",
-                "The proposed action plans for %(year)s are approved.",
-                count,
-            )
-            if not count:
-                title = _("Approval of the budget for %(year)s")
-                text = _("The proposed budget lines for %(year)s are approved.")
-            words = {"year": localised(year.year)}
-            texts[f"title{column}"], texts[f"text{column}"] = title % words, text % words
+def new_proposal(year: ProgramYear, plans: list[ActionPlan], meeting: Meeting | None, held_on: Any) -> Decision:
+    """Plans that join approved ones are named; a year's first plans are approved as a whole."""
+    is_addition = plans and year.plans.approved().exists()
+    texts = approval_texts(plans) if is_addition else year_texts(year.year, len(plans))
     return add_proposal(meeting=meeting or add_meeting(held_on=held_on), **texts)
 
 

@@ -4,6 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.budget_lines import require_amount
 from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.models.undecided import is_undecided
 from core.db.validation import validate
@@ -42,7 +43,10 @@ def propose_funding(*, funding, decision, by):
 
 @transaction.atomic
 def withdraw_funding(*, funding, by):
-    """Take a commitment off the decision it was proposed for; it is only pledged again. Raises ValidationError."""
+    """Take a commitment off the decision it was proposed for; it is only pledged again. Raises ValidationError.
+
+    An increase of an approved line is no pledge of its own, so it is deleted.
+    """
     tied = Decision.objects.filter(fundings=funding.pk).first()
     meeting, decision = lock(tied) if tied else (None, None)
     funding = held(funding)
@@ -54,7 +58,9 @@ def withdraw_funding(*, funding, by):
         raise ValidationError(_("%(funding)s has since been added to another decision.") % {"funding": funding})
     tie(funding, None)
     raise_version(meeting)
-    record_change(funding, by=by, old=PROPOSED, new=PLEDGED)
+    record_change(funding, by=by, old=PROPOSED, new=PLEDGED if funding.raised_from is None else "withdrawn")
+    if funding.raised_from is not None:
+        funding.delete()
     return funding
 
 
@@ -82,6 +88,8 @@ def accept_funding(*, funding, decision, by):
             _("%(plan)s is not approved. Pledges can be approved only with or after their plan.")
             % {"plan": funding.plan}
         )
+    if funding.raised_from is not None:
+        require_amount(funding, funding.raised_from, decision)
     funding.approved = funding.pledged
     funding.row_version += 1
     validate(funding)

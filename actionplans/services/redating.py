@@ -9,9 +9,11 @@ from django.db.models import Exists, Max, OuterRef
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.models import ActionPlan, Baseline, Payment, PlanProposal
+from actionplans.budget_lines import decisions_on
+from actionplans.dependents import plans_of, sequence
+from actionplans.models import ActionPlan, Baseline, Funding, Payment, PlanProposal
 from actionplans.services.weights import check_plan_weights
-from council.models import ProgramYear
+from council.models import Decision, ProgramYear
 from council.redating import DateChange
 from filing.corrections import CORRECTED, write
 from filing.services import record_change
@@ -29,6 +31,7 @@ def follow_date(change: DateChange) -> list[str]:
     of_meeting = Baseline.objects.filter(decision__agenda_item__meeting=meeting)
     touched = PlanProposal.objects.filter(decision__agenda_item__meeting=meeting).values("plan__year")
     years = list(ProgramYear.objects.select_for_update().filter(pk__in=touched).order_by("pk"))
+    require_budget_order(change)
     moved = list(move_baselines(change))
     lines = [*moved, *move_stops(change), *early_payments(change)]
     # A meeting's decisions are corrected one by one, and only the last leaves its years consistent.
@@ -78,11 +81,29 @@ def require_order(year: ProgramYear) -> None:
     )
     wrong = Baseline.objects.filter(Exists(overtaken), plan__year=year).select_related("plan", "decision").first()
     if wrong is not None:
-        text = _(
-            "With this date, decision %(number)s would amend %(plan)s before the decision that it builds on. "
-            "Correct the date of the other meeting first."
-        )
-        raise ValidationError(text % {"number": localised(wrong.decision.number), "plan": wrong.plan}, code="order")
+        raise out_of_order(wrong.decision, wrong.plan)
+
+
+def require_budget_order(change: DateChange) -> None:
+    """An increase or a cut is a difference, so in another order a line would show amounts that nobody decided."""
+    own, meeting = change.decision, change.decision.agenda_item.meeting
+    for funding in Funding.objects.approved().filter(plan__in=plans_of(own)):
+        decisions = decisions_on(funding)
+        for other in decisions - {own} if own in decisions else ():
+            if other.agenda_item.meeting == meeting and not meeting.is_between:
+                continue  # it gets the same date
+            first, second = sorted([own, other], key=sequence)
+            days = {own: change.new, other: other.decided_on}
+            if days[first] > days[second] and second.plan_proposals.filter(plan=funding.plan_id).exists():
+                raise out_of_order(second, funding.plan)
+
+
+def out_of_order(decision: Decision, plan: ActionPlan) -> ValidationError:
+    text = _(
+        "With this date, decision %(number)s would amend %(plan)s before the decision that it builds on. "
+        "Correct the date of the other meeting first."
+    )
+    return ValidationError(text % {"number": localised(decision.number), "plan": plan}, code="order")
 
 
 def move_approval(year: Any, change: DateChange) -> list[str]:

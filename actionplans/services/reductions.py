@@ -12,12 +12,13 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from actionplans.budget_lines import LOWERED_FROM, previewing_amounts, require_amount
+from actionplans.dependents import refuse_dependents
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.funding import APPROVED, held_all
 from actionplans.snapshots import REDUCTIONS, Row
 from council.models import Decision
 from filing.services import record_change
-from persian.direction import reference
 from persian.numbers import rial
 
 REDUCED = "amount lowered"
@@ -65,25 +66,26 @@ def apply_reductions(plan: ActionPlan, rows: list[Row], decision: Decision, by: 
     fundings = {funding.pk: funding for funding in held_all(plan=plan, pk__in=[row["id"] for row in rows])}
     for row in rows:
         check_reduction(fundings.get(row["id"]), row)
+        if LOWERED_FROM in row:
+            require_amount(fundings[row["id"]], row[LOWERED_FROM], decision)
+    for row in rows:
         set_approved(fundings[row["id"]], row["after"])
         record_change(fundings[row["id"]], by=by, old=APPROVED, new=REDUCED, why=decision.number)
 
 
 def undo_reductions(plan: ActionPlan, rows: list[Row], by: User, why: str) -> None:
     amounts = {row["id"]: row for row in rows}
-    for funding in held_all(plan=plan, pk__in=amounts):
-        if funding.approved != amounts[funding.pk]["after"]:
-            refuse_reduced(funding)
-        set_approved(funding, amounts[funding.pk]["before"])
-        record_change(funding, by=by, old=REDUCED, new=APPROVED, why=why)
+    fundings = held_all(plan=plan, pk__in=amounts)
+    with previewing_amounts(fundings):
+        for funding in fundings:
+            set_approved(funding, amounts[funding.pk]["before"])
+            record_change(funding, by=by, old=REDUCED, new=APPROVED, why=why)
 
 
 def refuse_reduced(funding: Funding) -> None:
-    """A decision cannot be revoked while a later one has lowered the amount that it set."""
-    if later := reductions_of([funding]).get(funding.pk):
-        text = _("Decision %(number)s has since changed %(plan)s. Revoke that decision first.")
-        words = {"number": reference(later[-1].decision.number), "plan": funding.plan}
-        raise ValidationError(text % words, code="later")
+    """A released name for ``refuse_dependents`` of the decision that approved this row."""
+    if funding.decision:
+        refuse_dependents(funding.decision)
 
 
 def set_approved(funding: Funding, rials: int) -> None:

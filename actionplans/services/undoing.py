@@ -5,9 +5,12 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db.models import Max, Q
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from actionplans.budget_lines import previewing_amounts
+from actionplans.dependents import refuse_dependents, refuse_records
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -22,14 +25,14 @@ from actionplans.past_values import TITLES
 from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
-from actionplans.services.reductions import refuse_reduced, undo_reductions
+from actionplans.services.reductions import undo_reductions
 from actionplans.services.weights import check_plan_weights
 from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, REDUCTIONS, Row, Snapshot, redefined, values_of
+from core.refusals import BlockedError
 from council import subjects
 from council.models import Decision, ProgramYear
 from filing.services import move_row, record_change
 from persian.digits import localised
-from persian.direction import reference
 
 State, Act = ActionPlan.State, PlanProposal.Act
 FROZEN = ("title", "title_en", "weight", "start", "finish", "profile")
@@ -41,13 +44,9 @@ def undo_plans(decision: Decision, by: User, why: str) -> None:
     proposals = list(decision.plan_proposals.order_by("plan__number"))
     touched = ProgramYear.objects.filter(plans__proposals__decision=decision)
     years = list(ProgramYear.objects.select_for_update().filter(pk__in=touched.values("pk")).order_by("pk"))
-    for year in years:
-        if year.state == ProgramYear.State.CLOSED:
-            raise ValidationError(_("The year %(year)s is closed.") % {"year": localised(year.year)})
     undo: dict[str, Callable[..., None]] = {Act.APPROVE: undo_approval, Act.AMEND: undo_change, Act.STOP: undo_stop}
     for proposal in proposals:
         plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
-        refuse_later_baseline(plan, decision)
         undo[proposal.act](plan, decision, by, why)
         if REDUCTIONS in proposal.payload:
             undo_reductions(plan, proposal.payload[REDUCTIONS], by, why)
@@ -58,12 +57,8 @@ def undo_plans(decision: Decision, by: User, why: str) -> None:
 
 
 def refuse_later_baseline(plan: ActionPlan, decision: Decision) -> None:
-    """Raises ValidationError if a later decision changed the plan."""
-    own = Baseline.ever.filter(plan=plan, decision=decision).order_by("-version").first()
-    later = own and plan.baselines.filter(version__gt=own.version).select_related("decision").first()
-    if later:
-        text = _("Decision %(number)s has since changed %(plan)s. Revoke that decision first.")
-        raise ValidationError(text % {"number": reference(later.decision.number), "plan": plan}, code="later")
+    """A released name for ``refuse_dependents``."""
+    refuse_dependents(decision)
 
 
 def require_balance(year: Any) -> None:
@@ -72,8 +67,8 @@ def require_balance(year: Any) -> None:
         check_plan_weights(year, approved_on=year.approved_on, since=max(year.approved_on, year.start))
     except ValidationError as refusal:
         text = _("The year %(year)s was approved on the basis of this decision. Revoke the year’s approval first.")
-        messages = [text % {"year": localised(year.year)}, *refusal.messages]
-        raise ValidationError(messages, code="approved") from refusal
+        url = reverse("admin:actionplans_year", args=[year.year])
+        raise BlockedError(text % {"year": localised(year.year)}, url=url, code="approved") from refusal
 
 
 def restore_approval_day(year: Any, decision: Decision, by: User, why: str) -> None:
@@ -88,15 +83,10 @@ def restore_approval_day(year: Any, decision: Decision, by: User, why: str) -> N
 def undo_approval(plan: ActionPlan, decision: Decision, by: User, why: str) -> None:
     if plan.approved_by_id != decision.pk:
         return
-    entries = ProgressEntry.objects.filter(activity__plan=plan)
-    if entries.exists() or IndicatorReading.objects.filter(indicator__plan=plan).exists() or plan.visits.exists():
-        text = _("Progress has already been recorded for %(plan)s. A later decision can stop the plan.")
-        raise ValidationError(text % {"plan": plan}, code="reported")
-    funded = plan.fundings.approved().exclude(decision=decision).first()
-    later = plan.stopped_by or (funded and funded.decision)
-    if later:
-        text = _("Decision %(number)s has since changed %(plan)s. Revoke that decision first.")
-        raise ValidationError(text % {"number": reference(later.number), "plan": plan}, code="later")
+    text = _("Progress has already been recorded for %(plan)s. A later decision can stop the plan.") % {"plan": plan}
+    refuse_records(ProgressEntry.objects.not_undone().filter(activity__plan=plan), text)
+    refuse_records(IndicatorReading.objects.not_undone().filter(indicator__plan=plan), text)
+    refuse_records(plan.visits.all(), text)
     move_row(plan, State.DRAFT, by=by, why=why, approved_by=None)
 
 
@@ -107,11 +97,9 @@ def undo_change(plan: ActionPlan, decision: Decision, by: User, why: str) -> Non
     if baseline is None or mine is None:
         return
     before = {row.activity_id: row for row in baseline.activities.all()}
-    new = Activity.objects.filter(baseline_rows__baseline=mine).exclude(pk__in=before)
-    reported = new.filter(entries__isnull=False).first()
-    if reported is not None:
+    for added in Activity.objects.filter(baseline_rows__baseline=mine).exclude(pk__in=before):
         text = _("Progress has already been recorded for “%(activity)s”, which this decision added.")
-        raise ValidationError(text % {"activity": reported}, code="reported")
+        refuse_records(added.entries.not_undone(), text % {"activity": added})
     proposal = decision.plan_proposals.get(plan=plan)
     payload, replaced = proposal.payload, proposal.before or {}
     restore_plan(plan, decision, payload, baseline)
@@ -150,10 +138,10 @@ def restore_plan(plan: ActionPlan, decision: Decision, payload: dict[str, Any], 
 
 def refuse_new_readings(plan: ActionPlan, decision: Decision, numbers: set[int]) -> None:
     """A reading that was taken under an indicator's new definition must not get the former one."""
-    rows = plan.indicators.current().filter(number__in=numbers, readings__recorded_at__gte=decision.recorded_at)
-    if indicator := rows.first():
+    for indicator in plan.indicators.current().filter(number__in=numbers):
         text = _("A reading of “%(indicator)s” has been recorded since this decision changed what it measures.")
-        raise ValidationError(text % {"indicator": indicator}, code="reported")
+        since = indicator.readings.not_undone().filter(recorded_at__gte=decision.recorded_at)
+        refuse_records(since, text % {"indicator": indicator})
 
 
 def restore_indicators(plan: ActionPlan, rows: list[Row], replaced: Snapshot) -> None:
@@ -161,9 +149,9 @@ def restore_indicators(plan: ActionPlan, rows: list[Row], replaced: Snapshot) ->
     changed = {row.get("number"): row for row in rows}
     for indicator in plan.indicators.all():
         was = replaced.get(f"{INDICATORS}:{indicator.number}")
-        if was is None and not indicator.is_removed and indicator.readings.exists():
+        if was is None and not indicator.is_removed:
             text = _("A reading of “%(indicator)s”, which this decision added, is already recorded.")
-            raise ValidationError(text % {"indicator": indicator}, code="reported")
+            refuse_records(indicator.readings.not_undone(), text % {"indicator": indicator})
         values = {name: was[name] for name in changed.get(indicator.number, {}) if was and name != "number"}
         if was is None and not indicator.is_removed:
             save_changed(indicator, {"is_removed": True, "replaces": None})
@@ -202,17 +190,26 @@ def undo_stop(plan: ActionPlan, decision: Decision, by: User, why: str) -> None:
 
 def undo_fundings(decision: Decision, by: User, why: str) -> None:
     """Return its commitments to pledged and unlink them. Raises ValidationError if one has payments."""
-    for funding in held_all(decision=decision, approved__isnull=False):
-        if funding.payments.counting().exists():
-            text = _("%(funding)s has already been partly paid. Reverse the payments first.")
-            raise ValidationError(text % {"funding": funding}, code="paid")
-        refuse_reduced(funding)
-        release(funding)
-        record_change(funding, by=by, old=APPROVED, new=PLEDGED, why=why)
+    fundings = held_all(decision=decision, approved__isnull=False)
+    with previewing_amounts(fundings):
+        for funding in fundings:
+            if funding.payments.counting().exists():
+                text = _("%(funding)s has already been partly paid. Reverse the payments first.")
+                url = reverse("admin:actionplans_funding_payments", args=[funding.pk])
+                raise BlockedError(text % {"funding": funding}, url=url, code="paid")
+            state = PLEDGED if funding.raised_from is None else "withdrawn"
+            record_change(funding, by=by, old=APPROVED, new=state, why=why)
+            release(funding)
 
 
 def release(funding: Funding) -> None:
-    funding.decision = funding.approved = funding.ended_on = None
+    """A pledge can be proposed again. An increase is deleted, or lapses with its decision if payments refer to it."""
+    if funding.raised_from is None:
+        funding.decision = None
+    elif not funding.payments.exists():
+        funding.delete()
+        return
+    funding.approved = funding.ended_on = None
     funding.ended_because = ""
     funding.row_version += 1
     funding.save(update_fields=["decision", "approved", "ended_on", "ended_because", "row_version"])

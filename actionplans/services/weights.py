@@ -7,7 +7,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans import arithmetic, figures
-from actionplans.shares import FULL, scaled, sum_of
+from actionplans.shares import FULL, of_whole, scaled, sum_of
 from core.db.validation import validate
 from persian.jalali import format_day
 from persian.numbers import number
@@ -56,6 +56,28 @@ def spread_weights(*, year):
         activities = list(plan.activities.order_by("number"))
         changed += save_weights(activities, shares_of(activities))
     return changed
+
+
+def make_room(year, sources):
+    """Return the weight for a copy of each earlier plan, so that copying in steps equals copying at once.
+
+    The year's earlier copies are scaled with them to total 100. Once somebody has entered or proposed weights, those
+    stay, and each copy has the weight of its source.
+    """
+    plans = year.plans.select_for_update(of=("self",)).select_related("copied_from")
+    there = [plan for plan in plans if plan.weight or plan.copied_from]
+    copies = {plan.copied_from: plan for plan in there if plan.copied_from and plan.state == plan.State.DRAFT}
+    is_untouched = len(copies) == len(there) and proportions(copies) == {old: new.weight for old, new in copies.items()}
+    if not is_untouched:
+        return {plan: plan.weight for plan in sources}
+    weights = proportions([*copies, *sources])
+    save_weights(copies.values(), [weights[source] for source in copies])
+    return {plan: weights[plan] for plan in sources}
+
+
+def proportions(plans):
+    ordered = sorted(plans, key=lambda plan: plan.number)
+    return dict(zip(ordered, of_whole([plan.weight for plan in ordered]), strict=True))
 
 
 def shares_of(rows):

@@ -5,14 +5,18 @@ import datetime as dt
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import ProtectedError
+from django.urls import reverse
 
 from accounts.invitations import tell_appointed
 from core.governance import gettext as _
+from core.refusals import BlockedError
 from council.models import Attendance, Decision, Seat
+from council.proposal_links import revocation_url
 from council.services.locks import lock, raise_version
 from filing.corrections import CORRECTED
 from filing.models import ValueCorrection
 from filing.services import record_change
+from persian.direction import reference
 from persian.jalali import format_day
 
 DAY = dt.timedelta(days=1)
@@ -64,6 +68,10 @@ def undo_elections(decision, by, why):
     Raises ValidationError when one of them was used already.
     """
     for seat in Seat.objects.select_for_update(of=("self",)).filter(elected_by=decision).order_by("pk"):
+        if later := Decision.objects.adopted().filter(seat_elections__replaces=seat).first():
+            text = _("Decision %(number)s has since replaced %(person)s. Revoke that decision first.")
+            words = {"number": reference(later.number), "person": seat.shown_person}
+            raise BlockedError(text % words, url=revocation_url(later), code="later")
         record_change(seat, by=by, old="elected", new="taken back", why=why)
         Attendance.objects.filter(seat=seat, status=Attendance.Status.UNRECORDED).delete()
         try:
@@ -74,7 +82,8 @@ def undo_elections(decision, by, why):
                 "%(person)s has already acted as the seat holder, so the appointment cannot be revoked. End the seat "
                 "instead."
             )
-            raise ValidationError(text % {"person": seat.shown_person}, code="used") from used
+            url = reverse("admin:council_seat_change", args=[seat.pk])
+            raise BlockedError(text % {"person": seat.shown_person}, url=url, code="used") from used
         if seat.user is not None and not seat.is_sample:
             tell_appointed(seat.user, lambda: _("Your appointment to the council was revoked."))
     for election in decision.seat_elections.filter(replaces__isnull=False).order_by("pk"):

@@ -5,8 +5,10 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from core.refusals import BlockedError
 from council import effects
 from council.models import ActionItem, Decision, Meeting, Revocation
+from council.proposal_links import item_url, revocation_url
 from council.services.followups import close_action_item
 from council.services.locks import lock, raise_version
 from filing.services import record_change
@@ -48,9 +50,9 @@ def require_revocable(meeting: Meeting, decision: Decision) -> None:
         raise ValidationError(text, code="published")
     if meeting.state == Meeting.State.CONFIRMED:
         text = _("The minutes have been finalised. Reopen them first, then revoke the decision.")
-        raise ValidationError(text, code="confirmed")
+        raise BlockedError(text, url=item_url(decision.agenda_item), code="confirmed")
     later = Meeting.objects.published().filter(held_on__gte=decision.adopted_on)
-    if meeting.is_between and later.exists():
+    if meeting.is_between and not decision.paper and later.exists():
         text = _(
             "Minutes of a meeting have since been published, so this decision can be superseded only by a later one."
         )
@@ -58,4 +60,4 @@ def require_revocable(meeting: Meeting, decision: Decision) -> None:
     newer = decision.superseded_by.adopted().first()
     if newer is not None:
         text = _("Decision %(number)s superseded this one. Revoke that decision first.")
-        raise ValidationError(text % {"number": reference(newer.number)}, code="superseded")
+        raise BlockedError(text % {"number": reference(newer.number)}, url=revocation_url(newer), code="superseded")

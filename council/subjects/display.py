@@ -2,7 +2,7 @@
 
 import datetime as dt
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from django.core.exceptions import ValidationError
 
@@ -89,7 +89,16 @@ def shown_value(fact: Stored | None) -> str:
 
 def display(items: Snapshot | None) -> list[ShownItem]:
     """A snapshot in the active language, for ``council/subject.html`` and ``council/email/subject.txt``."""
-    return [shown_item(item) for item in items or [] if not item.get("is_hidden")]
+    shown, tables = [], dict[tuple[str, str], ShownItem]()
+    for item in items or []:
+        one = shown_item(item)
+        if "table" in item:
+            action, title = map(translated, item["table"])
+            table = tables.setdefault((action, title), ShownItem(action, title, [], []))
+            table.changes.extend(replace(row, what=one.title) for row in one.changes)
+        elif not item.get("is_hidden"):
+            shown.append(one)
+    return [*shown, *tables.values()]
 
 
 def shown_item(item: Stored) -> ShownItem:

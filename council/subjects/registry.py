@@ -120,6 +120,7 @@ def for_minutes(items: Snapshot) -> Snapshot:
             "action": item["action"],
             "title": item["title"],
             "facts": [fact_for_minutes(fact) for fact in item["facts"] if fact.get("in_minutes")],
+            **({"table": item["table"]} if "table" in item else {}),
             **(
                 {"changes": [{"fa": row["fa"], "en": row["en"]} for row in item["changes"]]}
                 if "changes" in item

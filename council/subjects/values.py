@@ -92,6 +92,7 @@ class Item:
     ``key`` is unique within its subject and stays the same when the proposal moves. ``parts`` are the item's own rows,
     such as a plan's activities; they have no parts themselves, and the minutes leave them out. ``changes`` is the
     before-and-after table of an item that alters something. An item that is a row of such a table ``is_hidden``.
+    Items with the same ``table`` (an action and a title) are shown last, as the rows of one table.
     """
 
     key: str
@@ -101,6 +102,7 @@ class Item:
     parts: Sequence["Item"] = field(default_factory=tuple)
     changes: Sequence[Difference] | None = None
     is_hidden: bool = False
+    table: tuple[Label, Label] | None = None
 
     def stored(self, prefix: str = "") -> Stored:
         return {
@@ -111,6 +113,7 @@ class Item:
             "parts": [part.stored() for part in self.parts],
             **({} if self.changes is None else {"changes": [row.stored() for row in self.changes]}),
             **({"is_hidden": True} if self.is_hidden else {}),
+            **({"table": [in_both_languages(label) for label in self.table]} if self.table else {}),
         }
 
 

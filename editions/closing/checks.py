@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from council.documents.canonical import digest
 from editions.closing.document import programme_reports
+from editions.document.handover import sign_off
 from editions.models import ClosingReport, ClosingVersion
 from filing.data_checks import DataCheck, Finding
 
@@ -24,6 +25,9 @@ def outdated_report() -> Iterator[Finding]:
     elif hashes != [row["sha256"] for row in version.document["reports"]]:
         problem = _("An annual report was published, corrected or withdrawn after the closing report.")
         yield Finding(f"{version.number}/{digest(hashes)}", problem, url, action)
+    elif (handed_over := sign_off()) != version.document.get("handed_over"):
+        problem = _("The closing report does not state the handover as it is now recorded.")
+        yield Finding(f"{version.number}/{digest([handed_over])}", problem, url, action)
 
 
 OUTDATED = DataCheck("closing-report", gettext_lazy("Closing report"), "editions.change_closingreport", outdated_report)

@@ -1,10 +1,14 @@
 """Publishing: an edition is put to the council and becomes public by the decision's adoption."""
 
+import json
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 
 from actionplans.models.undecided import is_undecided
 from core.governance import gettext as _
+from core.refusals import BlockedError
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from editions.models import TakenBackEdition, YearEdition
@@ -109,10 +113,16 @@ def run_publication(decision, by):
 
 def undo_publication(decision, by, why):
     """A published edition stays: whoever holds a copy can check it for ever. Raises ValidationError."""
-    edition = YearEdition.objects.published().filter(decision=decision).select_related("year").first()
+    published = YearEdition.objects.published().select_related("year")
+    edition = published.filter(decision=decision).first()
+    if edition is None:  # a report that states the handover builds on its sign-off
+        stating = published.filter(document__contains='"handed_over":{')
+        numbers = {json.loads(row.document)["handed_over"]["decision"]: row for row in stating}
+        edition = numbers.get(decision.number)
     if edition is not None:
         text = _("%(edition)s has been published and cannot be withdrawn. To correct it, prepare a new version.")
-        raise ValidationError(text % {"edition": edition}, code="published")
+        url = reverse("admin:editions_yearedition_change", args=[edition.pk])
+        raise BlockedError(text % {"edition": edition}, url=url, code="published")
 
 
 def hold_years(pks):

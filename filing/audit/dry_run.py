@@ -9,6 +9,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from core.refusals import BlockedError
 from filing.audit.labels import kind_in_words, state_in_words
 
 
@@ -24,10 +25,11 @@ class Change:
 
 @dataclass
 class Rehearsal:
-    """The result of a dry run. If there are ``refusals``, there are no changes."""
+    """The result of a dry run. If there are ``refusals``, there are no changes; ``url`` leads to their cause."""
 
     changes: list[Change] = field(default_factory=list)
     refusals: list[str] = field(default_factory=list)
+    url: str = ""
 
 
 _heard: ContextVar[list[Change] | None] = ContextVar("heard", default=None)
@@ -42,6 +44,7 @@ def rehearse(act: Callable[[], Any]) -> Rehearsal:
                 act()
         except ValidationError as refusal:
             found.refusals = refusal.messages
+            found.url = refusal.url if isinstance(refusal, BlockedError) else ""
             found.changes.clear()
         transaction.set_rollback(True)
     return found
@@ -54,6 +57,12 @@ def hearing(changes: list[Change]) -> Iterator[None]:
         yield
     finally:
         _heard.reset(token)
+
+
+def report(change: Change) -> None:
+    """Add a consequence that no audit entry spells out; does nothing outside a dry run."""
+    if (changes := _heard.get()) is not None:
+        changes.append(change)
 
 
 def hear(row: Any, old: str, new: str) -> None:

@@ -2,9 +2,11 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from actionplans.models.undecided import undecided
+from core.refusals import BlockedError
 from council.models import Cluster, Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import record_change
@@ -90,11 +92,11 @@ def undo_closing(decision, by, why):
         return
     if RoleTransfer.objects.filter(at__gte=decision.recorded_at).exists():
         text = _("Roles have been transferred since the handover was signed off, so it cannot be reopened.")
-        raise ValidationError(text, code="passed on")
+        raise BlockedError(text, url=reverse("handover:scorecard"), code="passed on")
     cluster = Cluster.objects.select_for_update().first()
-    if cluster and not decision.paper and ProgramYear.objects.filter(ordinal__gt=cluster.years).exists():
+    if cluster and not decision.paper and (year := ProgramYear.objects.filter(ordinal__gt=cluster.years).first()):
         text = _("The network has opened a year of its own, so the handover cannot be reopened.")
-        raise ValidationError(text, code="network year")
+        raise BlockedError(text, url=reverse("admin:actionplans_year", args=[year.year]), code="network year")
     record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
     closing.delete()  # the database refuses to update a closed row, and a revoked decision is never adopted again
     copy_date_to_cluster()

@@ -2,10 +2,12 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 from django.utils import timezone
 
 from actionplans.models.undecided import undecided
 from core.governance import gettext as _
+from core.refusals import BlockedError
 from council.models import AgendaItem, Decision
 from council.services import hold_meeting, lock, raise_version, require_open
 from filing.services import move_row, record_change
@@ -129,7 +131,8 @@ def undo_ideas(decision, by, why):
     for idea in map(lock_idea, Idea.objects.filter(decision=decision).order_by("pk")):
         if idea.state == State.CONVERTED:
             text = _("“%(idea)s” has already become %(plan)s, so the decision on it stands.")
-            raise ValidationError(text % {"idea": idea, "plan": idea.plan}, code="converted")
+            url = reverse("admin:actionplans_actionplan_change", args=[idea.plan_id])
+            raise BlockedError(text % {"idea": idea, "plan": idea.plan}, url=url, code="converted")
         move_row(idea, State.SHORTLISTED, by=by, why=why, decision=None, decided_at=None, reason="")
         tell_submitter(idea, "reopened")
 

@@ -10,7 +10,7 @@ from actionplans.planning.beginnings import Beginning
 from actionplans.services.drafts import Draft, write_drafts
 from council.models import ProgramYear
 from market.models import Finding, FindingPlan
-from market.services.findings import link_plan, lock_finding, unlink_plan
+from market.services.findings import link_plan, lock_finding, settle, unlink_plan
 
 
 def beginning_of_plans() -> Beginning:
@@ -21,6 +21,7 @@ def beginning_of_plans() -> Beginning:
         plan_of_gap,
         free_gaps,
         inherit=inherit_findings,
+        disinherit=disinherit_findings,
         links=lambda drafts: FindingPlan.objects.filter(plan__in=drafts),
     )
 
@@ -39,7 +40,31 @@ def inherit_findings(*, plan: ActionPlan, by: User) -> None:
     links = FindingPlan.objects.filter(plan=plan.copied_from_id).exclude(finding__links__plan=plan)
     for link in links.select_related("finding").order_by("finding_id"):
         if lock_finding(link.finding).is_open:
-            link_plan(finding=link.finding, plan=plan, by=by, note=link.note)
+            link_plan(finding=link.finding, plan=plan, by=by, note=link.note, is_inherited=True)
+
+
+@transaction.atomic
+def disinherit_findings(*, plan: ActionPlan, by: User) -> None:
+    for link in plan.finding_links.order_by("finding_id"):
+        drop_inherited(link, by)
+
+
+def drop_inherited(link: FindingPlan, by: User) -> None:
+    """Also from the later years that inherited it in turn. A finding that was closed on this plan's report stays."""
+    is_inherited = link.is_inherited
+    if is_inherited is None:  # not recorded: an inherited link is an exact copy
+        is_inherited = link.finding.links.filter(plan=link.plan.copied_from_id, note=link.note).exists()
+    finding = lock_finding(link.finding)
+    proof = finding.closing_entry or finding.closing_reading
+    if not is_inherited or (proof and proof.plan == link.plan):
+        return
+    for later in finding.links.filter(plan__copied_from=link.plan):
+        drop_inherited(later, by)
+    if finding.is_open:
+        unlink_plan(link=link, by=by)
+    else:
+        link.delete()
+        settle(lock_finding(finding), by=by)
 
 
 @transaction.atomic

@@ -56,7 +56,7 @@ def reject_finding(*, finding, by, why):
 
 
 @transaction.atomic
-def link_plan(*, finding, plan, by, note=""):
+def link_plan(*, finding, plan, by, note="", is_inherited=False):
     """A plan remedies the finding: of an accepted one it is addressed as soon as the council has approved the plan.
 
     Raises ValidationError when the finding is closed or rejected, the plan stopped or linked already.
@@ -68,7 +68,7 @@ def link_plan(*, finding, plan, by, note=""):
         raise ValidationError(
             _("%(plan)s was stopped, so it cannot address a finding. Choose another plan.") % {"plan": plan}
         )
-    link = FindingPlan(finding=finding, plan=plan, note=note)
+    link = FindingPlan(finding=finding, plan=plan, note=note, is_inherited=is_inherited)
     link.full_clean()
     link.save(force_insert=True)
     record_change(finding, by=by, old=finding.state, new=finding.state, why=f"{LINKED}: {plan.key}")

@@ -9,6 +9,7 @@ from django.utils.translation import ngettext
 
 from actionplans.arithmetic import PlanFigures
 from actionplans.facts_read import year_timing
+from actionplans.indicator_links import reads_alike
 from actionplans.models import ActionPlan, Indicator
 from actionplans.money import Sums
 from actionplans.status_text import benchmark
@@ -107,7 +108,20 @@ def trend(row: Block, rows: PlanRows, years: list[PlanYear], words: Words) -> Bl
         for year, result in points
         if result
     ]
-    return {"chart": target_chart(columns, description), "years": table, "is_cut": is_cut}
+    own = row["result"].indicator
+    names = [
+        other_name(year, one.indicator, words) for year, one in points if one and not reads_alike(one.indicator, own)
+    ]
+    return {"chart": target_chart(columns, description), "years": table, "is_cut": is_cut, "other_names": names}
+
+
+def other_name(year: PlanYear, indicator: Indicator, words: Words) -> str:
+    return format_html(
+        _("Wording in {year}: {title} ({unit})"),
+        year=words.year_name(year.plan.year.year),
+        title=words.name(indicator.title, indicator.title_en),
+        unit=words.name(indicator.unit, indicator.unit_en),
+    )
 
 
 def column(year: PlanYear, result: Result | None, words: Words) -> Column:

@@ -36,14 +36,20 @@ def edit(client, plan, query="", **fields):
     return submit(client, client.get(url(plan, "edit") + query), **fields)
 
 
+def answer(client, question, choice):
+    """Say of indicator 1 whether it is the “same” or “different”."""
+    return submit(client, question, identity__1=choice)
+
+
 def confirm(client, review, **answers):
     reasons = {"correction_reason": "Typo", "council_reason": "The term ends later"}
     answers = {name: text for name, text in reasons.items() if name in review.context["form"].fields} | answers
     return submit(client, review, step="save", **{f"review__{name}": value for name, value in answers.items()})
 
 
-def amend(client, plan, **fields):
-    response = confirm(client, edit(client, plan, **fields))
+def amend(client, plan, identity=None, **fields):
+    page = edit(client, plan, **fields)
+    response = confirm(client, answer(client, page, identity) if identity else page)
     assert response.status_code == 302, text_of(response, "#errors")
     return response
 

@@ -223,6 +223,18 @@ def test_the_seat_is_gone_and_the_one_that_it_replaced_goes_on(decision, facilit
     assert list(Seat.objects.filter(role="chair").values_list("person", "valid_to")) == [(old.person, None)]
 
 
+def test_later_election_is_named(decision, facilitator):
+    services.propose_election(election=SeatElection(decision=decision, person="اول", role="actor"), by=facilitator)
+    first, second = adopt(decision, facilitator), proposal(decision.agenda_item.meeting)
+    seat = Seat.objects.get(person="اول")
+    Seat.objects.filter(pk=seat.pk).update(is_voting=False)
+    day = seat.valid_from + dt.timedelta(days=9)
+    SeatElection.objects.create(decision=second, person="دوم", role="actor", replaces=seat, valid_from=day)
+    adopt(second, facilitator)
+
+    assert refusal(first, facilitator).url == reverse("admin:council_decision_revoke", args=[second.pk])
+
+
 def test_who_acted_on_the_seat_keeps_it(decision, facilitator):
     election = SeatElection(decision=decision, person="عضو تازه", role="actor")
     services.propose_election(election=election, by=facilitator)

@@ -6,12 +6,13 @@ from django.urls import reverse
 from actionplans.models import ActionPlan
 from actionplans.planning.dropping import drop_draft
 from actionplans.services.opening import take_along
+from actionplans.services.predecessors import set_predecessor
 from council.models import ProgramYear
 from market.findings.planning import unremedied_gaps
 from market.findings.standing import addressed_as_of, gaps_addressed_in
 from market.models import Finding, FindingPlan
 from market.services.finding_sync import sync_findings
-from market.services.findings import close_finding
+from market.services.findings import close_finding, link_plan
 from market.services.proofs import ready_to_close
 from tests import build
 from tests.market import build_findings as make
@@ -78,3 +79,30 @@ def test_a_copy_with_inherited_findings_can_be_deleted(plan, desk, facilitator):
     desk.post(reverse("admin:actionplans_actionplan_delete", args=[copy.pk]), {"post": "yes"})
 
     assert list(ActionPlan.objects.all()) == [plan]
+
+
+@pytest.mark.parametrize("recorded", [True, None])
+def test_findings_go_with_the_predecessor(plan, facilitator, recorded):
+    copy, own = copy_of(plan, facilitator), make.finding("accepted")
+    copy.finding_links.filter(is_inherited=True).update(is_inherited=recorded)
+    for one in (plan, copy):
+        link_plan(finding=own, plan=one, by=facilitator)
+    [later] = take_along(year=build.year(1405, "planning"), chosen={copy: []}, by=facilitator)
+
+    set_predecessor(plan=copy, earlier=None, by=facilitator)
+
+    assert list(copy.findings.all()) == [own]
+    assert list(later.findings.all()) == [own]
+
+
+def test_closed_finding_stays_with_its_proof(plan, facilitator):
+    make.closed(plan)
+    finding, copy = Finding.objects.get(state="closed"), copy_of(plan, facilitator)
+    FindingPlan.objects.create(finding=finding, plan=copy)
+    finding.links.update(is_inherited=True)
+    set_predecessor(plan=plan, earlier=build.plan(year=build.year(1402)), by=facilitator)
+
+    for one in (copy, plan):
+        set_predecessor(plan=one, earlier=None, by=facilitator)
+
+    assert list(finding.plans.all()) == [plan]

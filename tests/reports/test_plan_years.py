@@ -69,13 +69,21 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
     assert table(page(client, 1404, "?as_of=1404-02-01")) == [["2024/25", "17", "20"], ["2025/26", "—", "20"]]
 
 
-def test_a_changed_unit_starts_a_new_chart(client):
-    second = plan_of(1404, plan_of(1403, value=17), value=2, unit="بنگاه")
-    plan_of(1405, second, value=3, unit="بنگاه")
+def test_chart_follows_the_link(client):
+    plan_of(1404, plan_of(1403, value=17), value=2, unit="کارآموز")
 
-    assert table(page(client, 1403)) == [["2024/25", "17", "20"]]
-    assert table(page(client, 1405)) == [["2025/26", "2", "20"], ["2026/27", "3", "20"]]
-    assert "Not measured" not in section(page(client, 1405), "indicators").text
+    response = page(client, 1404)
+
+    assert table(response) == [["2024/25", "17", "20"], ["2025/26", "2", "20"]]
+    assert "Wording in 2024/25" in section(response, "indicators").text
+
+
+def test_other_unit_is_not_linked(facilitator):
+    first, second = plan_of(1403), plan_of(1404, unit="ساعت")
+
+    set_predecessor(plan=second, earlier=first, by=facilitator)
+
+    assert second.indicators.get().copied_from is None
 
 
 def test_a_new_indicator_was_not_measured_before_and_lower_can_be_better(client):

@@ -1,5 +1,6 @@
 """The headline figures of a year, each with the words it goes by: for the workbook's first sheet and the report."""
 
+from editions.handover_text import handover_sentence
 from editions.outputs.reader import jalali
 from editions.outputs.tables.columns import (
     ANY,
@@ -111,6 +112,8 @@ def gap_lines(reader):
 
 def handover_lines(reader):
     found, part = reader.document["handover"], _("Transfer")
+    if sentence := handover_sentence(reader.document, reader.words):
+        yield part, _("Handover"), (TEXT, sentence)
     if not found:
         return
     yield part, _("Readiness, in percent"), (SHARE, exact(found["share"]))

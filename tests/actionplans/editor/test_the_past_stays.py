@@ -8,14 +8,14 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 
 from actionplans import services
-from actionplans.models import ActionPlan, Indicator, PlanProposal
+from actionplans.models import ActionPlan, PlanProposal
 from council.models import Decision, Institution
 from council.services import revoke_decision
 from filing import data_checks
 from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import MEETING_DAY, adopt
-from tests.actionplans.editing import amend, confirm, edit, groups, text_of, url
+from tests.actionplans.editing import amend, answer, confirm, edit, groups, text_of, url
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN, EARLIER = "/en/progress/1403/", "/en/progress/1403/plans/1/", dt.date(2024, 11, 1)
@@ -49,7 +49,7 @@ def listed(name):
 
 
 def test_a_new_unit_retires_the_indicator_with_its_readings_until_it_is_revoked(editor, plan, reading, staff):
-    review = edit(editor, plan, indicators__0__target="9", **NEW_UNIT)
+    review = answer(editor, edit(editor, plan, indicators__0__target="9", **NEW_UNIT), "different")
     confirm(editor, review)
     decision = adopt(staff)
 
@@ -70,16 +70,9 @@ def test_a_misspelt_unit_is_a_correction(editor, plan, reading):
     assert list(groups(edit(editor, plan, indicators__0__unit_en="peoples"))) == ["corrections"]
 
 
-@pytest.mark.parametrize(("answer", "numbers"), [({}, [2]), ({"reworded": "on"}, [1])])
-def test_a_new_title_retires_the_indicator_unless_it_is_a_rewording(editor, plan, reading, staff, answer, numbers):
-    confirm(editor, edit(editor, plan, indicators__0__title_en="Students placed"), **answer)
-    adopt(staff)
-
-    assert [row.number for row in plan.indicators.current().filter(title_en="Students placed")] == numbers
-
-
 def test_a_reading_in_the_new_unit_never_gets_the_former_one(editor, plan, staff):
-    amend(editor, plan, **NEW_UNIT)
+    amend(editor, plan, "same", **NEW_UNIT)
+    PlanProposal.objects.filter(act="amend").update(payload={"indicators": [{"number": 1, "unit": "ریال"}]})  # 0.4.0
     decision = adopt(staff)
 
     with pytest.raises(ValidationError, match="measured something else before"):
@@ -87,14 +80,6 @@ def test_a_reading_in_the_new_unit_never_gets_the_former_one(editor, plan, staff
     services.record_reading(indicator=plan.indicators.get(), as_of=MEETING_DAY, value=3, by=staff)
     with pytest.raises(ValidationError, match="changed what it measures"):
         revoke_decision(decision=decision, by=staff, why="Miscounted")
-
-
-def test_readings_that_an_earlier_release_relabelled_are_listed(editor, plan, reading, staff):
-    amend(editor, plan, **NEW_UNIT)
-    adopt(staff)
-    Indicator.objects.filter(number=1).update(is_removed=False, unit_en="billion rials")
-
-    assert listed("redefined_indicators") == 1
 
 
 def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan, line, staff):
@@ -107,7 +92,15 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
     ActionPlan.objects.filter(pk=plan.pk).update(short_title_en="Cooperation")
     before = pages()
     new = {"indicators__1__title": "صادرات", "indicators__1__unit": "ریال", "indicators__1__target": "3"}
-    amend(editor, plan, title_en="Export markets", lead=Institution.objects.get(key="chamber").pk, **NEW_UNIT, **new)
+    amend(
+        editor,
+        plan,
+        "same",
+        title_en="Export markets",
+        lead=Institution.objects.get(key="chamber").pk,
+        **NEW_UNIT,
+        **new,
+    )
     adopt(staff)
     amend(
         editor,
@@ -126,7 +119,7 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
 def test_an_earlier_days_story_names_an_indicator_as_it_was_called(editor, plan, staff):
     build_plans.decide(plan.year, (plan, "amend", {"targets": {"1": "30"}}), by=staff, day=EARLIER)
     before = text_of(Client().get(PLAN, {"as_of": EARLIER}), "#story")
-    amend(editor, plan, indicators__0__title_en="Students placed")
+    amend(editor, plan, "same", indicators__0__title_en="Students placed")
     adopt(staff)
 
     assert "changed from 20 to 30" in before
@@ -157,7 +150,7 @@ def test_revoking_a_change_of_title_restores_the_short_title(editor, plan, staff
 
 
 def test_every_reader_sees_the_budget_in_force_after_any_series_of_amendments(editor, plan, line, staff):
-    for typed, budget in (("5000", 5000), ("6000", 6000), ("0", 1000)):
+    for typed, budget in (("5000", 5000), ("6000", 6000), ("0", 0)):
         amend(editor, plan, budget__0__pledged=typed)
         adopt(staff)
 

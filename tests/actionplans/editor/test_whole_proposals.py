@@ -70,9 +70,36 @@ def test_a_plan_joins_a_running_year_with_its_budget_and_new_weights_in_one_deci
 
     decision = adopt(staff)
 
-    assert decision.text_en == "The proposed action plan for 1403 is approved."
+    assert decision.text_en == f"The action plan “{added.title}” is approved for 1403."
     assert weights(added) == [Decimal("47.5"), Decimal("47.5"), 5]
     assert list(added.fundings.values_list("approved", flat=True)) == [700, 300]
+
+
+def test_new_plan_precedes_one_table(editor, plan, added, staff):
+    board = editor.get(send(editor, editor.get(year_url("propose"), {"all": 1})).url)
+    proposed = subjects.display(subjects.snapshot(pending()))
+    decision = adopt(staff)
+
+    for items in (proposed, subjects.display(decision.snapshot["approved"])):
+        assert [item.action for item in items] == ["Approve action plan", "Approve pledge", "Change the plan weights"]
+    for page in (board, editor.get(reverse("council:decision_detail", args=[decision.slug]))):
+        [table] = elements(page, ".diff")
+        assert rows_in(table)[0] == (plan.title_en, "50%", "47.5%")
+        assert len(rows_in(table)) == 2
+    assert any(added.title in fold.text_content() and "open" in fold.attrib for fold in elements(board, ".fold"))
+
+
+def test_drafted_text_follows_its_plans(editor, added):
+    other = build_plans.draft(added.year, "5", number=10)
+    send(editor, editor.get(year_url("propose"), {"all": 1}))
+    Decision.objects.filter(pk=pending().pk).update(text="Edited")
+
+    edit(editor, added, title_en="Exports")
+    withdraw(editor, other)
+
+    assert pending().text_en == "The action plan “Exports” is approved for 1403."
+    assert pending().agenda_item.title_en == "New action plan: “Exports”"
+    assert pending().text == "Edited"
 
 
 def test_weights_are_proposed_only_once_they_were_seen_and_total_100(editor, plan, added):

@@ -18,7 +18,7 @@ from tests import build
 from tests.actionplans.editing import changed
 from tests.simulation.browser import words_of
 from tests.simulation.council.decisions import CONSENSUS, EDITED
-from tests.simulation.council.records import admin_url
+from tests.simulation.council.records import admin_url, editor_lines
 from tests.simulation.machine import NotPossibleError, action, invariant
 
 DAY = dt.timedelta(days=1)
@@ -37,10 +37,19 @@ class Amendments:
         decision = self.new_proposal()
         self.note(typed)
         url = f"{admin_url('actionplans_edit', plan.pk)}?decision={decision.pk}"
-        form = self.browser(self.facilitator).open(url).form("seen")
-        review = form.page.browser.post(url, changed(form.values, typed)).accepted().find_form("reviewed")
-        if review:
+        if review := self.send_edit(url, typed).find_form("reviewed"):
             self.confirm_edit(plan, decision, review, takes_weight="weight" in typed)
+
+    def send_edit(self, url, typed, identity=None):
+        form = self.browser(self.facilitator).open(url).form("seen")
+        return self.answer_identity(form.page.browser.post(url, changed(form.values, typed)).accepted(), identity)
+
+    def answer_identity(self, page, identity=None):
+        question = page.find_form("identity-asked")
+        if not question or page.find_form("reviewed"):
+            return page
+        names = sorted(set(page.tree.xpath("//main//input[@type='radio']/@name")))
+        return question.submit({name: identity or self.pick(["same", "different"]) for name in names}).accepted()
 
     def confirm_edit(self, plan, decision, review, *, takes_weight):
         answers = {"step": "save", "review-agenda": f"decision-{decision.pk}"}
@@ -52,9 +61,13 @@ class Amendments:
         review.submit(answers | agreed, twice=self.chance(0.2)).accepted()
         for proposal in decision.plan_proposals.all():
             self.link(decision, "amend", proposal.plan_id, EDITED, may_discard=bool(agreed))
-        for funding in plan.fundings.filter(decision=None):
-            for matter in self.matters.values():
-                matter.links.pop(("pledge", funding.pk), None)
+        self.follow_pledges(decision)
+
+    def follow_pledges(self, decision):
+        """The editor links and unlinks pledges by itself, and deletes a discarded increase."""
+        linked = set(Funding.objects.exclude(decision=None).values_list("pk", flat=True))
+        for matter in self.matters.values():
+            matter.links = {key: one for key, one in matter.links.items() if key[0] != "pledge" or key[1] in linked}
         for funding in decision.fundings.all():
             self.link(decision, "pledge", funding.pk)
 
@@ -95,7 +108,7 @@ class Amendments:
         return edits + [row_fields("indicators", 0, DELETE="on")] * (count > 1)
 
     def budget_edits(self, plan):
-        lines = list(plan.fundings.with_paid().order_by("pk"))
+        lines = editor_lines(plan)
         amount = self.random.randint(11, 900) * 10_000_000
         edits = [row_fields("budget", len(lines), institution=self.pick(self.institutions).pk, pledged=amount)]
         for place, line in enumerate(lines):
@@ -142,14 +155,18 @@ class Amendments:
         proposal = self.pending_amendment()
         plans = list(proposal.plan.year.plans.approved())
         rows = [row for item in subjects.display(subjects.snapshot(proposal.decision)) for row in item.changes]
-        before, budget, meanings = terms_in_force(plans), budget_of(plan__in=plans), meanings_of_readings()
+        same = [int(re.search(r"\d+", row.where)[0]) for row in rows if "measures the same thing" in row.note]
+        readings = IndicatorReading.objects.exclude(
+            indicator__plan__proposals__decision=proposal.decision, indicator__number__in=same
+        )
+        before, budget, meanings = terms_in_force(plans), budget_of(plan__in=plans), meanings_of(readings)
         self.adopt_today(proposal.decision)
         money = [row for row in rows if row.what in ("Amount (rials)", "New budget line")]
         described = [(row.before.partition(" (")[0], row.after.partition(" (")[0]) for row in rows if row not in money]
         done = list(changed_terms(before, terms_in_force(plans)))
         assert Counter(described) == Counter(done), f"Described: {described}; done: {done}"
         assert sum(rials_in(row.after) - rials_in(row.before) for row in money) == budget_of(plan__in=plans) - budget
-        assert meanings_of_readings() == meanings, "A reading has another title or unit"
+        assert meanings_of(readings) == meanings, "A reading has another title or unit"
         self.reach("description compared")
 
     @invariant(every=12)
@@ -185,8 +202,8 @@ def rials_in(text):
     return int(amount[0].replace(",", "")) if amount else 0
 
 
-def meanings_of_readings():
-    return set(IndicatorReading.objects.values_list("pk", "indicator__title", "indicator__unit"))
+def meanings_of(readings):
+    return set(readings.values_list("pk", "indicator__title", "indicator__unit"))
 
 
 def in_words(row, name):

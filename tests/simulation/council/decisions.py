@@ -239,13 +239,15 @@ class DecisionActions:
     def revoke(self):
         adopted, published = Decision.objects.adopted(), Meeting.objects.published().latest("held_on").held_on
         by_mail = adopted.filter(**BY_MAIL, adopted_on__gt=published)
-        decision = self.decision(adopted.filter(agenda_item__meeting__state="held") | by_mail)
+        decision = self.decision(list((adopted.filter(agenda_item__meeting__state="held") | by_mail).order_by("pk")))
         before = decided_values()
+        increases = {(Funding, row.pk) for row in decision.fundings.exclude(raised_from=None)}
         revoke_decision(decision=decision, by=self.staff, why="The count was wrong")
         after, effects = decided_values(), self.effects[decision.pk]
         others = {key: change for key, change in changes(before, after).items() if key not in effects}
         others = {key: change for key, change in others.items() if key[:2] not in self.created_by(decision)}
         others = {key: change for key, change in others.items() if key[2] != "short_title"}  # it goes with the title
+        others = {key: change for key, change in others.items() if key[:2] not in increases}  # they are deleted
         assert not others, f"The revocation changed what the decision had not: {others}"
         left = {key: new for key, (old, new) in effects.items() if before.get(key) == new and after.get(key) != old}
         added = {key[:2] for key, (old, _new) in effects.items() if key[2] == "title" and old is None}

@@ -22,6 +22,7 @@ from tests.simulation.council.people import PeopleActions
 from tests.simulation.council.plans import PlanActions
 from tests.simulation.council.progress_imports import ProgressImports
 from tests.simulation.council.records import Matter
+from tests.simulation.council.series import SeriesInvariants
 from tests.simulation.machine import Simulation, action
 
 AFTER_A_DECISION = ["correct_meeting_date", "correct_title", "rename_seat"]
@@ -35,6 +36,7 @@ class Council(
     PlanActions,
     ProgressImports,
     Amendments,
+    SeriesInvariants,
     PeopleActions,
     FigureInvariants,
     ContinuityInvariants,

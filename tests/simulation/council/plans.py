@@ -15,7 +15,7 @@ from tests import build
 from tests.actionplans.editing import changed
 from tests.forms import submit_form
 from tests.simulation.council.decisions import split_weight
-from tests.simulation.council.records import admin_url
+from tests.simulation.council.records import admin_url, editor_lines
 from tests.simulation.machine import action
 
 DAY = dt.timedelta(days=1)
@@ -66,11 +66,14 @@ class PlanActions:
     @action(weight=12)
     def copy_plans(self):
         year = self.year(ProgramYear.objects.filter(state="planning"))
-        self.require(not year.plans.exists() or self.chance(0.3))
-        earlier = self.some(ActionPlan.objects.approved().filter(year__year=year.year - 1), 3)
+        sources = ActionPlan.objects.approved().filter(year__year=year.year - 1)
+        self.require(sources.filter(copies=None).exists() or self.chance(0.3))
+        self.copy(year, self.some(sources, self.pick([1, 2, 3])))
+
+    def copy(self, year, earlier):
         self.require(earlier)
         chosen = {plan: list(plan.activities.in_newest_baseline()) for plan in earlier}
-        opening.take_along(year=year, chosen=chosen, by=self.facilitator)
+        return opening.take_along(year=year, chosen=chosen, by=self.facilitator)
 
     @action(weight=1)
     def draft_plan(self):
@@ -256,7 +259,7 @@ class PlanActions:
         self.pledge_to(plan, self.new_proposal())
 
     def free_pledges(self):
-        pledges = Funding.objects.filter(approved=None).exclude(plan__year__state="closed")
+        pledges = Funding.objects.filter(approved=None, raised_from=None).exclude(plan__year__state="closed")
         waiting = Decision.objects.filter(state="proposed").exclude(agenda_item__meeting__state="cancelled")
         return pledges.exclude(decision__in=waiting)
 
@@ -268,14 +271,18 @@ class PlanActions:
     def edit_pledge(self):
         funding = self.pick(Funding.objects.filter(approved=None).exclude(plan__year__state="closed"))
         browser, url = self.browser(self.facilitator), admin_url("actionplans_edit", funding.plan_id)
-        field = f"budget-{funding.plan.fundings.filter(pk__lt=funding.pk).count()}-pledged"
+        lines = editor_lines(funding.plan)
+        self.require(funding in lines)
+        field = f"budget-{lines.index(funding)}-pledged"
         form = browser.get(url).find_form(field)
         assert bool(form) != (funding.is_under_ballot or funding.plan.is_under_ballot), "Only a ballot locks a pledge"
         self.require(form)
         self.note(f"pledge of {funding.pledged}")
         page = browser.post(url, changed(form.values, {field: funding.pledged + 10_000_000})).accepted()
-        if review := page.find_form("reviewed"):
+        if review := self.answer_identity(page).find_form("reviewed"):
             review.submit({"step": "save", "review-council_reason": "Needed"}).accepted()
+            for proposal in funding.plan.proposals.filter(decision__state="proposed", act="amend"):
+                self.follow_pledges(proposal.decision)
 
     @action(weight=2)
     def pay(self):

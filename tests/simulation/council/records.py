@@ -8,6 +8,7 @@ from fractions import Fraction
 from django.urls import reverse
 
 from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator
+from actionplans.models.undecided import undecided
 from council.models import Seat
 
 DECIDED_FIELDS = {
@@ -47,6 +48,19 @@ class Matter:
 
 def admin_url(name, *args):
     return reverse(f"admin:{name}", args=args)
+
+
+def editor_lines(plan):
+    """The budget rows that the editor shows: an approved line is one, with all that is added to it."""
+    rows, lines = list(plan.fundings.with_paid().order_by("pk")), {}
+    for row in rows:
+        if row.approved is not None and (first := lines.setdefault(row.institution_id, row)) is not row:
+            first.approved += row.approved
+            first.paid += row.paid
+    pending = plan.proposals.filter(undecided(), act="amend").values_list("decision", flat=True)
+    pledges = [row for row in rows if row.approved is None and row.raised_from is None]
+    pledges = [row for row in pledges if not (row.institution_id in lines and row.decision_id in pending)]
+    return sorted([*lines.values(), *pledges], key=lambda row: row.pk)
 
 
 def decided_values():

@@ -1,0 +1,82 @@
+"""The drafted wording of a decision that adds plans to a year. It names them, and follows when they change."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+
+from django.utils import translation
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models.undecided import is_undecided
+from council.models import Decision
+from council.services import lock, raise_version
+from persian.digits import localised
+from persian.pairs import in_language
+from persian.text import normalise
+
+TITLE_LENGTH = 300  # of an agenda item
+
+
+def approval_texts(plans: Sequence[ActionPlan]) -> dict[str, str]:
+    """The agenda title and the decision text, in both languages."""
+    texts = {}
+    for language, suffix in (("fa", ""), ("en", "_en")) if plans else ():
+        with translation.override(language):
+            names = [_("“%(title)s”") % {"title": in_language(plan.title, plan.title_en)} for plan in plans]
+            words = {"plans": _("; ").join(names), "year": localised(plans[0].year.year)}
+            title = ngettext("New action plan: %(plans)s", "New action plans: %(plans)s", len(plans))
+            text = ngettext(
+                "The action plan %(plans)s is approved for %(year)s.",
+                "The action plans %(plans)s are approved for %(year)s.",
+                len(plans),
+            )
+            texts[f"title{suffix}"] = normalise(Truncator(title % words).chars(TITLE_LENGTH - 3))
+            texts[f"text{suffix}"] = normalise(text % words)
+    return texts
+
+
+def year_texts(year: int, count: int) -> dict[str, str]:
+    """The wording for a year's first ``count`` plans, or for budget lines alone. It names no plan."""
+    texts = {}
+    for language, suffix in (("fa", ""), ("en", "_en")):
+        with translation.override(language):
+            title = _("Approval of the action plans for %(year)s")
+            text = ngettext(
+                "The proposed action plan for %(year)s is approved.",
+                "The proposed action plans for %(year)s are approved.",
+                count,
+            )
+            if not count:
+                title = _("Approval of the budget for %(year)s")
+                text = _("The proposed budget lines for %(year)s are approved.")
+            words = {"year": localised(year)}
+            texts[f"title{suffix}"], texts[f"text{suffix}"] = title % words, text % words
+    return texts
+
+
+def new_plans(decision: Decision) -> list[ActionPlan]:
+    rows = ActionPlan.objects.filter(proposals__decision=decision, proposals__act=PlanProposal.Act.APPROVE)
+    return list(rows.select_related("year").order_by("number"))
+
+
+@contextmanager
+def following_plans(decision: Decision | None) -> Iterator[None]:
+    """Redraft the wording after the block adds, removes or renames a plan. A text that somebody edited stays."""
+    if decision is None:
+        yield
+        return
+    meeting, held = lock(decision)
+    plans = new_plans(held)
+    before = approval_texts(plans)
+    yield
+    if not (plans and is_undecided(held) and (meeting.is_open or meeting.is_between)):
+        return
+    after = approval_texts(new_plans(held)) or year_texts(plans[0].year.year, len(plans))
+    for row, names in ((held, ("text", "text_en")), (held.agenda_item, ("title", "title_en"))):
+        if changed := [name for name in names if getattr(row, name) == before[name] != after[name]]:
+            for name in changed:
+                setattr(row, name, after[name])
+            row.save(update_fields=changed)
+            raise_version(meeting)
