@@ -59,7 +59,7 @@ def test_annual_report_states_it(client, made, settings):
     jsonschema.validate(document, json.loads((settings.BASE_DIR / "editions/document/schema-6.json").read_text()))
     assert SENTENCE in client.get("/en/progress/1403/editions/1/").text
     assert SENTENCE in str(list(parts.handover(Reader(document, "en"))))
-    assert client.get("/en/progress/1403/editions/1/report.xlsx").status_code == 200
+    assert client.get("/en/progress/1403/editions/1/report.xlsx").getvalue().startswith(b"PK")
     assert "IT Network" in str(change_rows(document | {"handed_over": None}, document, Words()))
     with pytest.raises(ValidationError, match="has been published"):
         undo_publication(made.decision, None, "Miscounted")

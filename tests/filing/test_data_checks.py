@@ -56,3 +56,13 @@ def test_only_who_has_the_permission_of_a_check_sees_or_reviews_its_findings(cli
     assert listed(client) == []
     assert client.post(PAGE, {"check": "websites", "finding": "first"}).status_code == 403
     assert len(data_checks.open_findings("websites")) == 2
+
+
+def test_closed_module_gives_no_advice(db, staff):
+    cluster = build.cluster()
+    assert "market.differing_cases" in [check.name for check in data_checks.checks_for(staff)]
+
+    cluster.modules = {"market": False}
+    cluster.save()
+
+    assert "market.differing_cases" not in [check.name for check in data_checks.checks_for(staff)]

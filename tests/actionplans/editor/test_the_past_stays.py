@@ -9,7 +9,7 @@ from django.test import Client
 
 from actionplans import services
 from actionplans.models import ActionPlan, PlanProposal
-from council.models import Decision, Institution
+from council.models import Decision, Institution, ProgramYear
 from council.services import revoke_decision
 from filing import data_checks
 from tests import build
@@ -147,6 +147,8 @@ def test_revoking_a_change_of_title_restores_the_short_title(editor, plan, staff
     assert (rows.get().short_title_en, listed("lost_short_titles")) == ("Cooperation", 0)
     rows.update(short_title_en="")
     assert listed("lost_short_titles") == 1
+    ProgramYear.objects.update(state="closed")
+    assert listed("lost_short_titles") == 0
 
 
 def test_every_reader_sees_the_budget_in_force_after_any_series_of_amendments(editor, plan, line, staff):
