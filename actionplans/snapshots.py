@@ -22,8 +22,10 @@ Snapshot = dict[str, Row]
 PLAN, ACTIVITIES, INDICATORS, BUDGET = "plan", "activities", "indicators", "budget"
 REMOVED = "removed"
 REDUCTIONS = "reductions"  # the part of a payload that lowers approved budget lines
-REWORDED = "reworded"  # in a payload: new titles of indicators describe the same measurements
+REPLACED = "replaced"  # in a payload: the numbers of those reworded indicators that measure something else
+REWORDED = "reworded"  # in a payload without that answer: new titles of indicators describe the same measurements
 MEANING = ("unit", "unit_en", "title", "title_en")  # the fields that say what an indicator measures
+FRESH_START: Row = {"baseline_value": "0", "baseline_on": None, "measure": ""}  # of a replacement indicator
 NOT_RECORDED = {"recorded": False}  # a value that an older baseline does not hold
 MODELS: dict[str, Any] = {PLAN: ActionPlan, ACTIVITIES: Activity, INDICATORS: Indicator, BUDGET: Funding}
 MANY_TO_MANY = ("sections", "partners")
@@ -182,11 +184,21 @@ def proposed_changes(before: Snapshot, payload: Row) -> list[Change]:
     return diff(before, amended(before, payload)) + lowered + lines
 
 
+def changes_wording(change: Change) -> bool:
+    """Whether an indicator gets another title or unit. Adding or removing a translation is no such change."""
+    return change.kind == INDICATORS and change.field in MEANING and bool(change.before and change.after)
+
+
 def redefined(before: Snapshot, payload: Row) -> set[int]:
-    """The numbers of the indicators that measure something else afterwards. Adding a translation is no such change."""
+    """The numbers of the indicators that measure something else afterwards, as the amendment's author answered.
+
+    Amendments up to release 0.4.0 hold no answer, and mean what their voters were told.
+    """
+    if REPLACED in payload:
+        return set(payload[REPLACED])
     names = ("unit", "unit_en") if payload.get(REWORDED) else MEANING
-    changes = [one for one in diff(before, amended(before, payload)) if one.kind == INDICATORS and one.field in names]
-    return {number for one in changes if one.before and one.after and (number := id_of(one.key))}
+    changes = filter(changes_wording, diff(before, amended(before, payload)))
+    return {number for one in changes if one.field in names and (number := id_of(one.key))}
 
 
 def payload_of(before: Snapshot, changes: list[Change]) -> Row:

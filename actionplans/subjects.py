@@ -58,7 +58,17 @@ def describe_plans(decision: Decision) -> Iterator[Item]:
             changes = differences(proposal, decision)
         number = subjects.choice("number", _("number"), plan.key, plan_number(plan), in_minutes=True)
         title = (plan.title, plan.title_en)
-        yield Item(f"{proposal.act}/{plan.pk}", ACTIONS[proposal.act], title, [number, *facts], parts, changes)
+        key, table = f"{proposal.act}/{plan.pk}", weights_table(proposal, decision)
+        yield Item(key, ACTIONS[proposal.act], title, [number, *facts], parts, changes, table=table)
+
+
+def weights_table(proposal: PlanProposal, decision: Decision) -> tuple[Any, Any] | None:
+    """Plans that are only reweighted share one table. A decision that is described afterwards reads as it did."""
+    is_reweighted = proposal.act == Act.AMEND and set(proposal.payload) == {"weight"} and not proposal.reason
+    if not is_reweighted or decision.state == Decision.State.ADOPTED:
+        return None
+    year = proposal.plan.year.year
+    return _("Change the plan weights"), (localised(year, "fa"), str(year))
 
 
 def rewind_to_baselines(plans: Sequence[ActionPlan], decision: Decision) -> None:

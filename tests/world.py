@@ -122,6 +122,7 @@ def make_world(cast):
         "admin:actionplans_plan_activities pk": plan.pk,
         "admin:actionplans_plan_indicators pk": plan.pk,
         "admin:actionplans_plan_budget pk": plan.pk,
+        "admin:actionplans_plan_verified pk": plan.pk,
         "admin:actionplans_predecessor pk": plan.pk,
         "admin:actionplans_stop pk": plan.pk,
         "admin:actionplans_withdraw pk": plan.pk,

@@ -200,7 +200,7 @@ def last_verifier(plan: ActionPlan) -> Any:
 
 def budget(plan: ActionPlan, user: User) -> dict[str, Any]:
     """The budget lines and their totals. Pledges count only while the plan is a draft. One query."""
-    rows = Funding.objects.visible_to(user).filter(plan=plan).with_paid().select_related("institution")
+    rows = Funding.objects.visible_to(user).without_lapsed().filter(plan=plan).with_paid().select_related("institution")
     lines = list(rows.order_by("pk"))
     for line in lines:
         line.amount = line.pledged if line.is_open else line.approved

@@ -1,15 +1,17 @@
 """Sorts the changes to an approved plan: saved at once, published as a correction, or decided by the council."""
 
 import hashlib
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from actionplans.editing.amounts import increases, is_outdated, reductions, require_paid_covered
 from actionplans.editing.typos import can_shorten, can_translate, is_typo
 from actionplans.editing.workspace import APPROVED, LOCKED, PLEDGE_ONLY, PROPOSE, STATUS, Mode, Workspace
-from actionplans.services.reductions import check_reduction
+from actionplans.proposal_changes import amendment_changes
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import (
     ACTIVITIES,
@@ -18,6 +20,7 @@ from actionplans.snapshots import (
     PLAN,
     REDUCTIONS,
     REMOVED,
+    REPLACED,
     Change,
     Row,
     Snapshot,
@@ -25,7 +28,6 @@ from actionplans.snapshots import (
     id_of,
     keys_of,
     payload_of,
-    proposed_changes,
 )
 from persian.numbers import number
 
@@ -55,6 +57,7 @@ class Routes:
     council: list[Change] = field(default_factory=list)
     payload: Row = field(default_factory=dict)
     is_revised: bool = False
+    answers: Mapping[str, bool] = field(default_factory=dict)  # by reworded indicator: whether it is still the same
 
     @property
     def saved_count(self) -> int:
@@ -79,7 +82,7 @@ class Routes:
             for group in (self.at_once, self.corrections, self.council)
         ]
         decision = workspace.pending and workspace.pending.decision_id
-        return hashlib.sha256(repr([shown, self.is_revised, decision]).encode()).hexdigest()[:32]
+        return hashlib.sha256(repr([shown, self.is_revised, decision, self.answers]).encode()).hexdigest()[:32]
 
 
 def is_translation(name: str, stored: Row, text: str) -> bool:
@@ -87,16 +90,20 @@ def is_translation(name: str, stored: Row, text: str) -> bool:
     return name.endswith("_en") and stored[name] == "" and can_translate(stored[name.removesuffix("_en")], text)
 
 
-def sort_changes(workspace: Workspace, wanted: Snapshot, *, changes_meaning: bool = False) -> Routes:
+def sort_changes(
+    workspace: Workspace, wanted: Snapshot, *, changes_meaning: bool = False, answers: Mapping[str, bool] | None = None
+) -> Routes:
     """Raises ValidationError if the result could not be saved or adopted."""
-    current = workspace.current
+    current, answers = workspace.current, answers or {}
+    replaced = [key for key, is_same in answers.items() if not is_same]
     require_editable(workspace, wanted)
     if workspace.mode == Mode.DRAFT:
-        routes = Routes(at_once=diff(current, wanted))
+        routes = Routes(at_once=diff(current, wanted), answers=answers)
         require_open_lines(current, routes.at_once)
         return routes
     pending = [change for change in diff(current, workspace.shown) if change.kind != BUDGET]
-    routes = sort_values(current, wanted, pending, changes_meaning=changes_meaning)
+    routes = sort_values(current, wanted, pending, changes_meaning=changes_meaning, replaced=replaced)
+    routes.answers = answers
     require_faithful_short_titles(current[PLAN], routes.at_once)
     routes.at_once += pledge_changes(current, wanted)
     require_open_lines(current, routes.at_once)
@@ -106,14 +113,19 @@ def sort_changes(workspace: Workspace, wanted: Snapshot, *, changes_meaning: boo
             raise ValidationError(_("This plan can no longer be amended. Only typing mistakes can be corrected."))
         return routes
     require_full_weight(wanted)
-    routes.council = proposed_changes(current, routes.payload)
-    was = payload_of(current, pending) | budget_parts(current, workspace.shown)
-    if workspace.pending and REDUCTIONS in workspace.pending.payload:
-        was[REDUCTIONS] = workspace.pending.payload[REDUCTIONS]  # with those that no longer apply
-    routes.is_revised = was != routes.payload
-    for row in routes.payload.get(REDUCTIONS, []) if routes.is_revised else ():
-        check_reduction(workspace.plan.fundings.filter(pk=row["id"]).first(), row)
+    if answers:
+        routes.payload[REPLACED] = [id_of(key) for key in replaced]
+    routes.council = amendment_changes(workspace.plan.pk, current, routes.payload)
+    routes.is_revised = pending_payload(workspace, pending) != routes.payload or any(map(is_outdated, current.values()))
     return routes
+
+
+def pending_payload(workspace: Workspace, changes: list[Change]) -> Row:
+    """The pending amendment as the editor would write it, but with the reductions and answers that it stores."""
+    stored = workspace.pending.payload if workspace.pending else {}
+    lines = proposed_lines(workspace.current, workspace.shown)
+    payload = payload_of(workspace.current, changes) | ({BUDGET: lines} if lines else {})
+    return payload | {name: stored[name] for name in (REDUCTIONS, REPLACED) if name in stored}
 
 
 def require_editable(workspace: Workspace, wanted: Snapshot) -> None:
@@ -135,7 +147,9 @@ def require_faithful_short_titles(plan: Row, changes: list[Change]) -> None:
             raise ValidationError(_("A short title cannot add a number or negation to the approved title."))
 
 
-def sort_values(current: Snapshot, wanted: Snapshot, pending: list[Change], *, changes_meaning: bool) -> Routes:
+def sort_values(
+    current: Snapshot, wanted: Snapshot, pending: list[Change], *, changes_meaning: bool, replaced: Collection[str] = ()
+) -> Routes:
     """A value that is before the council stays there, and a new text takes its translation along."""
     routes, to_council = Routes(), {(change.key, change.field) for change in pending}
     for change in diff(current, wanted):
@@ -144,7 +158,9 @@ def sort_values(current: Snapshot, wanted: Snapshot, pending: list[Change], *, c
         is_pending = (change.key, change.field) in to_council
         follows = (change.key, change.field.removesuffix("_en")) in {(one.key, one.field) for one in routes.council}
         translates = is_translation(change.field, current.get(change.key, {}), change.after)
-        if change.field in AT_ONCE or (translates and not (is_pending or follows)):
+        if change.key in replaced:
+            routes.council.append(change)  # it describes the new indicator
+        elif change.field in AT_ONCE or (translates and not (is_pending or follows)):
             routes.at_once.append(change)
         elif (
             change.field in CORRECTABLE and not (is_pending or changes_meaning) and is_typo(change.before, change.after)
@@ -157,17 +173,16 @@ def sort_values(current: Snapshot, wanted: Snapshot, pending: list[Change], *, c
 
 def budget_parts(current: Snapshot, wanted: Snapshot) -> Row:
     """What a payload says of the budget: the lines to approve, and the approved amounts to lower."""
-    approved = {key: current[key] for key in keys_of(current, BUDGET) if current[key][STATUS] == APPROVED}
-    reductions = [
-        {"id": id_of(key), "institution": row["institution"], "before": row["pledged"], "after": wanted[key]["pledged"]}
-        for key, row in approved.items()
-        if wanted[key]["pledged"] < row["pledged"]
-    ]
-    return {name: rows for name, rows in ((BUDGET, proposed_lines(current, wanted)), (REDUCTIONS, reductions)) if rows}
+    cuts = []
+    for key in keys_of(current, BUDGET):
+        if current[key][STATUS] == APPROVED:
+            require_paid_covered(current[key], wanted[key]["pledged"])
+            cuts += reductions(current[key], wanted[key]["pledged"])
+    return {name: rows for name, rows in ((BUDGET, proposed_lines(current, wanted)), (REDUCTIONS, cuts)) if rows}
 
 
 def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
-    """The budget lines for the council. Raising an approved amount adds a line for the difference."""
+    """The budget lines for the council. Raising an approved amount adds a row for the difference."""
     lines = []
     for key in keys_of(wanted, BUDGET):
         row, stored = wanted[key], current.get(key)
@@ -176,9 +191,9 @@ def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
             continue
         if stored is None:
             lines.append(values)
-        elif stored[STATUS] == APPROVED and row["pledged"] > stored["pledged"]:
-            lines.append(values | {"pledged": row["pledged"] - stored["pledged"], "pledged_on": None})
-        elif stored[STATUS] != APPROVED and row.get(PROPOSE):
+        elif stored[STATUS] == APPROVED:
+            lines += increases(stored, row["pledged"])
+        elif row.get(PROPOSE):
             lines.append(values | {"id": id_of(key)})
     return lines
 

@@ -9,6 +9,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
+from actionplans.approval_texts import following_plans
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from actionplans.services.funding import withdraw_funding
@@ -61,10 +62,11 @@ def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason:
 
 @transaction.atomic
 def withdraw_with_budget(*, proposal: PlanProposal, by: User) -> None:
-    """Take a plan off its proposal, with the budget lines that were proposed with it. They stay as pledges."""
+    """Take a plan off its proposal, with the budget lines that were proposed with it. New ones stay as pledges."""
     decision, plan = proposal.decision, proposal.plan
     lines = [line.get("id") for line in proposal.payload.get(BUDGET, [])]
-    withdraw_proposal(proposal=proposal, by=by)
+    with following_plans(decision):
+        withdraw_proposal(proposal=proposal, by=by)
     own = decision.fundings.filter(plan=plan)
     for funding in own if proposal.act == PlanProposal.Act.APPROVE else own.filter(pk__in=lines):
         withdraw_funding(funding=funding, by=by)

@@ -15,8 +15,8 @@ proposal, every part of it optional:
 ``activities`` names all that the plan has from now on: by number what stays (what is not said stays as it was), without
 a number what is new; who is not named is dropped. Days are Gregorian. ``stopped_on``: else the day of the decision.
 ``indicators`` works like ``activities``. ``budget`` only records which pledges were proposed with the amendment; the
-decision approves them through their own link to it. ``reductions`` lowers approved budget lines. An indicator
-with readings is retired and replaced if its unit changes, or its title without ``"reworded": true``.
+decision approves them through their own link to it. ``reductions`` lowers approved budget lines. ``"replaced": [2]``
+names the reworded indicators that measure something else: each is retired, and a new one takes its place.
 """
 
 from django.core.exceptions import ValidationError
@@ -25,6 +25,7 @@ from django.db.models import Max
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 
+from actionplans.indicator_links import keeping_links
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -39,7 +40,17 @@ from actionplans.proposal_changes import retired_by
 from actionplans.services.proposals import move_plan
 from actionplans.services.reductions import apply_reductions
 from actionplans.services.weights import check_activity_weights, check_plan_weights
-from actionplans.snapshots import ACTIVITIES, BUDGET, FIELDS, INDICATORS, REDUCTIONS, REWORDED, snapshot_of
+from actionplans.snapshots import (
+    ACTIVITIES,
+    BUDGET,
+    FIELDS,
+    FRESH_START,
+    INDICATORS,
+    REDUCTIONS,
+    REPLACED,
+    REWORDED,
+    snapshot_of,
+)
 from core.db.validation import validate
 from council.models import Decision, ProgramYear
 from filing.services import record_change
@@ -48,7 +59,7 @@ from persian.digits import localised
 State = ActionPlan.State
 ACTIVITY_FIELDS = set(FIELDS[ACTIVITIES])
 WORDS = ("title", "title_en", "objective", "objective_en")
-AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", BUDGET, REDUCTIONS, REWORDED, *WORDS}
+AMEND_PARTS = {"weight", "lead", "activities", "indicators", "targets", BUDGET, REDUCTIONS, REPLACED, REWORDED, *WORDS}
 STOP_PARTS = {"weight", "stopped_on"}
 
 
@@ -114,7 +125,12 @@ def amend_plan(*, proposal, by):
         save_changed(plan, {"lead_id": payload["lead"]})
     targets = payload.get("targets", {})
     if INDICATORS in payload:
-        successors = set_indicators(plan, payload[INDICATORS], retired_by(plan.pk, before, payload))
+        retired = retired_by(plan.pk, before, payload)
+        # The editor lists a replacement's new start among the changes; other amendments may not.
+        start = {"measure": ""} if REPLACED in payload else FRESH_START
+        rows = [start | row if row.get("number") in retired else row for row in payload[INDICATORS]]
+        with keeping_links(list(plan.indicators.current())):
+            successors = set_indicators(plan, rows, retired)
         targets = {successors.get(str(number), number): target for number, target in targets.items()}
     set_targets(plan, targets)
     activities = current_activities(plan)

@@ -13,6 +13,7 @@ from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.next_indicators import next_start
 from actionplans.planning.beginnings import inherit
 from actionplans.services.drafts import Draft, hold_open_year, write_drafts
+from actionplans.services.weights import make_room
 from actionplans.shares import of_whole
 from council.models import Cluster, ProgramYear
 from council.services.programme import add_year, unopened_years
@@ -62,19 +63,15 @@ def first_year_to_open(cluster: Cluster) -> int:
 def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activity]], by: User) -> list[ActionPlan]:
     """Plans of an earlier year as drafts of this one, with these of their activities; days are moved with the year.
 
-    Weights keep their proportions and sum to 100. Indicators start at ``next_start``. Funding is not copied.
+    Weights keep their proportions (``make_room``). Indicators start at ``next_start``. Funding is not copied.
     Idempotent: plans that the year already has are skipped. Returns the new drafts.
     """
     is_copied = copied_into(hold_open_year(year))
     unfinished = {
         pk for old in {plan.year for plan in chosen} for pk in unfinished_activities(old).values_list("pk", flat=True)
     }
-    weights = of_whole([plan.weight for plan in chosen])
-    drafts = [
-        copy_of(plan, weight, activities, year, unfinished)
-        for (plan, activities), weight in zip(chosen.items(), weights, strict=True)
-        if not is_copied(plan)
-    ]
+    weights = make_room(year, [plan for plan in chosen if not is_copied(plan)])
+    drafts = [copy_of(plan, weight, chosen[plan], year, unfinished) for plan, weight in weights.items()]
     plans = write_drafts(year=year, drafts=drafts, by=by)
     for plan in plans:
         inherit(plan, by)

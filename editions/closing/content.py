@@ -13,6 +13,7 @@ from documents.cells import Cell, code, figure, quiet, stacked, strong
 from editions.closing import figures
 from editions.closing.figures import Figure, year_of
 from editions.document.results import stored_results
+from editions.handover_text import handover_sentence
 from editions.labels import status_label
 from editions.models.closing import CRITERIA, ClosingReport
 from editions.outputs.reader import Reader
@@ -66,6 +67,8 @@ class Content:
         yield chapter(_("Summary"), new_page=False)
         if lead := survey_cards.summary(self.cards, self.words):
             yield words(lead)
+        if sentence := handover_sentence(self.stored, self.words):
+            yield words(sentence)
         plans = [plan for document in self.documents for plan in document["plans"]]
         final = all(document["progress"].get("is_final", True) for document in self.documents if document["plans"])
         if counted := status_counts(*self.documents).items():
@@ -213,7 +216,7 @@ class Content:
             yield verdict_table({"results": row}, self.reader)
 
     def handover(self) -> Iterator[Block]:
-        title, *latest = parts.handover(self.reader)
+        title, *latest = parts.readiness(self.reader)
         yield title
         yield self.by_year(
             [
@@ -224,6 +227,10 @@ class Content:
         )
         yield words(strong(self.year(self.documents[-1])))
         yield from latest
+        if "handed_over" in self.stored:  # earlier versions say nothing either way
+            pending = _("The handover had not been signed off when this report was issued.")
+            yield heading(_("Handover"))
+            yield words(handover_sentence(self.stored, self.words) or pending)
 
     def evaluation(self) -> Iterator[Block]:
         yield chapter(_("Evaluation"), new_page=False)

@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from core import modules
 from council.models import ProgramYear
 from editions.document.building import holds_sample
+from editions.document.handover import sign_off
 from editions.document.results import year_rows
 from editions.document.values import texts
 from editions.models import ClosingReport, YearEdition
@@ -35,12 +36,16 @@ def closing_document(report: ClosingReport) -> Document | None:
     results = [row | {"asked": asked.get(row["year"])} for row in year_rows(years, last=editions[-1].year.year)]
     if not modules.is_on("surveys"):
         results = [row | {"total": None, "same_firms": None, "verdict": []} for row in results]
+    handed_over = sign_off()
     return {
         "format": 2,
         "reports": [{"sha256": edition.sha256, "decision": edition.decision.number} for edition in editions],
         "results": results,
+        "handed_over": handed_over,
         "texts": {
             name: texts(getattr(report, name), getattr(report, f"{name}_en")) for name in (*CRITERIA, "signatory")
         },
-        "is_sample": report.is_sample or any(edition.is_sample for edition in editions) or holds_sample(results),
+        "is_sample": report.is_sample
+        or any(edition.is_sample for edition in editions)
+        or holds_sample([results, handed_over]),
     }

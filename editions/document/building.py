@@ -13,6 +13,7 @@ from core import cluster_settings, governance
 from council.documents.canonical import in_nfc
 from council.models import Cluster
 from editions.document.corrections import correction_rows
+from editions.document.handover import sign_off_for
 from editions.document.plans import approved_targets, far_behind, institution, plan_rows, series, statuses
 from editions.document.records import Records, institution_rows
 from editions.document.results import result_facts, year_rows
@@ -66,6 +67,7 @@ def edition_document(edition, tail_of):
         "firms": firm_facts(year),
         "findings": gap_facts(year, edition.as_of, records),
         "handover": None if is_network else readiness_facts(edition.as_of),
+        "handed_over": sign_off_for(year, edition.as_of, cluster),
         "notes": still_true(note_rows(edition), rows.progress, records),
         "corrections": correction_rows(year),
         "results": result_facts(year, years, edition.as_of),

@@ -4,6 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from editions.handover_text import handover_sentence
 from editions.labels import awaits_survey, label
 from editions.public.values import date, decision, exact, name, percent, plan_number
 from editions.result_lines import count_words, figure_lines, index_source, verdict_head, verdict_lines
@@ -26,6 +27,7 @@ def facts(document, words):
         "results": results(document, words),
         "gaps": gaps(document["findings"], document["year"]["year"], words),
         "handover": handover(document["handover"], words),
+        "handed_over": handover_sentence(document, words),
         "notes": [note_row(row, words) for row in document["notes"] if row["about"] == "unverified"],
         "corrections": [correction_row(row, words) for row in document.get("corrections", [])],
     }

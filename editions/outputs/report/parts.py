@@ -1,6 +1,7 @@
 """Parts of the report that stand after the plans: what is behind, decisions, money, courses, firms, gaps, hand-over."""
 
 from core.governance import gettext as _
+from editions.handover_text import handover_sentence
 from editions.labels import awaits_survey, is_before_schema_5
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
@@ -264,6 +265,15 @@ def gap_row(row, reader):
 
 
 def handover(reader):
+    sentence = handover_sentence(reader.document, reader.words)
+    if reader.document["handover"] or not sentence:
+        yield from readiness(reader)
+    if sentence:
+        yield heading(_("Handover"))
+        yield words(sentence)
+
+
+def readiness(reader):
     found = reader.document["handover"]
     yield heading(_("Handover readiness"))
     if not found:
