@@ -1,6 +1,8 @@
 """The start and finish of a row of plans. A period that cannot be read becomes a question."""
 
+import datetime as dt
 import re
+from typing import Any
 
 from django.utils.translation import gettext as _
 
@@ -19,6 +21,9 @@ DATE_COLUMNS = ("start", "finish", "period")
 WHOLE_YEAR = "year"  # an answer that ``period_of`` reads
 NO_MARK = re.compile(r"0 ?[%٪]?|false|خیر|no", re.IGNORECASE)
 LIKE_A_DATE = re.compile(r"\d{4}|\d[-/.]\d")
+YEAR_LAST = re.compile(r"(?<![\d/.])(\d\d?)[-/.](\d\d?)[-/.](20\d\d)\b")
+ORDER, ORDERS = question_key("date_order"), {"day": r"\3/\2/\1", "month": r"\3/\1/\2"}
+SERIAL, SERIAL_EPOCH = re.compile(r"[45]\d{4}"), dt.date(1899, 12, 30)  # a date that lost its cell format
 
 
 def row_period(line: Line, year: int) -> Period:
@@ -36,12 +41,24 @@ def cell_period(line: Line, name: str, year: int) -> Period:
     if not (text := line.text(name)):
         return NEVER
     try:
-        period = period_of(line.cell(name), year)
+        period = period_of(date_cell(line, name, plain(text)), year)
     except ValueError as error:
+        if YEAR_LAST.search(plain(text)) and line.answers.values.get(ORDER) not in ORDERS:
+            choices = (("day", _("day/month/year")), ("month", _("month/day/year")))
+            line.checked.ask(Missing(ORDER, _("How are the dates in this file written?"), choices, text[:200]))
+            return NEVER
         return asked_period(line, text, year, str(error) if LIKE_A_DATE.search(plain(text)) else "")
     if name == "period" and is_bare_year(text):
         warn_of_reading(line, text, WHOLE_YEAR)
     return period
+
+
+def date_cell(line: Line, name: str, text: str) -> Any:
+    """The cell, with a serial number as a date, and with day and month in the order that the user named."""
+    if SERIAL.fullmatch(text):
+        return SERIAL_EPOCH + dt.timedelta(days=int(text))
+    order = ORDERS.get(line.answers.values.get(ORDER, ""))
+    return YEAR_LAST.sub(order, text) if order and YEAR_LAST.search(text) else line.cell(name)
 
 
 def asked_period(line: Line, text: str, year: int, mistake: str) -> Period:

@@ -250,6 +250,7 @@ def shown(
         "layout_questions": [one for one in missing if one.name.startswith(FILE_ANSWER)],
         "value_questions": [one for one in missing if not one.name.startswith((FILE_ANSWER, ROW_ANSWER))],
         "row_questions": [one for one in missing if one.name.startswith(ROW_ANSWER)],
+        "needs_columns": all(one.is_column for one in missing),
         "can_match": bool(heads),
         "columns": [(column.name, column.title) for column in columns],
         "rows": checked.rows[:PREVIEWED] if checked else [],

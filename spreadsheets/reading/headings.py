@@ -46,8 +46,8 @@ def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, i
         return 0, (0, 0)
     best = max(range(len(scores)), key=lambda at: (scores[at][0], 0 if scores[at][0] else scores[at][1]))
     known_count, width = scores[best]
-    if known_count < 2:
-        enough = max(2, width if known_count else width * 2 / 3)
+    if not known_count or (known_count == 1 and any(count >= max(2, width) for count in labels[:best])):
+        enough = max(2, width * 2 / 3)
         best = next((at for at in range(best) if labels[at] >= enough), best)
     return best, scores[best]
 

@@ -112,9 +112,13 @@ class Found:
 
     @property
     def worth(self) -> tuple[bool, int, int]:
-        """Whether all required columns are there, how many are known, and how many had to be."""
+        """Whether all required columns are there, how many are known, and how many had to be.
+
+        Among kinds that do not fit, the one with most fields comes first.
+        """
         required = self.kind.required
-        return bool(self.names) and required <= self.names, len(self.names), len(required)
+        fits = bool(self.names) and required <= self.names
+        return fits, len(self.names), len(required if fits else self.kind.columns)
 
     def means_the_same(self, other: "Found") -> bool:
         """The same fields, give or take a few optional ones."""

@@ -212,7 +212,7 @@ def test_what_is_wrong_is_named_by_sheet_row_and_column(desk):
 
     assert page.status_code == 422
     assert [(row, head) for _sheet, row, head, _why in page.context["checked"].problems] == [
-        (2, "تاریخ شروع"), (3, "وزن فعالیت"), (3, "عنوان برنامه"), (3, "وزن برنامه"),
+        (3, "وزن فعالیت"), (3, "عنوان برنامه"), (3, "وزن برنامه"),
     ]  # fmt: skip
     assert plans() == []
 
