@@ -15,6 +15,12 @@ UNANSWERED = "?"  # the option that is selected at first; '' leaves a word out
 LEAVE_OUT_REST = "leave-out-rest"
 
 
+def typed_others(said: QueryDict) -> dict[str, str]:
+    """What was typed beside the choices of each question."""
+    texts = {name.removeprefix(OTHER): str(said[name]).strip() for name in said if name.startswith(OTHER)}
+    return {name: text for name, text in texts.items() if text}
+
+
 def take_answers(
     said: QueryDict,
     answers: Answers,
@@ -28,7 +34,7 @@ def take_answers(
     for number, (kind, heads) in enumerate(sheets):
         take_matches(said, answers, [Kind(kind, "", tuple(columns.values()))], [{"number": number, "heads": heads}])
     typed = {name.removeprefix(VALUE): str(said[name]).strip() for name in said if name.startswith(VALUE)}
-    typed |= {name: text for name in typed if (text := said.get(OTHER + name, "").strip())}
+    typed |= typed_others(said)
     answers.values = {name: text for name, text in (answers.values | typed).items() if text}
     for place, (column, text) in enumerate(zip(said.getlist("word-of"), said.getlist("word"), strict=False)):
         meaning = said.get(f"meaning-{place}", "")

@@ -22,7 +22,7 @@ from django.utils.translation import gettext_lazy
 from core.forms.errors import refusal_in
 from filing.idempotency import claim
 from persian.digits import localised
-from spreadsheets.importing.answers import take_answers
+from spreadsheets.importing.answers import take_answers, typed_others
 from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
 from spreadsheets.importing.matching import keep_posted, take_matches
@@ -82,6 +82,8 @@ def import_steps(
             messages.error(request, _("This preview is no longer valid. Upload the file again."))
         else:
             act = request.POST.get("act", "")
+            if act == "match":
+                sent.answers.values |= typed_others(request.POST)
             is_matching = act == "match" or (act == "answer" and not is_answered(request, importer, sent))
     elif request.method == "POST":
         form = FileForm(request.POST, request.FILES)

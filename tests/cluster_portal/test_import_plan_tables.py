@@ -41,7 +41,7 @@ def test_impossible_date_has_no_default(desk):
     wizard = upload_periods(desk, "1404/07/31").choose()
     [box] = (name.replace("value-", "other-") for name in wizard.questions)
 
-    assert wizard.press("answer", {box: "soon"}).form("answer").fields[box] == "soon"
+    assert wizard.press("match", {box: "soon"}).form("answer").fields[box] == "soon"
     assert periods(wizard.press("answer", {box: "1404/07/30"})) == ["07/30-07/30"]
 
 
