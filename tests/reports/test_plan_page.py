@@ -215,7 +215,7 @@ def test_the_facts_lead_to_institutions_decision_and_minutes(client):
 
     assert facts.text == (
         "مسئول شرکت میزبان همکاران فنی و حرفه‌ای مرجع تصویب مصوبه ۱۴۰۳/۰۱-۰۱، صورت‌جلسه شماره ۱ "
-        "برنامه مبنا نسخه ۱، لازم‌الاجرا از ۲۶ اردیبهشت ۱۴۰۳ محور نهادهای پشتیبان"
+        "برنامه مبنا نسخه ۱، لازم‌الاجرا از ۲۶ اردیبهشت ۱۴۰۳"
     )
     assert [address for _words, address in facts.links()] == [
         "/council/institutions/host/", "/council/institutions/tvto/", "/council/decisions/1403-01-01/",

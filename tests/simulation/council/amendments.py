@@ -87,7 +87,7 @@ class Amendments:
         new = {"title": self.unique("Activity"), "start": plan.year.start, "finish": plan.year.end, "weight": 5}
         edits = [
             row_fields("activities", 0, title=self.unique("Activity"), done_when=self.unique("Done")),
-            row_fields("activities", 0, start=first.start + DAY, finish=first.finish - 3 * DAY),
+            row_fields("activities", 0, start=first.start + DAY, finish=first.finish - 3 * DAY, responsible="Office"),
             row_fields("activities", 0, profile="milestone" if first.profile == "linear" else "linear"),
             row_fields("activities", 0, weight=first.weight - 5) | row_fields("activities", len(rest) + 1, **new),
         ]
