@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from actionplans.models import ActionPlan, Funding
 from actionplans.services import opening
 from council import subjects
-from council.models import Decision, ProgramYear
+from council.models import Decision, Institution, ProgramYear
 from council.services import revoke_decision
 from filing.data_checks import open_findings
 from filing.models import StateChange
@@ -94,28 +94,29 @@ def compare_with_decisions(effects):
     """``effects``: by decision, the values that its adoption changed."""
     standing = Decision.objects.adopted().in_bulk(field_name="number")
     adoptions = StateChange.objects.filter(model="council.decision", new="adopted", object_key__in=standing)
+    institutions = dict(Institution.history.values_list("name", "id"))  # minutes keep the name of their day
     values, stated = {}, Counter()
     for entry in adoptions.order_by("pk"):
         decision = standing[entry.object_key]
         values |= {key: new for key, (_old, new) in effects.get(decision.pk, {}).items()}
         for item in decision.snapshot.get("approved", []):
-            read_amounts(item, stated)
+            read_amounts(item, stated, institutions)
     now = decided_values()
     wrong = {key: (new, now.get(key)) for key, new in values.items() if now.get(key) != new}
     assert {key[2] for key in wrong} <= NOT_ONLY_DECIDED, f"Decided and in force: {wrong}"
     budgets = Counter()
-    for row in Funding.objects.approved().select_related("plan__year", "institution"):
-        budgets[row.plan.key, str(row.institution)] += row.approved
+    for row in Funding.objects.approved().select_related("plan__year"):
+        budgets[row.plan.key, row.institution_id] += row.approved
     assert budgets == stated, f"The minutes say {stated}, but this is in force: {budgets}"
 
 
-def read_amounts(item, stated):
+def read_amounts(item, stated, institutions):
     """Apply what the minutes say of one item to the amounts by plan and institution."""
     facts = {fact["label"]["en"]: fact["value"] for fact in item["facts"]}
     if item["action"]["en"] == "Approve pledge":
-        stated[facts["action plan"]["en"].split()[0], facts["institution"]["en"]] += facts["amount"]
+        stated[facts["action plan"]["en"].split()[0], institutions[facts["institution"]["en"]]] += facts["amount"]
     for row in (change["en"] for change in item.get("changes", [])):
         if row["what"] == "Amount (rials)":
-            stated[facts["number"]["en"], row["where"].removeprefix("Budget: ")] = rials_in(row["after"])
+            stated[facts["number"]["en"], institutions[row["where"].removeprefix("Budget: ")]] = rials_in(row["after"])
         elif row["what"] == "New budget line":
-            stated[facts["number"]["en"], row["after"].partition(" (")[0]] += rials_in(row["after"])
+            stated[facts["number"]["en"], institutions[row["after"].partition(" (")[0]]] += rials_in(row["after"])
