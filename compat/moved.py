@@ -146,7 +146,7 @@ MODULES = {
 # Single names that went elsewhere than the rest of their module.
 NAMES = {
     "accounts.passkeys_later.load_passkeys_later": "compat.retired.do_nothing",
-    "actionplans.loading.files.kept_file": "compat.helpers.kept_file",
+    "actionplans.loading.files.kept_file": "compat.first_release.kept_file",
     "actionplans.loading.times.moment": "council.loading.files.moment",
     "cluster_portal.address_lists.list_addresses": "compat.retired.do_nothing",
     "cluster_portal.call_stack.call_with_room": "operator.call",  # in copies of manage.py and wsgi.py
@@ -177,10 +177,10 @@ ATTRIBUTES = {
     "market.notices.needs.Reader": "market.notices.released.Reader",
     "market.notices.needs.reader_of": "market.notices.released.reader_of",
     "market.notices.needs.with_people": "market.notices.released.with_people",
-    "members.desk.forms.dress": "compat.helpers.dress",
+    "members.desk.forms.dress": "compat.first_release.dress",
     "members.directory.searching.holds": "search.words.holds",
-    "members.exchange.sheets.read_rows": "compat.helpers.read_rows",
+    "members.exchange.sheets.read_rows": "compat.first_release.read_rows",
     "reports.pages.charts.SIDE": "compat.curve.SIDE",
     "reports.pages.charts.curve": "compat.curve.curve",
-    "reports.year_counts.compiled_counts": "compat.helpers.compiled_counts",
+    "reports.year_counts.compiled_counts": "compat.first_release.compiled_counts",
 }

@@ -8,7 +8,7 @@ import pytest
 from django import forms
 from django.db import connection
 
-from compat import helpers
+from compat import first_release
 from compat.curve import curve
 from members.exchange.sheets import made_file
 from persian.jalali import month_ends
@@ -20,19 +20,19 @@ from tests import build
 def test_read_rows_starts_with_headings(extension):
     rows = [("name", "city"), ("Karun", "Ahvaz")]
     with made_file(rows, extension, "Firms") as file:
-        assert list(helpers.read_rows(file.read(), f"firms.{extension}")) == rows
+        assert list(first_release.read_rows(file.read(), f"firms.{extension}")) == rows
 
 
 def test_dress_skips_checkboxes():
     form = forms.Form()
     form.fields = {"name": forms.CharField(), "agrees": forms.BooleanField()}
-    helpers.dress(form)
+    first_release.dress(form)
     assert [field.widget.attrs for field in form.fields.values()] == [{"class": "field field--wide"}, {}]
 
 
 def test_compiled_counts_can_be_executed(db):
     build.year()
-    sql, parameters, _field = helpers.compiled_counts()["gaps"]
+    sql, parameters, _field = first_release.compiled_counts()["gaps"]
     with connection.cursor() as cursor:
         cursor.execute(f"SELECT {sql} FROM council_programyear", parameters)  # noqa: S608  (compiled by Django)
         assert cursor.fetchall() == [(0,)]
