@@ -10,24 +10,48 @@ class ActionplansConfig(AppConfig):
     def ready(self):
         from accounts import waiting
         from accounts.start import on_start
-        from actionplans import amendment_checks, correcting, data_checks, kinds, stale_indicators, visits
-        from actionplans import subjects as linked
-        from actionplans.dependents import refuse_dependents
+        from actionplans import amendment_checks, correcting, data_checks, stale_indicators, visits
         from actionplans.leading import letters, reading
         from actionplans.leading.start import word_awaited
         from actionplans.models import Evidence, LeadReport, Payment, SupervisionVisit
         from actionplans.planning import queues as planning
         from actionplans.queues import waiting_items
-        from actionplans.services import accept_fundings, run_plan_proposals
-        from actionplans.services.earlier_approval import undo_earlier_approval
-        from actionplans.services.redating import follow_date
-        from actionplans.services.undoing import undo_fundings, undo_plans
-        from council import effects, redating, subjects
         from filing import access, corrections, public_images
         from post.tasks import clock
 
         for kind in (correcting.plan_kind(), correcting.activity_kind(), correcting.indicator_kind()):
             corrections.register(kind)
+        self.register_decisions()
+        data_checks.register_checks()
+        amendment_checks.register_checks()
+        access.register("evidence", lambda user: Evidence.objects.visible_to(user).values("file_id"))
+        access.register(
+            "reports of lead institutions", lambda user: LeadReport.objects.visible_to(user).values("file_id")
+        )
+        public_images.register("photos", lambda: Evidence.objects.photos().values("thumbnail_id"))
+        access.register("payments", lambda user: Payment.objects.with_file_for(user).values("file_id"))
+        access.register("visits", lambda user: SupervisionVisit.objects.with_file_for(user).values("file_id"))
+        on_start.register(40, word_awaited)
+        waiting.register(20, waiting_items, is_cacheable=True)
+        waiting.register(22, planning.waiting_items, is_cacheable=True)
+        waiting.register(22, planning.next_steps, is_cacheable=True)
+        waiting.register(22, planning.unproposed_budgets, is_cacheable=True)
+        waiting.register(24, stale_indicators.waiting_items, is_cacheable=True)
+        waiting.register(25, visits.waiting_items, is_cacheable=True)
+        waiting.register_own_pages(30, reading.own_pages)
+        clock.register(gettext_noop("reports of lead institutions"), letters.ask_for_reports)
+        clock.register(gettext_noop("visits"), visits.remind_of_visits)
+
+    def register_decisions(self):
+        from actionplans import kinds
+        from actionplans import subjects as linked
+        from actionplans.dependents import refuse_dependents
+        from actionplans.services import accept_fundings, run_plan_proposals
+        from actionplans.services.earlier_approval import undo_earlier_approval
+        from actionplans.services.redating import follow_date
+        from actionplans.services.undoing import undo_fundings, undo_plans
+        from council import effects, redating, subjects
+
         effects.register(
             "plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans, guard=refuse_dependents
         )
@@ -49,23 +73,4 @@ class ActionplansConfig(AppConfig):
             hold=linked.hold_fundings,
             order=20,
         )
-        data_checks.register_checks()
-        amendment_checks.register_checks()
         redating.register("plans", follow_date)
-        access.register("evidence", lambda user: Evidence.objects.visible_to(user).values("file_id"))
-        access.register(
-            "reports of lead institutions", lambda user: LeadReport.objects.visible_to(user).values("file_id")
-        )
-        public_images.register("photos", lambda: Evidence.objects.photos().values("thumbnail_id"))
-        access.register("payments", lambda user: Payment.objects.with_file_for(user).values("file_id"))
-        access.register("visits", lambda user: SupervisionVisit.objects.with_file_for(user).values("file_id"))
-        on_start.register(40, word_awaited)
-        waiting.register(20, waiting_items, is_cacheable=True)
-        waiting.register(22, planning.waiting_items, is_cacheable=True)
-        waiting.register(22, planning.next_steps, is_cacheable=True)
-        waiting.register(22, planning.unproposed_budgets, is_cacheable=True)
-        waiting.register(24, stale_indicators.waiting_items, is_cacheable=True)
-        waiting.register(25, visits.waiting_items, is_cacheable=True)
-        waiting.register_own_pages(30, reading.own_pages)
-        clock.register(gettext_noop("reports of lead institutions"), letters.ask_for_reports)
-        clock.register(gettext_noop("visits"), visits.remind_of_visits)
