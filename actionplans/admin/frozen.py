@@ -62,12 +62,16 @@ class BaselineAdmin(ReadOnlyAdmin):
 
 @admin.register(Verification)
 class VerificationAdmin(ReadOnlyAdmin):
-    list_display = ["at", "subject", "verdict", "shown_figure", "by", "reason"]
+    list_display = ["at", "subject", "shown_verdict", "shown_figure", "by", "reason"]
     list_filter = ["verdict"]
     list_select_related = ["entry__activity__plan__year", "reading__indicator__plan__year", "by"]
     show_full_result_count = False
 
     subject = column(_("relates to"), "subject", order=None)
+
+    @admin.display(description=_("verification result"), ordering="verdict")
+    def shown_verdict(self, verification):
+        return _("Import undone") if verification.is_undo else verification.get_verdict_display()
 
     @admin.display(description=_("figure"))
     def shown_figure(self, verification):

@@ -11,6 +11,7 @@ from django.utils import translation
 from actionplans import services
 from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, Verification
 from actionplans.services.undoing import undo_plans
+from editions.document.records import Records
 from filing.models import StateChange
 from tests import build
 from tests.actionplans import build_plans
@@ -64,6 +65,10 @@ def reported():
 
 def verified():
     return list(ProgressEntry.objects.verified().order_by("pk").values_list("verified_percent", flat=True))
+
+
+def api_entry(browser):
+    return browser.open("/api/v1/entries/").json()["results"][0]
 
 
 def test_rows_become_ordinary_reports(clerk, facilitator):
@@ -128,6 +133,22 @@ def test_each_word_is_asked_once(clerk):
     assert "“Under way” counts as 50%." in preview.text
     confirm(answer(preview, {"meaning-0": 60}))
     assert reported()[2:] == [("1/1", 60), ("1/2", 60)]
+
+
+def test_word_reaches_api_and_annual_report(clerk, plan):
+    confirm(answer(upload(clerk, [HEADS, ["Market", "Survey", "Begun"]]), {"meaning-0": 25}))
+    assert api_entry(clerk)["progress_word"] == "Begun"
+    assert Records(plan.year, DAY).entry_rows()[0]["progress_word"] == "Begun"
+
+
+def test_undo_forgets_the_words(clerk):
+    rows = [HEADS, ["Market", "Survey", "Begun"]]
+    undo(clerk, confirm(answer(upload(clerk, rows), {"meaning-0": 25})))
+    assert "What do they mean?" in upload(clerk, rows).text
+
+
+def test_other_years_sheet_is_flagged(clerk):
+    assert "The row is for 1402" in upload(clerk, [["Year", *HEADS], [1402, *ROWS[1]]]).text
 
 
 def test_fractions_are_asked_about(clerk):
@@ -245,6 +266,7 @@ def test_undo_asks_for_no_correction(clerk, batch, survey, supervisor):
     assert Activity.objects.silent(as_of=DAY).count() == 5
     assert "Wrong file" not in clerk.open(reverse("admin:actionplans_progress_desk")).text
     assert "Import undone" in clerk.open(PUBLIC).text
+    assert api_entry(clerk)["import_undone"]
     confirm(upload(clerk, ROWS))
     assert len(reported()) == 2
 
