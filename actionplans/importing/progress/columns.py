@@ -26,7 +26,9 @@ PROGRESS = Column(
     "|(?!in).{0,10}progress|(?:%|percent)(?:completed?|done)|completion",
 )
 TEXT_COLUMNS = (
-    Column("narrative", _("What was done"), ("اقدامات انجام‌شده", "شرح عملکرد", "گزارش عملکرد", "Work done")),
+    Column(
+        "narrative", _("What was done"), ("اقدامات انجام‌شده", "شرح پیشرفت", "شرح عملکرد", "گزارش عملکرد", "Work done")
+    ),
     Column("obstacle", _("Obstacle"), ("موانع", "مشکلات", "موانع و مشکلات", "علت تأخیر", "Obstacles")),
     Column("corrective_action", _("Corrective action"), ("اقدامات اصلاحی", "Corrective actions")),
     Column("fall_reason", _("Reason for the decrease")),
