@@ -68,7 +68,7 @@ def verified():
 
 
 def api_entry(browser):
-    return browser.open("/api/v1/entries").json()["results"][0]
+    return browser.open("/api/v1/entries/1403/1/1/2024-09-21/1").json()
 
 
 def test_rows_become_ordinary_reports(clerk, facilitator):
