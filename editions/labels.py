@@ -64,3 +64,8 @@ def status_label(document, value):
 def label(kind, value):
     """The word in the language that is active."""
     return str(LABELS[kind].get(value, value))
+
+
+def no_reason(document) -> str:
+    """The text for a delay without a reason. Earlier reports keep their dash."""
+    return "" if is_before_schema_6(document) else str(_("No reason was recorded."))

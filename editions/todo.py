@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.figures import year_progress
 from actionplans.models import ProgressEntry
+from core import cluster_settings
 from council.models import Meeting
 from editions.document.plans import far_behind
 from editions.document.records import Records
@@ -31,6 +32,7 @@ class Task:
     url: str = ""
     note: EditionNote | None = None
     proposed: dict = field(default_factory=dict)
+    is_optional: bool = False
 
     @property
     def is_done(self):
@@ -48,7 +50,7 @@ def tasks_of(edition):
 
 def missing_of(edition):
     """What refuses the freezing, in words."""
-    return [task.text for task in tasks_of(edition) if not task.is_done]
+    return [task.text for task in tasks_of(edition) if not (task.is_done or task.is_optional)]
 
 
 def unpublished_meetings(edition):
@@ -102,12 +104,22 @@ def plan_url(plan):
     return reverse("reports:plan_detail", args=[plan.year.year, plan.number])
 
 
+def predates_portal(year):
+    """Whether the year was approved on paper and ended before setup, so that nobody may know why work was late."""
+    set_up_on = getattr(cluster_settings.cluster(), "set_up_on", None)
+    on_paper = year.plans.filter(approved_by__paper_minutes__isnull=False)
+    return set_up_on is not None and year.end < set_up_on and on_paper.exists()
+
+
 def plans_far_behind(edition):
     """Plans for which more than ten points less are verified than expected, with what their reports say of it."""
     progress = year_progress(edition.year, user=AnonymousUser(), day=edition.as_of)
     behind = far_behind(progress)
     told = read_obstacles([row.plan.pk for row in behind], edition.as_of)
     text = _("Plan %(number)s is %(points)s points behind. Enter the reason and the corrective action.")
+    is_optional = bool(behind) and predates_portal(edition.year)
+    if is_optional:
+        text = _("Plan %(number)s is %(points)s points behind.")
     unverified = _("Plan %(number)s has no verified report. Enter the reason and the corrective action.")
     return [
         Task(
@@ -120,6 +132,7 @@ def plans_far_behind(edition):
             subject=f"{edition.year.year}/{row.plan.number}",
             url=plan_url(row.plan),
             proposed=told.get(row.plan.pk, {}),
+            is_optional=is_optional,
         )
         for row in behind
     ]

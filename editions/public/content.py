@@ -6,7 +6,7 @@ from datetime import date as Day  # noqa: N812  (a type beside the function of t
 from django.utils.translation import gettext as _
 
 from core.charts.bars import meter
-from editions.labels import covers_whole_year, label, status_label
+from editions.labels import covers_whole_year, label, no_reason, status_label
 from editions.progress import comparable, display_status, gap, note, series, status_counts, totals, verified_up_to
 from editions.public.facts import facts
 from editions.public.records import Reports
@@ -146,7 +146,7 @@ def behind(document, words):
             "status": display_status(plan),
             "status_word": status_label(document, display_status(plan)),
             "variance": words.signed(gap(plan)),
-            "reason": words.persian(said.reason),
+            "reason": words.persian(said.reason) or no_reason(document),
             "action": words.persian(said.action),
             "said_on": words.day(date(said.report["as_of"])) if said.report else "",
             "stopped_by": decision(plan["stopped_by"], words),

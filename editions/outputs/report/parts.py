@@ -2,7 +2,7 @@
 
 from core.governance import gettext as _
 from editions.handover_text import handover_sentence
-from editions.labels import awaits_survey, is_before_schema_5
+from editions.labels import awaits_survey, is_before_schema_5, no_reason
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
@@ -58,7 +58,7 @@ def behind_row(plan, said, reader):
     return [
         stacked(plan_name(plan, reader), reader.status_cell(plan), quiet(stopped or note(plan))),
         figure(reader.words.percent(gap(plan))),
-        stacked(reader.persian(said.reason) or "—", quiet(source or "")),
+        stacked(reader.persian(said.reason) or no_reason(reader.document) or "—", quiet(source or "")),
         reader.persian(said.action) or "—",
     ]
 
