@@ -37,7 +37,7 @@ def next_week(today: dt.date) -> dt.date:
 
 def closing_day(year: int) -> dt.date:
     """A year is closed once the next one has reports of its own, so the supervisor always has some to verify."""
-    return day_in(year + 1, 2, 5)
+    return day_in(year + 1, 3, 5)
 
 
 def report_days(year: int, today: dt.date) -> dict[int, dt.date]:
@@ -49,6 +49,12 @@ def report_days(year: int, today: dt.date) -> dict[int, dt.date]:
 
 def last_month_end(today: dt.date) -> dt.date:
     return today - dt.timedelta(days=jalali.to_jalali(today)[2])
+
+
+def last_report_day(today: dt.date) -> dt.date:
+    """The end of the last month with work to report. No plan begins in Farvardin."""
+    end = last_month_end(today)
+    return last_month_end(end) if jalali.to_jalali(end)[1] == 1 else end
 
 
 def moved_to(year: int, row: dict[str, Any], *names: str) -> dict[str, Any]:

@@ -48,7 +48,7 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
     for month, day in dates.report_days(year.year, demo.today).items():
         with demo.on(day + RECORDED_AFTER, hour=9):
             entries = [entry for plan in plans for entry in report_plan(demo, plan, day, reported)]
-        is_latest = day == dates.last_month_end(demo.today)
+        is_latest = day == dates.last_report_day(demo.today)
         waiting = [entry for entry in entries if is_latest and pace_of(demo, entry.plan) < ON_TIME]
         with demo.on(day + VERIFIED_AFTER, hour=12):
             visit = visit_plans(demo, year, plans) if month in VISIT_MONTHS else None

@@ -96,7 +96,8 @@ class ProgressChart:
         """Where each line is labelled. Planned progress is taken at the last verified report while more can come."""
         ends = {kind: self.points(kind)[-1] for kind in filter(self.has, STYLES)}
         if "verified" in ends and not self.is_final:
-            return ends | {"planned": (ends["verified"][0], expected(self.known[-1]))}
+            last = self.figures if self.figures and not self.figures.update_overdue else self.known[-1]
+            return ends | {"planned": (ends["verified"][0], expected(last))}
         now = next((point for point in self.series if point.day >= self.day), self.series[-1])
         return ends | {"planned": (self.x(now.day), now.planned)}
 
@@ -212,8 +213,7 @@ class ProgressChart:
         for kind in filter(self.has, kinds):
             with plot.group(STYLES[kind]):
                 plot.line(self.points(kind))
-                x, value = self.ends()[kind]
-                plot.dot(x, value_at(self.points(kind), x) if kind == "planned" else value)
+                plot.dot(*self.ends()[kind])
 
     def _labels(self, plot: Plot) -> None:
         """Each line is named beside its last known point, on one line of text on a wide screen and two on a phone."""

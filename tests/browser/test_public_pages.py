@@ -127,9 +127,9 @@ def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, 
 
     description = page.locator("#scurve [role=img]").get_attribute("aria-label")
     page.click("#months > summary")
-    row = page.locator("#scurve tbody tr").nth(5).locator("td").all_inner_texts()
+    khordad, tir = (page.locator("#scurve tbody tr").nth(month).locator("td").all_inner_texts() for month in (2, 3))
 
-    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == row[:3]
+    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == [khordad[3].split()[-1], tir[1], khordad[2]]
 
 
 @pytest.mark.parametrize(("prefix", "first_is_right"), [("", True), ("/en", False)])

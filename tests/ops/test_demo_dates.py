@@ -41,7 +41,7 @@ def test_on_every_day_last_month_is_reported_in_a_year_that_is_still_open():
         year, month, _day = to_jalali(end)
 
         assert list(dates.report_days(year, today).items())[-1] == (month, end), today
-        assert today < dates.closing_day(year), today
+        assert today < dates.closing_day(to_jalali(dates.last_report_day(today))[0]), today
 
 
 def test_on_every_day_the_next_meeting_is_on_a_working_day_next_week_in_a_year_of_the_programme():

@@ -36,13 +36,14 @@ def test_the_page_shows_progress_budget_and_deadline(editor, reported):
     page = editor.get(url(reported))
 
     assert text_of(page, ".figures") == (
-        "Verified progress 51.0% 33.8 points behind plan Planned by today: 84.8% "
+        "Verified progress 51.0% 10.1 points behind plan Planned by 5 August 2024 – 1 October 2024: 61.1% "
+        "The latest verified update leaves out 1 activity. "
         "Budget paid 1.5 of 4 million rials 2.5 million rials outstanding "
         "Next deadline 20 December 2024 in 40 days Internships The plan ends on 20 December 2024"
     )
     assert [row[3:] for row in rows_in(elements(page, "#activities")[0])] == [
-        ("60%", "85%", "85%", "On track"),
-        ("40%", "85%", "—", "Behind schedule"),
+        ("60%", "70% (1 October 2024)", "85%", "On track"),
+        ("40%", "85%", "—", "Update overdue"),
     ]
     assert ("Interns 14 of 20 people" in text_of(page, "#indicators"), "Late term" in page.text) == (True, True)
 
@@ -63,7 +64,7 @@ def test_the_list_shows_progress_and_status_and_opens_on_the_current_year(editor
         found = elements(editor.get(LIST, query), "#result_list")
         return [row[1:] for table in found for row in rows_in(table)]
 
-    assert listed()[0] == ("1", "Cooperation with university Science Park", "50%", "51.0%", "Behind schedule")
+    assert listed()[0] == ("1", "Cooperation with university Science Park", "50%", "51.0%", "At risk")
     assert [len(listed(**query)) for query in ({}, {"year": "all"}, {"status": "on_track"})] == [2, 3, 0]
     assert listed(q="Next") == [("1", "Next 1404", "100%", "—", "Draft")]
     assert "Weights total 100%" in editor.get(LIST, {"year": "۱۴۰۳"}).text
