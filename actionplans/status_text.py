@@ -33,7 +33,7 @@ def status_note(*, last_known: Any, verified_up_to: dt.date | None, update_overd
         parts.append(_("Last known status: %(status)s, on %(day)s.") % facts)
     elif update_overdue:
         parts.append(_("No report has been verified."))
-    if left_out:
+    elif left_out:
         text = ngettext(
             "The latest verified update leaves out %(count)s activity.",
             "The latest verified update leaves out %(count)s activities.",

@@ -37,7 +37,7 @@ def verdict(figures: Any, day: dt.date, words: Words) -> dict[str, Any]:
     planned, dates = benchmark(figures, day)
     return {
         "planned": words.share(planned),
-        "planned_by": dates,
+        "planned_by": dates if planned < 100 else "",  # once all work is due, the date adds nothing
         "reported": words.share(figures.reported) if figures.has_report else "",
         "verified": words.share(figures.verified if figures.has_verification else None),
         "verified_up_to": words.day(figures.verified_up_to),
