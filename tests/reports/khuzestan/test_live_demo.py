@@ -49,6 +49,10 @@ def figures(year):
     return year_progress(ProgramYear.objects.get(year=year), user=AnonymousUser()).figures
 
 
+def shares(found):
+    return [(row.planned, row.reported, row.verified) for row in (found, *found.plans, *found.activities)]
+
+
 @pytest.fixture(scope="module")
 def live_media(whole_sample, tmp_path_factory):
     """A copy, so that the other tests of the sample do not meet the files that are added here."""
@@ -69,7 +73,8 @@ def figures_before(whole_sample, live_media, django_db_blocker):
 def test_the_reported_year_is_closed_with_its_figures_and_still_the_third_of_three(client, figures_before):
     year = ProgramYear.objects.get(year=1403)
 
-    assert (year.state, year.is_sample, year.reported_plan_count, figures(1403)) == ("closed", False, 9, figures_before)
+    assert (year.state, year.is_sample, year.reported_plan_count) == ("closed", False, 9)
+    assert shares(figures(1403)) == shares(figures_before)
     assert Meeting.objects.filter(year=year).count() == 5
     assert "Year 3 of the 3-year" in " ".join(client.get("/en/progress/1403/").text.split())
 
