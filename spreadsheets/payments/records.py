@@ -178,6 +178,10 @@ class PaymentRecords(Records):
 
     @cached_property
     def screening(self) -> Screening:
+        for statement in self.statements.values():  # a payer's name alone in its row is no subheading
+            lone = dict(statement.subheadings)
+            payers = {line.row for line in statement.lines if line.row in lone and self.payer_of(line.quiet())}
+            statement.subheadings = [(row, text) for row, text in statement.subheadings if row not in payers]
         names = (getattr(cluster_settings.cluster(), field, "") for field in ("name", "name_en"))
         return Screening(self.statements.values(), name_words(names), str(self.accept_label))
 

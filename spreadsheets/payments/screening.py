@@ -14,11 +14,11 @@ from spreadsheets.payments import words
 from spreadsheets.payments.columns import AMOUNT, is_headed
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer
 from spreadsheets.payments.remarks import is_harmless
-from spreadsheets.payments.statement import Remark, Statement, text_above
+from spreadsheets.payments.statement import Remark, Statement
 from spreadsheets.reading.columns import head_key, question_key
 
 EACH = "each"
-PAYEE = re.compile("(?:نام|مشخصات)?ذی[نت]فع")
+PAYEE = re.compile("(?:نام|مشخصات)?(?:ذی[نت]فع|دریافتکننده)")
 
 
 class Screening:
@@ -43,6 +43,8 @@ class Screening:
         remarks, known = statement.remarks[line.row], known | self.known
         context = search_key(line.text("status"))
         unclear = [one for one in remarks if self.is_unclear(one, line, statement, payer, known, context)]
+        if head := statement.undated.get(line.row):
+            unclear.append(Remark(None, head, _("(empty)")))
         heads = [one.head for one in remarks if one.field is None and one not in unclear]
         answers = {self.ask_about(text, line) for text in self.unclear_titles(line, statement, heads, known, payer)}
         if SKIP in answers:
@@ -67,6 +69,8 @@ class Screening:
         self, remark: Remark, line: Line, statement: Statement, payer: set[str], known: set[str], context: str
     ) -> bool:
         text = remark.text
+        if PAYEE.fullmatch(head_key(remark.head)):
+            text = f"به {text}"
         if remark.field == "direction":
             if line.answers.words.get("direction", {}).get(head_key(text)):
                 return False
@@ -81,8 +85,8 @@ class Screening:
         """The sheet's titles, the subheading above the row, and the headings under which it has a value."""
         context = search_key(f"{statement.head} {line.text('status')}")
         for texts in (
-            statement.titles,
-            [text_above(statement.subheadings, line)],
+            statement.frame,
+            statement.subheadings_above(line),
             own_headings(line, statement) + heads,
         ):
             unclear = [

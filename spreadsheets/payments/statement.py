@@ -214,8 +214,45 @@ class Statement:
         years = words.years_in(text_above(self.year_headings, line)) or self.stated_years
         return years or relative_years(self.subject, line)
 
+    def subheadings_above(self, line: Line) -> list[str]:
+        """The nearest one, and those above it as long as they only name a month or a year."""
+        found = []
+        for _row, text in reversed(self.subheadings[: bisect_left(self.subheadings, (line.row, ""))]):
+            found.append(text)
+            if not words.PERIOD.fullmatch(search_key(text)):
+                break
+        return found
+
     def texts_above(self, line: Line) -> list[str]:
-        return [*self.titles, text_above(self.subheadings, line)]
+        return [*self.titles, *self.subheadings_above(line)]
+
+    @cached_property
+    def frame(self) -> list[str]:
+        """What speaks of the whole sheet: titles, notes below the last amount, totals' labels and empty columns."""
+        table = self.sheet.table
+        last = max((row for row, figure in self.figures.items() if figure), default=0)
+        notes = [text for row, text in self.subheadings if row > last]
+        totals = [cell for _row, cells in table.totals for cell in cells if isinstance(cell, str)]
+        empty = [table.heads[at] for at in sorted(table.empty_columns) if table.names[at] is None]
+        return [
+            *self.titles,
+            *notes,
+            *totals,
+            *(head for head in empty if not ABOUT_THE_PAYER.search(search_key(head))),
+        ]
+
+    @cached_property
+    def undated(self) -> dict[int, str]:
+        """By row, the heading of a second date column, such as «تاریخ وصول», that is still empty."""
+        table = self.sheet.table
+        unread = [at for at, name in enumerate(table.names) if name in (None, PASSED)]
+        places = [at for at in unread if words.ARRIVAL_DATE.fullmatch(search_key(table.heads[at]))]
+        return {
+            row: table.heads[at]
+            for row, cells in table.rows
+            for at in places
+            if at >= len(cells) or says_nothing(cells[at])
+        }
 
     @cached_property
     def titles(self) -> list[str]:

@@ -36,6 +36,8 @@ BANKS_OWN = re.compile(
     r"|نقل از|منقول از|interest|(?:opening|closing) balance|(?:brought|carried) forward)\w?\b"
 )
 MONTH = "|".join(map(search_key, MONTHS_FA))
+PERIOD = re.compile(rf"(?:[\W\d]|سال|ماه|{MONTH})*")
+ARRIVAL_DATE = re.compile("تاریخ (?:وصول|پرداخت|واریز|دریافت)")
 DATE = re.compile(
     rf"\b\d{{1,4}}[-/.]\d{{1,2}}[-/.]\d{{1,4}}|\b\d{{4}}/\d\d?\b|\b(?:{MONTH})(?: ?ماه)? (?:سال )?\d{{4}}"
     r"|(?:شماره|پیگیری|سند|فیش|چک|شعبه|کد|حساب|کارت|ref|no)\W{0,3}\d[\d*.-]*"

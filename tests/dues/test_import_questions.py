@@ -1,9 +1,11 @@
 """Whatever may not be money received is a question, and a plain list is none."""
 
 from dues.models import Payment
+from dues.services import charge_new_members
 from tests.dues.build_dues import charge_of
 from tests.dues.pages import account
 from tests.dues.statements import DAY, LIST, ROW, selected, written
+from tests.members import build_firms
 from tests.trainings import build_trainings
 
 
@@ -11,6 +13,7 @@ def test_unfamiliar_remarks_are_asked(upload, case):
     remarks = (
         "تخفیف مصوب هیئت مدیره|سوخت مطالبات|قرض الحسنه به شبکه|دریافت چک حق عضویت|پرداخت به کارون|معوق|ورودیه"
         "|واریز به حساب شرکت کارون|پرداخت از حساب شبکه|برای وصول|انتقال از سال قبل|پرداخت در اسفند|واریز شد؟|loan1404"
+        "|بابت اینترنت|حق مسکن|INV-12|انتقال بین حساب‌ها"
     )
     for text in remarks.split("|"):
         with case(text=text):
@@ -25,6 +28,8 @@ def test_every_column_is_screened(upload, case):
         ("مبلغ|نوع تراکنش", "100|واریز", "50|واریز وام"),
         ("مبلغ|بابت", "100|", "50|تخفیف حق عضویت"),
         ("مبلغ|سال", "100|", "50|1403 تهاتر"),
+        ("مبلغ|نظر مدیر", "100|", "50|بخشیده"),
+        ("مبلغ|دریافت‌کننده", "100|شبکه", "50|کارون"),
         ("مبلغ|نام حساب", "100|", "50|ودیعه"),
         ("مبلغ|شماره چک", "100|", "50|445566"),
         ("مبلغ|شرح", "100|دریافت نقدی", "50|پرداخت نقدی"),
@@ -42,6 +47,9 @@ def test_unfamiliar_titles_are_asked_once(upload, case):
         ("حق عضویت معوق", LIST + "مبلغ", ""),
         ("پرداخت به اعضا", LIST + "مبلغ", ""),
         ("چک‌های دریافتی", LIST + "مبلغ", ""),
+        ("برنامه پرداخت اقساط", LIST + "مبلغ", ""),
+        ("پرداخت‌های معوق", LIST + "مبلغ", ""),
+        ("", LIST + "مبلغ|شماره فاکتور", "|"),
         ("", LIST + "مبلغ چک", ""),
         ("", LIST + "مبلغ|مهلت پرداخت", f"|{DAY}"),
         ("", "ذینفع|تاریخ|مبلغ", ""),
@@ -56,6 +64,22 @@ def test_payments_below_receipts_are_asked(upload):
     wizard = upload(LIST + "مبلغ", "دریافت‌ها", ROW + "100", "پرداخت‌ها", ROW + "50")
 
     assert written(wizard.choose("skip")) == [(1403, 100)]
+
+
+def test_texts_around_rows_are_screened(upload):
+    for above, below in [([], ["هنوز نرسیده"]), ([], ["جمع تخفیف‌ها||100"]), (["نزد صندوق", "فروردین"], [])]:
+        assert selected(upload(LIST + "مبلغ", *above, ROW + "100", *below)) == [""]
+
+
+def test_empty_clearing_date_is_asked(upload):
+    assert "تاریخ وصول: (empty)" in upload(LIST + "مبلغ|تاریخ وصول", ROW + "100|").text()
+
+
+def test_lone_name_is_no_subheading(upload, firm):
+    build_firms.firm("دزپرداز", active_since=firm.active_since)
+    charge_new_members()
+
+    assert not upload(LIST + "مبلغ", "دزپرداز||", ROW + "100").questions
 
 
 def test_course_title_is_not_dues(upload):
