@@ -28,7 +28,8 @@ class Side:
     column: str = "amount"
 
     def examples(self) -> list[str]:
-        title = _("Rows under “%(name)s”: %(count)s") % {"name": self.label, "count": number(len(self.lines))}
+        name = f"\u2068{self.label}\u2069"
+        title = _("Rows under “%(name)s”: %(count)s") % {"name": name, "count": number(len(self.lines))}
         return [title, *map(self.example, self.lines[:EXAMPLES])]
 
     def example(self, line: Line) -> str:
