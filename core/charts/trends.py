@@ -93,14 +93,17 @@ def _draw_line(plot: Plot, places: list[float], series: Series, other: Series | 
                 plot.area([*points, (points[-1][0], 0), (points[0][0], 0)])
             plot.line(points)
     name = series.name if other else ""
+    start_together = other is not None and series.values[0] == other.values[0]  # the names then go at the far end
+    end = max((x for x, value in pairs if value is not None), default=None)
     for (x, value), beside in zip(pairs, other.values if other else [None] * len(pairs), strict=True):
         if value is None or (css == "remark" and value == beside):
             continue
         is_below = beside is not None and float(value) < float(beside)
         plot.dot(x, value)
         plot.text(x, value, label(value), dy=18 if is_below else -11, css=css)
-        if name:
-            plot.text(x, value, name, dx=-18, dy=32 if is_below else -28, anchor="start", css="remark")
+        if name and (x == end or not start_together):
+            dx, anchor = (18, "end") if start_together else (-18, "start")
+            plot.text(x, value, name, dx=dx, dy=32 if is_below else -28, anchor=anchor, css="remark")
             name = ""
 
 

@@ -30,15 +30,16 @@ def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
 
 
 def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
-    """Seven in ten of the firms that ever answered. While the survey is open, the sample account's firm has not."""
+    """About seven firms in ten answer. While the survey is open, the sample account's firm has not."""
     earlier = FirmReturn.objects.filter(firm__in=Firm.objects.asked_for(survey.year), firm__state=Firm.State.ACTIVE)
     if is_open:
         earlier = earlier.exclude(firm__representatives__user=demo.user("firm"))
     latest = {row.firm_id: row for row in earlier.select_related("firm", "year").order_by("year__year", "pk")}
+    in_ten = round(7 * Firm.objects.asked_for(survey.year).count() / max(len(latest), 1))  # some never answer
     for row in latest.values():
         salt = (row.firm.slug, survey.year.year)
         day = dates.day_in(survey.year.year + 1, pick(2, 3, *salt), pick(1, 25, *salt, "day"))
-        if day <= demo.today and pick(1, 10, *salt, "answers") > 3:
+        if day <= demo.today and pick(1, 10, *salt, "answers") > 10 - in_ten:
             with demo.on(day):
                 file_return(firm=row.firm, return_round=survey, figures=grown(demo, row, survey.year), by=None)
                 give_verdict(demo, row.firm, survey)

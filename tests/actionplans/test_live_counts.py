@@ -95,7 +95,7 @@ def test_too_few_answers_refuse_and_nothing_of_the_post_is_written(client, facil
 
     assert response.status_code == 422
     assert [line.refusal for line in response.context["lines"]] == [
-        "", "تعداد پاسخ‌ها برای محاسبه کافی نیست؛ مقداری ثبت نشد.",
+        "", "مقداری ثبت نشد. این آمار پس از پایان مهلت آن و با حداقل پنج پاسخ منتشر می‌شود.",
     ]  # fmt: skip
     assert [line.is_chosen for line in response.context["lines"]] == [True, True]
     assert IndicatorReading.objects.count() == 0
