@@ -36,7 +36,7 @@ for _name in [name for name in os.environ if name.lower().endswith("_proxy")]:  
     del os.environ[_name]
 
 from cluster_portal.settings import *  # noqa: E402, F403  (the environment above must stand first)
-from cluster_portal.settings import DATABASES, STORAGES  # noqa: E402
+from cluster_portal.settings import DATABASES, MIDDLEWARE, STORAGES  # noqa: E402
 
 if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
     DATABASES["default"]["NAME"] = str(SCRATCH / "main.sqlite3")
@@ -47,6 +47,7 @@ else:
     DATABASES["default"]["OPTIONS"].pop("pool")
     DATABASES["default"]["TEST"] = {"NAME": f"test_portal_{os.getpid()}"}
 
+MIDDLEWARE = [*MIDDLEWARE, "tests.empty_urls.reject_empty_urls"]
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
 WHITENOISE_AUTOREFRESH = True

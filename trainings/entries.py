@@ -19,7 +19,7 @@ def entry_of(session: CourseSession) -> Any:
     entry.add("dtstamp", course.changed_at)
     entry.add("dtstart", session.begins)
     entry.add("dtend", session.ends)
-    entry.add("summary", f"{course}: {session.subject}" if session.subject else str(course))
+    entry.add("summary", f"{course}: {session.shown_subject}" if session.shown_subject else str(course))
     entry.add("status", "CANCELLED" if course.is_cancelled else "CONFIRMED")
     entry.add("url", absolute("trainings:course_detail", course.slug))
     if session.place or course.shown_place:

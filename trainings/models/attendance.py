@@ -17,6 +17,7 @@ class SessionAttendance(models.Model):
     enrolment = required_link(Enrolment, _("enrolment"), related_name="attendances")
     is_present = models.BooleanField(_("attended"))
     recorded_by = user_link(null=True)
+    by_teacher = models.BooleanField(_("recorded by the teacher"), default=False, db_default=False)
     recorded_at = models.DateTimeField(_("recorded at"), default=timezone.now)
 
     class Meta:

@@ -110,6 +110,11 @@ class Course(models.Model):
     plan = optional_link(ActionPlan, _("related action plan"), related_name="courses")
     sections = models.ManyToManyField(Section, blank=True, related_name="courses", verbose_name=_("sectors"))
     teacher = NormalisedCharField(_("teacher"), max_length=120, blank=True)
+    teacher_contact = models.CharField(
+        _("teacher’s email or mobile number"), max_length=254, blank=True, default="", db_default=""
+    )
+    # Raised to revoke the teacher's link, so that it stays revoked if the same contact is entered again.
+    teacher_link_version = models.PositiveIntegerField(default=0, db_default=0, editable=False)
     summary = NormalisedTextField(_("what you will learn"), max_length=600)
     summary_en = NormalisedTextField(_("what you will learn, in English"), max_length=600, blank=True)
     syllabus = NormalisedTextField(_("syllabus (one topic per line)"), max_length=4000, blank=True)
@@ -172,6 +177,8 @@ class Course(models.Model):
     cancelled_because = NormalisedTextField(
         pgettext_lazy("trainings", "reason for cancelling"), max_length=500, blank=True, editable=False
     )
+    # Entered after it was held, so its learners get no messages.
+    is_retrospective = models.BooleanField(default=False, db_default=False, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
@@ -180,7 +187,17 @@ class Course(models.Model):
 
     objects = CourseQuerySet.as_manager()
     history = HistoricalRecords(
-        excluded_fields=["taken", "last_number", "row_version", "sort_text", "asked_all_at", "revised_at"]
+        excluded_fields=[
+            "taken",
+            "last_number",
+            "row_version",
+            "sort_text",
+            "asked_all_at",
+            "revised_at",
+            "teacher_contact",
+            "teacher_link_version",
+            "is_retrospective",
+        ]
     )
 
     class Meta:
@@ -235,6 +252,10 @@ class Course(models.Model):
     def offer_time(self):
         return dt.timedelta(hours=self.offer_hours)
 
+    def sessions_needed(self, sessions):
+        """How many of so many sessions a certificate needs."""
+        return -(-self.attendance_share * sessions // 100)
+
     def is_open_on(self, day):
         """Whether the public can enrol on this day."""
         return self.state == self.State.OPEN and self.opens_on <= day <= self.closes_on
@@ -264,6 +285,7 @@ class CourseSession(models.Model):
     starts_at = models.TimeField(_("from"))
     ends_at = models.TimeField(_("to"))
     subject = NormalisedCharField(_("topic"), max_length=160, blank=True)
+    subject_en = NormalisedCharField(_("topic in English"), max_length=160, blank=True, default="", db_default="")
     place = NormalisedCharField(_("venue, if different"), max_length=200, blank=True)
     teacher = NormalisedCharField(_("teacher, if different"), max_length=120, blank=True)
 
@@ -286,6 +308,8 @@ class CourseSession(models.Model):
 
     def __str__(self):
         return format_day(self.day)
+
+    shown_subject = shown("subject")
 
     @property
     def begins(self):

@@ -58,6 +58,7 @@ class Enrolment(models.Model):
     ``agreed_fee``: the course's fee at enrolment. ``told_fee``: what it was when the learner was last written to.
     ``retained_fee``: how much of what was paid is not refunded after a withdrawal or cancellation.
     ``fee_stands``: the learner withdrew after attending, so the fee is owed even without a place.
+    ``times_restored``: how often a withdrawal or cancellation was undone. Each time, its messages can be sent again.
     ``replaced_by``: the learner's latest enrolment in this course, for which the payments of this one count.
     """
 
@@ -111,6 +112,7 @@ class Enrolment(models.Model):
     told_fee = models.PositiveBigIntegerField(null=True, blank=True, editable=False)
     retained_fee = models.PositiveBigIntegerField(default=0, db_default=0, editable=False)
     fee_stands = models.BooleanField(default=False, db_default=False, editable=False)
+    times_restored = models.PositiveIntegerField(default=0, db_default=0, editable=False)
     replaced_by = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+", editable=False)
 
     objects = EnrolmentQuerySet.as_manager()
