@@ -3,7 +3,7 @@
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts.models import User
+from accounts.models import User, WaitingNote
 from post import kinds
 from post.models import Message
 
@@ -19,8 +19,12 @@ def is_from_today(message: Message) -> bool:
     return timezone.localdate(message.created_at) == timezone.localdate()
 
 
+def is_summary_wanted(message: Message) -> bool:
+    return is_from_today(message) and not WaitingNote.objects.filter(user=message.owner_id, is_off=True).exists()
+
+
 CODE = kinds.register("accounts.code", _("One-time code"))
 NOTICE = kinds.register("accounts.notice", _("Account security notice"))
 INVITATION = kinds.register("accounts.invitation", _("Invitation to activate an account"), check=is_still_invited)
 APPOINTMENT = kinds.register("accounts.appointment", _("New role or task"))
-SUMMARY = kinds.register("accounts.summary", _("Daily summary of pending work"), check=is_from_today)
+SUMMARY = kinds.register("accounts.summary", _("Daily summary of pending work"), check=is_summary_wanted)

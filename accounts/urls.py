@@ -6,7 +6,7 @@ from allauth.account.views import logout
 from django.urls import path
 from django.views.decorators.http import require_POST
 
-from accounts import views
+from accounts import digest_views, views
 from accounts.kept.views import kept_form
 from accounts.late_codes import explained
 from accounts.signing_in import SecondFactorView, SignInView
@@ -15,6 +15,8 @@ app_name = "accounts"
 urlpatterns = [
     path("accounts/", views.account_home, name="home"),
     path("accounts/name/", views.account_name, name="name"),
+    path("accounts/digest/", digest_views.digest_settings, name="digest"),
+    path("accounts/digest/stop/<str:token>/", digest_views.digest_stop, name="digest_stop"),
     path("accounts/demo-messages/", views.demo_messages, name="demo_messages"),
     path("accounts/kept/<slug:key>/", kept_form, name="kept_form"),
     path("accounts/invitation/<str:token>/", views.account_invitation, name="invitation"),

@@ -10,6 +10,7 @@ from council.desk.reading import seats_of
 from council.elections import describe_elections
 from council.models import Seat
 from council.services.elections import follow_date, move_elections
+from council.vacancies import vacant_seats
 from council.voters import open_papers
 from filing.data_checks import register as register_check
 from persian.jalali import today
@@ -24,10 +25,21 @@ def ballots_to_vote_in(user: User) -> list[waiting.WaitingItem]:
     )
 
 
+def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
+    """For those who call meetings. One query."""
+    seats = vacant_seats(today()) if user.has_perm("council.call_meeting") else []
+    if not seats:
+        return []
+    url = f"{reverse('admin:council_seat_changelist')}?held=vacant"
+    title, names = _("Seats that ended without a successor"), _(", ").join(map(str, seats))
+    return [waiting.WaitingItem(len(seats), title, url, names, kind=waiting.Kind.LATE)]
+
+
 def register() -> None:
     """Called in ``AppConfig.ready()``."""
     subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
     waiting.register(11, ballots_to_vote_in)
+    waiting.register(12, seats_to_fill, is_cacheable=True)
     address_changes.register("seats", erasing.follow_address)
     role_terms.register(roles.COUNCIL_MEMBER, lambda: Seat.objects.former_holders(today()))
     redating.register("seats", follow_date)

@@ -1,4 +1,4 @@
-"""The link by which a representative confirms a firm's profile without signing in.
+"""The link by which a representative or contact confirms a firm's profile without signing in.
 
 Its key names the firm and the day until which the profile was confirmed when it was sent. So the link is used up as
 soon as the profile is confirmed, by whichever way, and no row has to remember it.
@@ -44,12 +44,12 @@ CONFIRMATION_LINK = PersonalLink(
     purpose="confirm",
     lifetime=KEPT_FOR,
     find=find_confirmation,
-    holders=lambda subject: [one for one in recipients_of(subject.firm, Topic.MEMBERSHIP) if one.user],
+    holders=lambda subject: recipients_of(subject.firm, Topic.MEMBERSHIP),
     refusal=_("You no longer represent this firm."),
     legacy=legacy_claim,
 )
 
 
-def confirmation_token(firm: Firm, user: User) -> str:
+def confirmation_token(firm: Firm, user: User | None, address: str = "") -> str:
     """Works for thirty days, for this person, until the profile is confirmed."""
-    return CONFIRMATION_LINK.token(f"{firm.pk}-{firm.confirmed_until.toordinal()}", user=user)
+    return CONFIRMATION_LINK.token(f"{firm.pk}-{firm.confirmed_until.toordinal()}", user=user, address=address)

@@ -1,4 +1,4 @@
-"""Members whose wishes or details were dropped when an earlier release joined two records."""
+"""Members whose wishes or details were dropped when two records were joined, or who are no longer listed."""
 
 from collections.abc import Iterator
 
@@ -12,6 +12,7 @@ from members.checklist import SAME_FIRM, found
 from members.consents import CONSENTS, statements
 from members.merging.details import default_sides
 from members.models import Firm, FirmReview
+from persian.jalali import today
 
 
 def closed_applications() -> Iterator[tuple[Firm, Firm]]:
@@ -56,4 +57,17 @@ CHECK = DataCheck(
     gettext_lazy("Members whose choices were not applied"),
     "members.approve_firm",
     dropped_answers,
+)
+
+
+def unlisted_members() -> Iterator[Finding]:
+    """Releases up to 0.4.0 hid profiles that nobody confirmed. They return only once somebody does."""
+    text = _("%(firm)s is not in the directory because its profile was not confirmed. Confirm the details to list it.")
+    for firm in Firm.objects.active().filter(is_listed=True, entry=None, confirmed_until__lt=today()):
+        url = reverse("admin:members_firm_change", args=[firm.pk])
+        yield Finding(f"{firm.pk}/{firm.confirmed_until}", text % {"firm": firm}, url, _("View the firm"))
+
+
+UNLISTED = DataCheck(
+    "members.unlisted", gettext_lazy("Members missing from the directory"), "members.review_firm", unlisted_members
 )

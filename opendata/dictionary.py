@@ -59,8 +59,8 @@ RULES = {
     ),
     "batches": Rule(
         gettext_noop(
-            "Cases are added to the statistics in batches, so that comparing two publications cannot reveal "
-            "individual cases."
+            "Each finished year is published once. Figures for all years add only the rows shown in each period, so "
+            "comparing two publications cannot reveal individual cases."
         ),
         "market:case_figures",
     ),

@@ -8,7 +8,7 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from accounts import invitations
+from accounts import invitations, morning
 from accounts.drafts import draft_token
 from accounts.models import User
 from actionplans.importing.undo import UndoProgress
@@ -94,6 +94,7 @@ def make_world(cast):
     invitation = Invitation.objects.get()
     person = User.objects.create_user(email="invited@example.org", full_name="دعوت‌شده", is_proved=False)
     return {
+        "accounts:digest_stop token": morning.UNSUBSCRIBE.token(person.pk),
         "accounts:invitation token": invitations.token_of(person, person.email),
         "year": 1403,
         "theme colour": "9a2b35",

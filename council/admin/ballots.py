@@ -25,6 +25,7 @@ from council.ballot_messages import shown_subject
 from council.models import AgendaItem, Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
 from council.services import ballots
 from council.services.moving import BALLOT_ENDED
+from council.vacancies import vacant_seats
 from council.voters import backdated_changes, voters_of
 from filing.audit.dry_run import rehearse
 from persian.direction import reference
@@ -95,6 +96,7 @@ def ballot_list(request: HttpRequest) -> HttpResponse:
         form=form,
         decisions=proposals(signed_in_user(request)).order_by("-pk")[:SHOWN],
         rule=MailRule.objects.in_force(today()),
+        vacant=vacant_seats(today()),
     )
     return render(request, "admin/council/ballots.html", context)
 

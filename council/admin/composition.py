@@ -20,6 +20,7 @@ from council.models import Institution, Seat, SeatElection
 from council.proposal_links import asked_proposal, back_to_proposal
 from council.services.elections import tell_seated
 from council.services.programme import default_seat_start
+from council.vacancies import vacant_seats
 from filing.public_images import LOGO_PIXELS, image_field, store_image
 from filing.versions import VersionedAdmin
 from persian.jalali import today
@@ -75,6 +76,10 @@ class InstitutionAdmin(CouncilAdmin, admin.ModelAdmin):
 HELD = {
     "now": (_("currently held"), lambda rows: rows.filter(pk__in=Seat.objects.in_force(today()).values("pk"))),
     "not": (_("not currently held"), lambda rows: rows.exclude(pk__in=Seat.objects.in_force(today()).values("pk"))),
+    "vacant": (
+        _("ended without a successor"),
+        lambda rows: rows.filter(pk__in=[seat.pk for seat in vacant_seats(today())]),
+    ),
 }
 
 

@@ -256,6 +256,7 @@ class Board:
     new_item: dict
     cells: list
     closing: dict = field(default_factory=dict)  # who presided, the end, the next meeting
+    vacant: list = field(default_factory=list)  # seats that had ended without a successor
     leftovers: list = field(default_factory=list)  # typed into boxes that are gone
     refusals: list = field(default_factory=list)
     loose: dict = field(default_factory=dict)  # typed beside a button that was not pressed

@@ -29,6 +29,7 @@ from council.models import (
     Vote,
 )
 from council.panels import proposal_panels
+from council.vacancies import vacant_seats
 
 (PRESENT, *AWAY) = Attendance.Status.choices
 PRESENCE = kinds.Choice([PRESENT, (rows.ALTERNATE, _("alternate")), *AWAY])
@@ -135,7 +136,8 @@ class Reader:
     def read(self, current=None):
         """The whole board. ``current``: the item in work, by its key."""
         meeting = self.meeting
-        seats, (attendances, declared) = self.read_seats(), self.read_attendances()
+        all_seats, (attendances, declared) = self.read_seats(), self.read_attendances()
+        seats = [seat for seat in all_seats if seat.is_in_force(meeting.held_on)]
         rule = rule_of(meeting)
         quorum = self.quorum(rule, seats, attendances)
         lines = self.seat_lines(seats, attendances, quorum)
@@ -152,6 +154,7 @@ class Reader:
             earlier=[],
             owners=owners_of(seats),
             quorum=quorum,
+            vacant=vacant_seats(meeting.held_on, all_seats),
             new_item={},
             cells=self.cells,
             closing=seldom.meeting_cells(self, seats),
@@ -184,9 +187,9 @@ class Reader:
 
     # Reading ---------------------------------------------------------------
     def read_seats(self):
-        """Seats held on the day, without alternates, with what each answered to the newest invitation."""
+        """All seats, without alternates, with what each answered to the newest invitation."""
         answers = Invitation.objects.filter(meeting=self.meeting, seat=OuterRef("pk")).order_by("-round")
-        seats = Seat.objects.in_force(self.meeting.held_on).filter(alternate_for__isnull=True)
+        seats = Seat.objects.filter(alternate_for__isnull=True)
         rank = {role: place for place, role in enumerate(Seat.Role.values)}
         answered = {name: Subquery(answers.values(name)[:1]) for name in ("answer", "alternate")}
         found = seats.select_related("institution").annotate(answer=answered["answer"], announced=answered["alternate"])

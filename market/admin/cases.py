@@ -26,6 +26,7 @@ from market.admin.office_cases import is_correctable, office_case_edit
 from market.cases import firm_views, reading
 from market.cases.forms import CHOOSE, CaseForm
 from market.cases.letters import decision_outcome
+from market.cases.periods import period_name, published_periods
 from market.cases.public import headline, tables
 from market.models import CaseFigures, CaseReason, ProcurementCase
 from market.models.case import MOST_ABLE
@@ -268,11 +269,15 @@ class CaseReasonAdmin(CouncilAdmin, admin.ModelAdmin):
 class CaseFiguresAdmin(ReadOnlyAdmin):
     """The publications, the newest first; adding one publishes the figures now."""
 
-    list_display = ["shown_number", "made_at", "shown_maker", "shown_added", "is_sample"]
+    list_display = ["shown_number", "shown_period", "made_at", "shown_maker", "shown_added", "is_sample"]
     list_select_related = ["made_by"]
     fields = ["shown_number", "made_at", "shown_maker", "shown_added", "shown_figures"]
 
     shown_number = column(gettext_lazy("publication number"), "number", number)
+
+    @admin.display(description=gettext_lazy("Period"))
+    def shown_period(self, figures):
+        return period_name(published_periods(figures.document)[-1])
 
     @admin.display(description=gettext_lazy("published by"))
     def shown_maker(self, figures):
@@ -294,18 +299,21 @@ class CaseFiguresAdmin(ReadOnlyAdmin):
             raise PermissionDenied
         refusal, status = None, 200
         if request.method == "POST":
+            before = ProcurementCase.objects.published().count()
             try:
-                figures = publish_figures(by=request.user)
+                publish_figures(by=request.user)
             except ValidationError as refused:
                 refusal, status = " ".join(refused.messages), REFUSED
             else:
-                done = _("The statistics were published. Cases added: %(count)s.") % {"count": number(figures.added)}
+                added = ProcurementCase.objects.published().count() - before
+                done = _("The statistics were published. Cases added: %(count)s.") % {"count": number(added)}
                 messages.success(request, done)
                 return redirect("admin:market_casefigures_changelist")
         context = self.admin_site.each_context(request) | {
             "opts": CaseFigures._meta,
             "title": _("Publish statistics now"),
             "pending": ProcurementCase.objects.pending().count(),
+            "undecided": ProcurementCase.objects.waiting().count(),
             "newest": CaseFigures.objects.order_by("-number").first(),
             "refusal": refusal,
         }

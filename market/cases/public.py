@@ -11,8 +11,8 @@ from django.views.decorators.http import require_safe
 from core.cache.caching import public_page
 from council.models import AgendaItem, Institution, Meeting, Statement
 from council.models.cluster import in_language
+from market.cases.periods import awards, cell_share, is_complete, period_name, published_periods
 from market.cases.sums import CATEGORIES, QUARTERS, REASONS, SUPPLY, WINNERS
-from market.cases.suppression import LEAST_ADDED
 from market.models import CaseFigures, ProcurementCase
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
@@ -58,20 +58,38 @@ SEASONS = {
 def case_figures(request):
     """The newest publication. Four queries and the frame's one, for ten cases or 100,000: it reads one stored row."""
     figures = newest()
+    document = chosen_period(request, figures.document) if figures else None
     context = {
         "room": "market",
         "figures": figures,
         "sample": bool(figures and figures.is_sample),
-        "headline": headline(figures.document) if figures else None,
-        "tables": tables(figures.document) if figures else [],
+        "headline": headline(document) if figures else None,
+        "tables": tables(document) if figures else [],
+        "period": period_name(document) if figures else "",
+        "periods": period_links(figures.document) if figures else [],
+        "chosen": (chosen := request.GET.get("period", "")),
+        "query": f"?period={chosen}" if chosen else "",
         "told": told_by_unions(),
         "statements": list(Statement.objects.filter(topic=Statement.Topic.MARKET).select_related("source")),
         "has_released": ProcurementCase.objects.released().exists(),
         "least": localised(LEAST_FIRMS),
         "least_total": localised(LEAST_TOTAL),
-        "least_added": localised(LEAST_ADDED),
     }
     return render(request, "market/cases/figures.html", context)
+
+
+def chosen_period(request, document):
+    """``?period=`` counts from 1, oldest first; without it, all years. Raises Http404."""
+    choices = {str(place): period for place, period in enumerate(published_periods(document), 1)} | {"": document}
+    if (asked := request.GET.get("period", "")) not in choices:
+        raise Http404
+    return choices[asked]
+
+
+def period_links(document):
+    """(parameter, name), newest first; none while there is only one period."""
+    links = [(str(place), period_name(period)) for place, period in enumerate(published_periods(document), 1)]
+    return [("", period_name(document)), *reversed(links)] if len(links) > 1 else []
 
 
 def told_by_unions():
@@ -99,10 +117,11 @@ def headline(document):
     found = {"all": None, "outside": None, "share": ""}
     if everything:
         found["all"] = {"cases": number(everything["cases"]), **money(everything["amount"])}
+        found["all"]["is_incomplete"] = not is_complete(everything)
     if outside:
         found["outside"] = {"cases": number(outside["cases"]), **money(outside["amount"])}
-    if everything and outside:
-        found["share"] = share(outside["amount"], everything["amount"])
+    if won := awards(document):
+        found["share"], found["local_share"] = share(won.outside, won.amount), share(won.local, won.amount)
     return found
 
 
@@ -124,6 +143,7 @@ def tables(document):
             "head": HEADS[name],
             "note": NOTES[name],
             "rows": [row_of(name, row, total_of(name, document)) for row in document["tables"][name]],
+            "has_incomplete": any(row.get("incomplete") for row in document["tables"][name]),
             "has_hidden": any(row.get("hidden") for row in document["tables"][name]),
         }
         for name in ORDER
@@ -132,19 +152,22 @@ def tables(document):
 
 
 def total_of(name, document):
-    return document["all" if name == WINNERS else "outside"]["amount"]
+    """The rials that a table's shares refer to; None if that total is withheld or incomplete."""
+    total = document["all" if name == WINNERS else "outside"]
+    return total["amount"] if is_complete(total) else None
 
 
 def row_of(name, row, whole):
     if row.get("hidden"):
         return {"name": name_of(name, row), "is_hidden": True, "permille": 0}
-    permille = (2000 * row["amount"] + whole) // (2 * whole)
+    part = cell_share(row, whole)
     return {
         "name": name_of(name, row),
         "is_hidden": False,
         "cases": number(row["cases"]),
-        "share": share(row["amount"], whole),
-        "permille": permille,
+        "is_incomplete": not is_complete(row),
+        "share": share(row["amount"], whole) if part else "",
+        "permille": round(10 * part) if part else 0,
         **money(row["amount"]),
     }
 
@@ -175,24 +198,33 @@ def case_csv(request):
         raise Http404
     head = [_("table"), _("row"), _("cases"), _("amount in rials"), _("share of value in percent"), _("sample")]
     mark = _("sample") if figures.is_sample else ""
-    return csv_response("procurement-cases", head, ([*line, mark] for line in csv_lines(figures.document)))
+    lines = csv_lines(chosen_period(request, figures.document))
+    rows = [[*line, mark, _("yes") if row.get("incomplete") else ""] for row, *line in lines]
+    return csv_response("procurement-cases", [*head, pgettext("figure", "incomplete")], rows)
+
+
+def totals(document):
+    """The total rows of files and the API. Without outside purchases there is no row for them."""
+    rows = {"all": document["all"] or {"hidden": True}, "outside": document["outside"]}
+    return {key: row for key, row in rows.items() if row}
 
 
 def csv_lines(document):
-    """Names as words, figures as plain numbers."""
+    """Each row, then its names as words and its figures as plain numbers."""
     for key, words in (("all", _("all counted purchases")), ("outside", _("won from outside the province"))):
-        if document[key]:
-            yield _("total"), words, document[key]["cases"], document[key]["amount"], ""
+        if row := totals(document).get(key):
+            yield row, _("total"), words, *cells(row, None)
     for name in ORDER:
         for row in document["tables"].get(name, []):
             label = export_label(name_of(name, row)) if name in (WINNERS, SUPPLY) else str(name_of(name, row))
-            yield export_label(TITLES[name]), label, *cells(row, total_of(name, document))
+            yield row, export_label(TITLES[name]), label, *cells(row, total_of(name, document))
 
 
 def cells(row, whole):
     if row.get("hidden"):
         return [pgettext("figure", "hidden")] * 3
-    return [row["cases"], row["amount"], rounded_percent(Fraction(100 * row["amount"], whole))]
+    part = cell_share(row, whole)
+    return [row["cases"], row["amount"], rounded_percent(part) if part else ""]
 
 
 @require_safe

@@ -1,4 +1,4 @@
-"""The sums over the cases that are published, by the database itself; and the document that a publication keeps.
+"""The sums over the cases of one period, with small cells hidden.
 
 The tables are few, fixed and not crossed. Where winners were from is told of all counted cases; category, reason,
 quarter and supply of those that an outside winner got. Amounts are whole rials, nothing is a fraction.
@@ -9,11 +9,10 @@ from functools import partial
 
 from django.db.models import Count, F, Sum
 
-from market.cases.suppression import Cell, Support, hidden_keys
+from market.cases.suppression import Cell, Support, hidden_keys, is_closed
 from market.models import CaseReason, ProcurementCase
 from members.models import Capability
 
-VERSION = 1
 WINNERS, CATEGORIES, REASONS, QUARTERS, SUPPLY = "winners", "categories", "reasons", "quarters", "supply"
 SUPPORT = {
     "filers": Count("filer_key", distinct=True),
@@ -33,10 +32,6 @@ class Table:
         """A dictionary for each filled cell. One query."""
         return list(cases.order_by().values(cell=self.by).annotate(**MEASURES).order_by("cell"))
 
-    def counts(self, cases):
-        """How many cases stand in each filled cell. One query."""
-        return dict(cases.order_by().values_list(self.by).annotate(Count("pk", distinct=True)))
-
     def support_of(self, cases, keys):
         """What these cells stand on together. One query."""
         return support_of(cases.annotate(cell=self.by).filter(cell__in=list(keys)))
@@ -47,6 +42,8 @@ class Table:
         return support_of(cases.exclude(pk__in=inside))
 
 
+BY_WINNER = Table(F("winner"))
+WINNER_NAMES = {value: {"key": value} for value in ProcurementCase.Winner.values}
 TABLES = {
     CATEGORIES: Table(F("branch")),
     REASONS: Table(F("reasons"), overlaps=True),
@@ -55,57 +52,25 @@ TABLES = {
 }
 
 
-@dataclass(frozen=True)
-class Past:
-    """What the last publication told of a table; ``new``: the cases of the table that came since, None at the first."""
-
-    shown: frozenset = frozenset()
-    new: object = None
-
-    def of(self, table, rows, names):
-        """``{cell: {was_hidden, is_moved}}``. Two queries at most, none for the first publication."""
-        if self.new is None:
-            return {row["cell"]: {} for row in rows}
-        moved, added = table.counts(self.new), self.new.count() if table.overlaps else None
-        return {row["cell"]: self.of_cell(row, moved.get(row["cell"], 0), added, names) for row in rows}
-
-    def of_cell(self, row, moved, added, names):
-        """What is not found among the shown, such as under a key that was changed, was hidden."""
-        was_shown, was_filled = names[row["cell"]]["key"] in self.shown, row["cases"] > moved
-        return {"was_hidden": was_filled and not was_shown, "is_moved": moved > 0 and moved != added}
-
-
-def past_of(name, cases, last):
-    """``last``: the publication before, or None; ``cases``: those of the table."""
-    if last is None:
-        return Past()
-    rows = last.document["tables"].get(name, [])
-    shown = frozenset(row["key"] for row in rows if not row.get("hidden"))
-    return Past(shown, cases.filter(batch__gt=last.number))
-
-
 def support_of(cases):
     return Support(**cases.order_by().aggregate(**SUPPORT))
 
 
-def figures_of(cases, last=None):
-    """The document of a publication over these cases; ``all`` is None when they stand on too few. 20 to 40 queries.
-
-    ``last``: the publication before, from which this one must not differ by a hidden cell.
-    """
+def figures_of(cases):
+    """The figures of one period; it has no tables if too few reported. The number of queries is fixed."""
     outside = cases.filter(winner__in=ProcurementCase.OUTSIDE)
-    rest = support_of(cases.exclude(winner__in=ProcurementCase.OUTSIDE))
-    document = {"version": VERSION, "all": None, "outside": None, "tables": {}}
-    if support_of(cases).is_enough_for_total and (rest.is_nothing or rest.is_enough):
-        document["all"] = total_of(cases)
-        document["tables"][WINNERS] = winners_table(cases, last)
-    if support_of(outside).is_enough_for_total:
+    support = support_of(outside)
+    document = {"all": None, "outside": None, "tables": {}}
+    if not (support_of(cases) if support.is_nothing else support).is_enough_for_total:
+        return document
+    others, is_total_safe = other_winners(cases.exclude(winner__in=ProcurementCase.OUTSIDE))
+    document["all"] = total_of(cases) if is_total_safe else None
+    document["tables"][WINNERS] = shown(BY_WINNER, outside, WINNER_NAMES) + others
+    if not support.is_nothing:
         document["outside"] = total_of(outside)
         names = names_of()
         for name, table in TABLES.items():
-            document["tables"][name] = shown(table, outside, names[name], past_of(name, outside, last))
-    elif not support_of(outside).is_nothing:
-        document["all"], document["tables"] = None, {}
+            document["tables"][name] = shown(table, outside, names[name])
     return document
 
 
@@ -115,31 +80,37 @@ def total_of(cases):
     return {"cases": found["cases"], "amount": int(found["amount"])}
 
 
-def winners_table(cases, last):
-    """Outside and inside are two groups that close each by itself: the total of each is published too."""
-    table = Table(F("winner"))
-    groups = [cases.filter(winner__in=ProcurementCase.OUTSIDE), cases.exclude(winner__in=ProcurementCase.OUTSIDE)]
-    names = {value: {"key": value} for value in ProcurementCase.Winner.values}
-    return [row for group in groups for row in shown(table, group, names, past_of(WINNERS, group, last))]
+def other_winners(cases):
+    """The rows of local, cancelled and unknown outcomes, and whether the grand total may be shown beside them.
+
+    A small row is protected by withholding that total, so one cancelled purchase does not hide what local firms won.
+    """
+    rows, cells = read_table(BY_WINNER, cases, WINNER_NAMES)
+    hidden = [cell for cell in cells if not cell.is_safe]
+    is_total_safe = is_closed(hidden, partial(BY_WINNER.support_of, cases))
+    return masked(rows, WINNER_NAMES, {cell.key for cell in hidden}), is_total_safe
 
 
-def shown(table, cases, names, past):
+def shown(table, cases, names):
     """The rows of a table in their order, those that are hidden without a figure."""
-    rows = table.rows(cases)
+    rows, cells = read_table(table, cases, names)
+    return masked(rows, names, hidden_keys(cells, partial(table.support_of, cases)))
+
+
+def read_table(table, cases, names):
     places = {key: place for place, key in enumerate(names)}
-    rows.sort(key=lambda row: places[row["cell"]])
-    known = past.of(table, rows, names)
-    cells = [cell_of(table, cases, row, places[row["cell"]], known[row["cell"]]) for row in rows]
-    hidden = hidden_keys(cells, partial(table.support_of, cases))
-    return [
-        names[row["cell"]] | ({"hidden": True} if row["cell"] in hidden else figures_in(row)) for row in rows
-    ]  # fmt: skip
+    rows = sorted(table.rows(cases), key=lambda row: places[row["cell"]])
+    return rows, [cell_of(table, cases, row, places[row["cell"]]) for row in rows]
 
 
-def cell_of(table, cases, row, place, known):
+def masked(rows, names, hidden):
+    return [names[row["cell"]] | ({"hidden": True} if row["cell"] in hidden else figures_in(row)) for row in rows]
+
+
+def cell_of(table, cases, row, place):
     support = Support(row["filers"], row["buyers"])
     rest = table.rest_of(cases, row["cell"]) if table.overlaps and support.is_enough else None
-    return Cell(row["cell"], place, row["cases"], support, rest, **known)
+    return Cell(row["cell"], place, row["cases"], support, rest)
 
 
 def figures_in(row):

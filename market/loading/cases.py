@@ -76,6 +76,12 @@ def load(data, *, context):
     rows = files.rows_of(data, "case")
     if not rows:
         return
+    write_cases(rows, context)
+    publish(rows[0][0], context)
+
+
+def write_cases(rows, context):
+    """``rows``: pairs of (place, row). Raises DataFileError."""
     make_reasons(CaseReason)
     loading = Loading(
         context,
@@ -89,7 +95,6 @@ def load(data, *, context):
         tie(place, row, case, loading)
         tell_way(case)
     context.made[ProcurementCase._meta.verbose_name_plural] += len(cases)
-    publish(rows[0][0], context)
 
 
 def made_case(place, row, loading):

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from core.charts.bars import stacked_bar
 from council.models.cluster import in_language
+from market.cases.periods import Awards, awards, headline_period, is_complete, period_name
 from market.cases.sums import REASONS, SUPPLY, WINNERS
 from market.models import ProcurementCase
 from persian.numbers import number, percent, rial_in_words, with_percent_sign
@@ -20,8 +21,6 @@ LOCATIONS: dict[str, tuple[str, Any]] = {
     Winner.OTHER_PROVINCE: ("away", gettext_lazy("Other provinces")),
     Winner.ABROAD: ("abroad", gettext_lazy("Other countries")),
     Winner.LOCAL: ("local", gettext_lazy("This province")),
-    Winner.CANCELLED: ("void", gettext_lazy("Purchase cancelled")),
-    Winner.UNKNOWN: ("unstated", gettext_lazy("Not known")),
 }
 ASSESSMENTS: dict[str, tuple[str, Any]] = {
     Supply.YES: ("agree", gettext_lazy("Could supply")),
@@ -33,16 +32,17 @@ MOST_REASONS, MOST_SQUARES, SQUARES_IN_A_ROW, SQUARE_PITCH = 6, 48, 8, 24
 
 def summary_of(document: Row) -> Row | None:
     """None while too few purchases are published to say anything."""
-    everything, outside, tables = document["all"], document["outside"], document["tables"]
-    if not everything and not outside:
+    figures, place = headline_period(document)
+    won, outside, tables = awards(figures), figures["outside"], figures["tables"]
+    if not won and not outside:
         return None
-    summary: Row = {"all": total(everything), "outside": total(outside)}
-    if everything:
-        outside_amount = outside["amount"] if outside else 0
-        parts = locations(tables.get(WINNERS, []), everything["amount"], outside_amount)
+    summary: Row = {"all": None, "outside": total(outside), "period": period_name(figures), "period_number": place}
+    if won:
+        parts = locations(tables[WINNERS], won)
         summary |= {
-            "share": share(outside_amount, everything["amount"]),
-            "locations": [(css, name, share(amount, everything["amount"])) for css, name, amount in parts],
+            "all": total({"cases": won.cases, "amount": won.amount}),
+            "share": share(won.outside, won.amount),
+            "locations": [(css, name, share(amount, won.amount)) for css, name, amount in parts],
             "bar": stacked_bar((css, amount, "") for css, _name, amount in parts),
         }
     if outside:
@@ -58,26 +58,17 @@ def share(part: int, whole: int) -> str:
     return str(with_percent_sign(percent(Fraction(100 * part, whole))))
 
 
-def locations(rows: list[Row], whole: int, outside: int) -> list[tuple[str, Any, int]]:
-    """(CSS class, name, rials). A group with a withheld row is shown as its total, which is published."""
-    groups = (
-        ([row for row in rows if row["key"] in ProcurementCase.OUTSIDE], ("away", _("Outside the province"), outside)),
-        (
-            [row for row in rows if row["key"] not in ProcurementCase.OUTSIDE],
-            ("void", _("Local, cancelled or not known"), whole - outside),
-        ),
-    )
-    parts: list[tuple[str, Any, int]] = []
-    for members, together in groups:
-        if any(row.get("hidden") for row in members):
-            parts.append(together)
-        else:
-            parts += [(*LOCATIONS[row["key"]], row["amount"]) for row in members]
-    return parts
+def locations(rows: list[Row], won: Awards) -> list[tuple[str, Any, int]]:
+    """(CSS class, name, rials). If a row of outside winners is withheld, their published total is shown."""
+    outside = [row for row in rows if row["key"] in ProcurementCase.OUTSIDE]
+    parts: list[tuple[str, Any, int]] = [("away", _("Outside the province"), won.outside)]
+    if all(map(is_complete, outside)):
+        parts = [(*LOCATIONS[row["key"]], row["amount"]) for row in outside]
+    return [*parts, (*LOCATIONS[Winner.LOCAL], won.local)]
 
 
 def reasons(rows: list[Row], whole: int) -> Row | None:
-    shown = sorted((row for row in rows if not row.get("hidden")), key=lambda row: -row["amount"])
+    shown = sorted(filter(is_complete, rows), key=lambda row: -row["amount"])
     if not shown:
         return None
     return {
@@ -97,7 +88,7 @@ def reasons(rows: list[Row], whole: int) -> Row | None:
 def supply(tables: Row) -> Row | None:
     """Left out if a row is withheld: the squares would not add up."""
     rows = tables.get(SUPPLY, [])
-    if not rows or any(row.get("hidden") for row in rows):
+    if not rows or not all(map(is_complete, rows)):
         return None
     counts = [(ASSESSMENTS[row["key"]][0], row["cases"]) for row in rows]
     cases = sum(count for _css, count in counts)

@@ -1,50 +1,83 @@
-"""Publishing the figures of the cases: in batches, so that no two publications differ by one case."""
+"""Publishing the figures of the cases: each finished year once, with all of its counted cases."""
+
+import datetime as dt
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import CharField, Value
+from django.db.models.functions import Concat
 from django.utils.translation import gettext as _
 
+from compat.aliases import moved_names
 from filing.services import claim_key, record_change
+from market.cases.periods import combine, published_periods
 from market.cases.sums import figures_of
-from market.cases.suppression import LEAST_ADDED, entering
 from market.models import CaseFigures, ProcurementCase
 from market.services.case_cells import cells_of, new_cases
 from market.services.disclosure import review_withheld_amounts
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
-from persian.jalali import today
+from persian.jalali import today, year_bounds, year_of
 
 __all__ = ["cells_of", "new_cases", "publish_figures", "publish_nightly"]
 
 PUBLISHED = "published"
 MOST_KEYS = 500  # in one statement
+REPORTING_DAYS, REVIEW_DAYS = 30, 90  # after a year's end
 
 
 @transaction.atomic
-def publish_figures(*, by):
-    """Let the counted cases into the figures that may enter, and keep the new figures; gives the row.
+def publish_figures(*, by, through=None):
+    """Publish each finished year, up to the year ``through`` if given, and return the newest publication.
 
-    ``by`` None: the clock. The cases are marked before they are summed, so that one which counts meanwhile is in both
-    or in neither; the rows that wait are locked, so that of two who publish at once the second finds nothing new.
-    Raises ValidationError when nothing may enter yet.
+    A year with too few reporters, and a case of a published year, join the next period. ``by`` None: the scheduler.
+    The pending cases are locked, so that of two who publish at once the second finds nothing new.
+    Raises ValidationError when nothing can be published yet.
     """
     pending = ProcurementCase.objects.pending()
-    keys = list(pending.select_for_update(of=("self",)).order_by("pk").values_list("pk", flat=True))
-    if not keys:
+    locked = pending.select_for_update(of=("self",)).order_by("pk").values_list("pk", "decided_on")
+    years = {pk: year_of(day) for pk, day in locked}
+    if not years:
         raise ValidationError(_("No new cases have been counted since the last publication."), code="nothing_new")
-    if ProcurementCase.objects.published().exists():
-        keys = [case.pk for case in entering(new_cases(pending))]
-        if not keys:
-            raise ValidationError(held_back_words(), code="held_back")
-    else:
-        keys = None  # the first time everything that counts may enter
-    last = CaseFigures.objects.order_by("-number").first()
-    number = last.number + 1 if last else 1
-    added = mark(pending, keys, number)
-    published = ProcurementCase.objects.published()
-    document = figures_of(published, last)
-    if not document["tables"]:
+    before = last = CaseFigures.objects.order_by("-number").first()
+    ends = {max(year, _first_open_year(last)) for year in years.values()}
+    ends = sorted(year for year in ends if year < year_of(today()) and year <= (through or year))
+    if not ends:
+        raise ValidationError(held_back_words(), code="held_back")
+    # Two records of a firm that were merged since their cases were counted are one reporter.
+    pending.exclude(firm=None).update(filer_key=Concat(Value("firm-"), "firm", output_field=CharField()))
+    for end in ends:
+        if figures := _publish_period({pk: year for pk, year in years.items() if year <= end}, end, last, by):
+            last, years = figures, {pk: year for pk, year in years.items() if year > end}
+    if last is before:
         raise ValidationError(too_few_words(), code="too_few")
+    return last
+
+
+def _first_open_year(last):
+    """The year after the last published period; 0 while no year has been published whole."""
+    years = last and published_periods(last.document)[-1].get("years")
+    return years[1] + 1 if years else 0
+
+
+def _publish_period(years, end, last, by):
+    """``years``: the year of each case, by its key. Returns None, and leaves them pending, if too few reported."""
+    number = last.number + 1 if last else 1
+    added = mark(ProcurementCase.objects.pending(), list(years), number)
+    published = ProcurementCase.objects.published()
+    cases = published.filter(batch=number)
+    period = figures_of(cases)
+    if not period["tables"]:
+        cases.update(batch=None)
+        return None
+    start = max(min(years.values()), _first_open_year(last))
+    days = year_bounds(start)[0], year_bounds(end)[1]
+    period |= {
+        "years": [start, end],
+        "has_late": min(years.values()) < start,
+        "is_remainder": published.filter(batch__lt=number, decided_on__range=days).exists(),
+    }
+    document = combine([*(published_periods(last.document) if last else []), period])
     is_sample = published.filter(is_sample=True).exists()
     figures = CaseFigures.objects.create(number=number, made_by=by, added=added, document=document, is_sample=is_sample)
     record_change(figures, by=by, old="", new=PUBLISHED)
@@ -61,20 +94,23 @@ def mark(pending, keys, number):
 
 
 def held_back_words():
-    text = _(
-        "The new cases are on hold. At least %(cases)s must be added at once, and any figure that changes must "
-        "reflect new cases from at least %(firms)s reporters and as many buyers. Otherwise, comparing two "
-        "publications could reveal individual cases."
-    )
-    return text % {"cases": localised(LEAST_ADDED), "firms": localised(LEAST_FIRMS)}
+    return _("The new cases will be published after the current year ends. Each year is published only once.")
 
 
 def too_few_words():
     text = _(
-        "Statistics are published only once the counted cases come from at least %(least)s reporters. There are fewer "
-        "at present."
+        "A period needs outside purchases from at least %(reporters)s reporters and %(buyers)s buyers. There are fewer "
+        "at present, so these cases will join the next period."
     )
-    return text % {"least": localised(LEAST_TOTAL)}
+    return text % {"reporters": localised(LEAST_TOTAL), "buyers": localised(LEAST_FIRMS)}
+
+
+def last_due_year():
+    """The newest year that the scheduler publishes. It waits longer while a report of that year awaits review."""
+    year = year_of(today() - dt.timedelta(days=REPORTING_DAYS)) - 1
+    if ProcurementCase.objects.waiting().filter(decided_on__range=year_bounds(year)).exists():
+        return year_of(today() - dt.timedelta(days=REVIEW_DAYS)) - 1
+    return year
 
 
 def publish_nightly():
@@ -85,6 +121,9 @@ def publish_nightly():
     if not is_first:
         return None
     try:
-        return publish_figures(by=None)
+        return publish_figures(by=None, through=last_due_year())
     except ValidationError:
         return None
+
+
+__getattr__ = moved_names(__name__)

@@ -1,24 +1,22 @@
-"""How a firm confirms its profile once a year: what the clock asks, marks and hides, and the page behind its link."""
+"""How a firm confirms its profile once a year: what the clock asks and marks, and the page behind its link."""
 
 import datetime as dt
 from dataclasses import dataclass
 
 from django.core.exceptions import ValidationError
-from django.db.models import F, Q
+from django.db.models import Q
 from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.links import link_view
-from accounts.models import User
 from core.admin.pages import read_or_write
 from members.confirmation_links import CONFIRMATION_LINK
 from members.directory.asking import read_labels
 from members.directory.pages import detail_context
 from members.models import Capability, Firm
 from members.notices.representatives import ask_to_confirm, confirmation_key
-from members.reached import asked_in_vain
-from members.recipients import Topic, audience_of
+from members.recipients import Recipient, Topic, audience_of
 from members.services.confirmation import confirm_firm
 from members.services.directory import HIDDEN_AFTER_DAYS, entry_of, is_stale, publish_firms
 from persian.jalali import today
@@ -40,7 +38,8 @@ def confirm(request, link):
             return redirect("members:confirm", link.token)
         except ValidationError as refusal:
             error = refusal.messages[0]
-    return render(request, "members/confirm.html", confirm_context(firm, is_used, error))
+    context = confirm_context(firm, is_used, error) | {"has_account": link.user is not None}
+    return render(request, "members/confirm.html", context)
 
 
 def confirm_context(firm, is_used, error):
@@ -70,32 +69,32 @@ def ask_for_confirmations():
     day = today()
     firms = Firm.objects.active().filter(confirmed_until__gt=day - RUNG_AFTER, confirmed_until__lte=day + AHEAD)
     audience = audience_of(firms.order_by("confirmed_until", "pk"), Topic.SURVEY)
-    due = [Asking(firm, person.user, day) for firm, person in audience if person.user]
+    due = [Asking(firm, person, day) for firm, person in audience]
     lately = timezone.now() - dt.timedelta(days=EVERY + 1)  # a letter that is due today was written since then
     known = Message.objects.filter(key__startswith="firm-confirmation/", created_at__gte=lately)
     known = set(known.values_list("key", flat=True))
-    missing = [row for row in due if confirmation_key(row.firm, row.user, occasion_of(row.firm, day)) not in known]
+    missing = [row for row in due if confirmation_key(row.firm, row.person, occasion_of(row.firm, day)) not in known]
     do_each("confirmation of profiles", missing, ask_whom, at_once=AT_A_TIME, name=lambda row: row.name)
 
 
 @dataclass(frozen=True)
 class Asking:
     firm: Firm
-    user: User
+    person: Recipient
     day: dt.date
 
     @property
     def name(self):
-        return f"{self.firm.tracking_code}/{self.user.pk}"
+        return f"{self.firm.tracking_code}/{self.person.key}"
 
 
 def ask_whom(row):
     """The letter to one who acts for a firm."""
-    ask_to_confirm(row.firm, row.user, occasion_of(row.firm, row.day), is_over=row.firm.confirmed_until < row.day)
+    ask_to_confirm(row.firm, row.person, occasion_of(row.firm, row.day), is_over=row.firm.confirmed_until < row.day)
 
 
 def firms_to_ring():
-    """Active firms that the letters did not move, until they are hidden; the longest overdue first. Two queries."""
+    """Active firms that the letters did not move (unlisted ones for half a year); the longest overdue first."""
     day = today()
     is_shown = Q(confirmed_until__gte=day - HIDDEN_AFTER) | Q(entry__isnull=False)
     return (
@@ -112,14 +111,6 @@ def occasion_of(firm, day):
 
 
 def publish_what_expired():
-    """Mark the entries whose year is over since the last run, hide those that nobody confirmed for half a year more.
-
-    Who was asked in vain stays until somebody at the firm, or staff, know of it. One query where there is none.
-    """
-    day = today()
-    over = Q(entry__is_stale=False) | Q(confirmed_until__lt=day - HIDDEN_AFTER)
-    expired = Firm.objects.filter(over, entry__isnull=False, confirmed_until__lt=day)
-    firms = list(expired.annotate(is_marked=F("entry__is_stale")).only("pk", "confirmed_until"))
-    unheard = asked_in_vain(firm for firm in firms if firm.is_marked)
-    if firms := [firm for firm in firms if firm.pk not in unheard]:
+    """Mark the entries whose year is over since the last run. They stay listed. One query where there is none."""
+    if firms := list(Firm.objects.filter(entry__is_stale=False, confirmed_until__lt=today()).only("pk")):
         do_together("expired profiles", firms, publish_firms)

@@ -5,13 +5,12 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.models import User
 from council.documents.addresses import absolute
 from council.models import Cluster
 from members import message_kinds as kinds
 from members.confirmation_links import confirmation_token
 from members.models import Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
-from members.recipients import Topic, recipients_of
+from members.recipients import Recipient, Topic, recipients_of
 from members.verdict_links import verdict_url
 from persian.jalali import format_day
 from post.models import Message
@@ -133,24 +132,24 @@ def send_invitation(invitation: RepresentativeInvitation, token: str, *, is_take
         )
 
 
-def confirmation_key(firm: Firm, user: User, occasion: str) -> str:
+def confirmation_key(firm: Firm, person: Recipient, occasion: str) -> str:
     """One message for each person, each term of the firm, and each occasion in it."""
-    return f"firm-confirmation/{firm.pk}/{user.pk}/{firm.confirmed_until}/{occasion}"
+    return f"firm-confirmation/{firm.pk}/{person.key}/{firm.confirmed_until}/{occasion}"
 
 
-def ask_to_confirm(firm: Firm, user: User, occasion: str, *, is_over: bool) -> Message:
-    """Ask a representative to confirm the firm's profile by link."""
-    with translation.override(user.language):
+def ask_to_confirm(firm: Firm, person: Recipient, occasion: str, *, is_over: bool) -> Message:
+    """Ask a representative, or the contact of a member without an account, to confirm the firm's profile by link."""
+    with translation.override(person.language):
         context = {
             "firm": firm,
-            "person": user,
+            "person": person.name,
             "day": format_day(firm.confirmed_until),
             "is_over": is_over,
-            "link": absolute("members:confirm", confirmation_token(firm, user)),
+            "link": absolute("members:confirm", confirmation_token(firm, person.user, person.address)),
         }
-        subject, key = _("Is the profile of %(firm)s still correct?"), confirmation_key(firm, user, occasion)
+        subject, key = _("Is the profile of %(firm)s still correct?"), confirmation_key(firm, person, occasion)
         return send_letter(
-            user.get_username(),
+            person.address,
             "members/email/confirmation",
             context,
             subject=subject % {"firm": firm},
@@ -158,5 +157,5 @@ def ask_to_confirm(firm: Firm, user: User, occasion: str, *, is_over: bool) -> M
             kind=kinds.CONFIRMATION,
             about=firm,
             facts={"firm": firm.pk, "until": str(firm.confirmed_until)},
-            owner=user,
+            owner=person.user,
         )

@@ -8,7 +8,6 @@ from django.db import transaction
 from django.utils.translation import override
 
 from members.models import Capability, DirectoryEntry, Firm
-from members.reached import asked_in_vain
 from members.search_index import make_search_index
 from members.services.counts import add_to_counts, hold_counts, replace_counts
 from persian.cities import city_name
@@ -16,7 +15,7 @@ from persian.jalali import today
 from persian.text import search_key, sort_key
 from persian.trigrams import make_missing
 
-HIDDEN_AFTER_DAYS = 180  # a profile that nobody confirmed for half a year beyond its time is hidden, never deleted
+HIDDEN_AFTER_DAYS = 180  # a profile overdue for longer is not added to the directory; one that is listed stays
 AT_A_TIME = 500  # firms whose rows are held in memory together
 PARTS = ("sections", "capabilities")
 LINKS = [("sections", "section_keys", "section_id"), ("capabilities", "capability_keys", "capability_id")]
@@ -62,9 +61,9 @@ def republishing(**lookups):
 def write_entries(keys, capabilities, anew):
     """Write and delete the entries of the firms with these keys; gives how the counts change, by cell."""
     firms = Firm.objects.select_for_update(of=("self",)).filter(pk__in=keys).order_by("pk").prefetch_related(*PARTS)
-    unheard = asked_in_vain(firm for firm in firms if may_be_listed(firm) and is_overdue(firm))
-    public = [firm for firm in firms if is_public(firm) or firm.pk in unheard]
+    firms = list(firms)  # locked before their entries are read
     before = DirectoryEntry.objects.in_bulk(keys)
+    public = [firm for firm in firms if (may_be_listed(firm) if firm.pk in before else is_public(firm))]
     after = {firm.pk: entry_of(firm, capabilities) for firm in public}
     DirectoryEntry.objects.filter(pk__in=before.keys() - after.keys()).delete()
     save_entries([entry for key, entry in after.items() if anew or differs(entry, before.get(key))])
@@ -78,7 +77,7 @@ def may_be_listed(firm):
 
 
 def is_public(firm, day=None):
-    """Listed are active firms that consent and are not overdue; one that was asked in vain stays besides."""
+    """Whether a firm without an entry gets one: it is active, consents, and its profile is not long overdue."""
     return may_be_listed(firm) and not is_overdue(firm, day)
 
 

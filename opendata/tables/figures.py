@@ -1,7 +1,6 @@
 """Sums and frozen editions: how far years and plans are, the firms' returns, the purchases, the editions."""
 
 import datetime as dt
-from fractions import Fraction
 
 from django.db.models import Q
 from django.utils import timezone
@@ -11,8 +10,9 @@ from actionplans.facts import Status
 from actionplans.figures import year_progress
 from council.models import ProgramYear
 from editions.models import YearEdition
+from market.cases.periods import cell_share
 from market.cases.public import ORDER as CASE_TABLES
-from market.cases.public import newest, total_of
+from market.cases.public import newest, total_of, totals
 from opendata.addresses import page_of
 from opendata.fields import (
     DAY,
@@ -231,9 +231,8 @@ def purchase_rows(chosen):
 
 
 def purchases(document):
-    for group in ("all", "outside"):
-        if document[group]:
-            yield purchase("total", {"key": group} | document[group], None)
+    for group, row in totals(document).items():
+        yield purchase("total", {"key": group} | row, None)
     for table in CASE_TABLES:
         for row in document["tables"].get(table, []):
             yield purchase(table, row, total_of(table, document))
@@ -242,7 +241,7 @@ def purchases(document):
 def purchase(table, row, whole_amount):
     """One row; the share of value in percent is rounded to a tenth as on the page."""
     is_hidden = bool(row.get("hidden"))
-    is_known = whole_amount and not is_hidden
+    part = cell_share(row, whole_amount)
     return {
         "key": f"{table}/{row['key']}",
         "table": table,
@@ -251,8 +250,9 @@ def purchase(table, row, whole_amount):
         "name_en": row.get("name_en", ""),
         "cases": None if is_hidden else row["cases"],
         "amount": None if is_hidden else row["amount"],
-        "share": rounded_percent(Fraction(100 * row["amount"], whole_amount)) if is_known else None,
+        "share": rounded_percent(part) if part else None,
         "is_hidden": is_hidden,
+        "is_incomplete": bool(row.get("incomplete")),
     }
 
 
@@ -278,6 +278,7 @@ PROCUREMENT = Table(
         *day("published_on", gettext_noop("The date they were published."), "2024-12-21"),
         SAMPLE,
         page_link("/market/cases/"),
+        flag("is_incomplete", gettext_noop("Whether the sum leaves out a period in which the row is hidden.")),
     ),
     filters=(one_of("table", PURCHASE_TABLES, gettext_noop("Only this table.")),),
     source=Computed(purchase_rows),

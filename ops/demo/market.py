@@ -1,13 +1,24 @@
 """Tenders and purchase cases of the live demo."""
 
+import datetime as dt
+from contextlib import suppress
+
+from django.core.exceptions import ValidationError
+
+from council.loading.files import rows_of
 from council.models import ProgramYear
-from market.loading import needs
+from market.loading import cases, needs
 from market.models import Need, ProcurementCase
-from market.services.cases import check_case, count_case
+from market.services.case_figures import last_due_year, publish_figures
+from market.services.cases import CODE_GROUPS, check_case, count_case
 from market.services.finding_sync import sync_findings
 from members.models import Capability, Firm
 from ops.demo import dates
-from ops.demo.context import Demo
+from ops.demo.context import Demo, pick
+from persian.codes import random_code
+from persian.jalali import year_bounds
+
+REPORTING_PERCENT = 70
 
 
 def award_tenders(demo: Demo, year: ProgramYear) -> None:
@@ -28,8 +39,33 @@ def award_tenders(demo: Demo, year: ProgramYear) -> None:
                 needs.load_need(place, need, known)
 
 
+def report_purchases(demo: Demo, year: ProgramYear) -> None:
+    """Most members report one purchase a year, drawn from the sample's own, on any day."""
+    examples = [pair for pair in rows_of(demo.samples, "case") if pair[1]["state"] == ProcurementCase.State.COUNTED]
+    if not examples:
+        return
+    first, rows = year_bounds(year.year)[0], []
+    members = Firm.objects.active().filter(is_sample=True, active_since__lte=first).order_by("slug")
+    for slug in members.values_list("slug", flat=True):
+        day = first + dt.timedelta(days=pick(0, 364, "purchase day", slug, year.year))
+        if pick(1, 100, "reports", slug, year.year) > REPORTING_PERCENT or day + cases.DECIDED >= demo.today:
+            continue
+        place, example = examples[pick(0, len(examples) - 1, "purchase", slug, year.year)]
+        copied = ("buyer", "category", "winner", "claimed", "reasons", "state", "supply", "able")
+        row = {name: example[name] for name in copied if name in example}
+        row |= {"code": random_code(CODE_GROUPS), "firm": slug, "account": "firm", "decided_on": day}
+        rows.append((place, row | {"amount": demo.price(example["amount"], year.year)}))
+    cases.write_cases(rows, demo.loading)
+
+
+def publish_purchases(demo: Demo) -> None:
+    """The years that the scheduler would have published by today, if any."""
+    with suppress(ValidationError):
+        publish_figures(by=None, through=last_due_year())
+
+
 def decide_old_cases(demo: Demo) -> None:
-    """Count the cases that the sample left undecided. The published figures stay until staff publish new ones."""
+    """Count the cases that the sample left undecided. They join the next period."""
     undecided = [ProcurementCase.State.SUBMITTED, ProcurementCase.State.CHECKED]
     with demo.on(dates.day_in(demo.years[-2], 1, 16)):
         for case in ProcurementCase.objects.filter(state__in=undecided).order_by("pk"):

@@ -1,19 +1,18 @@
 """The findings from the cluster's own records: firms reached, people trained, public purchases, firms by town."""
 
-from fractions import Fraction
 from typing import Any
 
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from core.charts.trends import ROOMY, Period, Series
-from market.cases.public import name_of, newest
+from market.cases.periods import awards, headline_period, period_name
+from market.cases.public import newest
 from market.cases.sums import WINNERS
-from market.models import ProcurementCase
+from market.overview.purchases import locations
 from members.models import DirectoryCell
 from persian.cities import city_name
 from persian.jalali import year_name
-from persian.numbers import number, percent, with_percent_sign
+from persian.numbers import number, percent, rial_in_words, with_percent_sign
 from reports.prices import change
 from reports.results.figures import Results, YearResults
 from reports.results.wording import Card, Chart, moved, share
@@ -72,33 +71,24 @@ def _period(row: YearResults, note: str = "") -> Period:
 
 
 def purchases() -> dict[str, Any] | None:
-    """The published shares by where the winners were from. They exist for all years together only. One query."""
-    figures = newest()
-    if figures is None or not figures.document["all"]:
+    """The shares won, or only the amount that left the province while they are withheld. One query."""
+    publication = newest()
+    if publication is None:
         return None
-    total, rows = figures.document["all"], figures.document["tables"].get(WINNERS, [])
-    shown = [row for row in rows if not row.get("hidden")]
-    shares = {row["key"]: Fraction(100 * row["amount"], total["amount"] or 1) for row in shown}
-    if ProcurementCase.Winner.LOCAL in shares:
-        text, part = _("Local firms won %(share)s of reported purchases, by value"), shares["local"]
-    elif outside := figures.document["outside"]:
-        text = _("Suppliers outside the province won %(share)s of reported purchases, by value")
-        part = Fraction(100 * outside["amount"], total["amount"] or 1)
-    else:
-        return None
-    return {
-        "heading": text % {"share": with_percent_sign(percent(part))},
-        "rows": [
-            {
-                "name": capfirst(name_of(WINNERS, row)),
-                "share": shares.get(row["key"]),
-                "is_local": row["key"] == "local",
-            }
-            for row in rows
-        ],
-        "count": number(total["cases"]),
-        "is_sample": figures.is_sample,
-    }
+    figures, place = headline_period(publication.document)
+    card = {"period": period_name(figures), "period_number": place, "is_sample": publication.is_sample}
+    if won := awards(figures):
+        text = _("Local firms won %(share)s of reported purchases, by value")
+        rows = [
+            {"name": name, "share": won.share(amount), "is_local": css == "local"}
+            for css, name, amount in locations(figures["tables"][WINNERS], won)
+        ]
+        heading = text % {"share": with_percent_sign(percent(won.share(won.local)))}
+        return card | {"heading": heading, "rows": rows, "count": number(won.cases)}
+    if outside := figures["outside"]:
+        text = _("Suppliers outside the province won %(amount)s in reported purchases")
+        return card | {"heading": text % {"amount": rial_in_words(outside["amount"])}, "rows": []}
+    return None
 
 
 def towns() -> dict[str, Any] | None:

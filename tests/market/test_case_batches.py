@@ -15,7 +15,7 @@ from market.models import ProcurementCase
 from market.services.case_figures import publish_figures
 from members.models import Capability
 from tests.market import build_cases
-from tests.market.test_case_figures import rows, write
+from tests.market.case_tables import rows, write
 from tests.members import build_firms
 
 PRIME = 2**31 - 1  # the attacker reckons in whole numbers modulo this

@@ -10,7 +10,7 @@ from members.models import Firm
 from post.outcome import Outcome
 from tests import build
 from tests.market import build_cases
-from tests.market.test_case_figures import write
+from tests.market.case_tables import write
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db

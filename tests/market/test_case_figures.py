@@ -11,53 +11,9 @@ from market.cases.suppression import NewCase, entering
 from market.models import CaseFigures, ProcurementCase
 from market.services.case_figures import publish_figures, publish_nightly
 from tests.market import build_cases
+from tests.market.case_tables import OUTSIDE, rows, write
 
 pytestmark = pytest.mark.django_db
-
-
-# filer, branch, quarter, hundreds of rials, reasons; the buyer goes with the filer
-OUTSIDE = [
-    (0, "software", 2, 1, ["surplus-cost"]),
-    (1, "software", 2, 2, ["surplus-cost"]),
-    (2, "software", 2, 3, ["surplus-cost", "guarantee"]),
-    (3, "software", 3, 4, ["surplus-cost"]),
-    (4, "software", 3, 5, ["guarantee", "price"]),
-    (0, "hardware", 3, 6, ["surplus-cost"]),
-    (1, "hardware", 2, 7, ["guarantee"]),
-    (2, "network", 3, 8, ["price"]),
-    (3, "network", 3, 9, ["price"]),
-    (4, "network", 2, 10, ["surplus-cost"]),
-]
-DAYS = {2: "2024-08-06", 3: "2024-11-06"}
-
-
-def write(firms, branches, lines=OUTSIDE, extra=None, local=(0, 1, 2), **fields):
-    """The cases of a table such as above, and purchases of 50 rials that stayed here, of the filers in ``local``."""
-    made = []
-    for place, (filer, branch, quarter, hundreds, reasons) in enumerate(lines):
-        values = {"winner": "other_province"} | fields
-        row = build_cases.row(
-            firm=firms[filer], buyer_name=f"اداره {filer}", category=branches[branch], amount=100 * hundreds,
-            decided_on=parse(DAYS[quarter]), reasons=[*reasons, *(extra or {}).get(place, [])], **values,
-        )  # fmt: skip
-        made.append(row)
-    for filer in local:
-        build_cases.row(
-            firm=firms[filer], buyer_name=f"اداره {filer}", category=branches["software"], amount=50, winner="local",
-            reasons=[],
-        )  # fmt: skip
-    return made
-
-
-def parse(text):
-    return build_cases.dt.date.fromisoformat(text)
-
-
-def rows(document, table):
-    """``{key: (cases, amount)}``; None for a hidden cell."""
-    return {
-        row["key"]: None if row.get("hidden") else (row["cases"], row["amount"]) for row in document["tables"][table]
-    }
 
 
 def test_every_figure_is_the_sum_of_its_cases_and_a_cell_of_two_firms_is_hidden_with_the_next(firms, branches, staff):

@@ -14,7 +14,7 @@ from market.services.case_figures import publish_figures
 from market.services.cases import release_case
 from tests import build
 from tests.market import build_cases
-from tests.market.test_case_figures import write
+from tests.market.case_tables import write
 
 pytestmark = pytest.mark.django_db
 PAGES = ("case_figures", "case_csv", "case_released")
