@@ -18,7 +18,7 @@ from filing.audit.labels import (
 )
 from filing.correction_page import correct_row
 from filing.file_types import ending_of
-from filing.hidden_rows import exclude_sealed
+from filing.hidden_rows import readable_by
 from filing.models import Seal, StateChange, StoredFile, ValueCorrection
 from persian.direction import left_to_right
 from persian.numbers import number
@@ -89,7 +89,7 @@ class StateChangeAdmin(AboutObjectsAdmin):
     show_full_result_count = False
 
     def get_queryset(self, request):
-        return exclude_sealed(super().get_queryset(request))
+        return readable_by(super().get_queryset(request), request.user)
 
     @admin.display(description=_("role"))
     def shown_role(self, change):
@@ -148,7 +148,7 @@ class StoredFileAdmin(ReadOnlyAdmin):
     list_select_related = ["uploaded_by"]
 
     def get_queryset(self, request):
-        return exclude_sealed(super().get_queryset(request))
+        return readable_by(super().get_queryset(request), request.user)
 
     @admin.display(description=_("type"), ordering="content_type")
     def shown_type(self, file):

@@ -14,7 +14,7 @@ from market.cases import queues as case_queues
 from market.data_checks import CHECKS
 from market.findings import queues as finding_queues
 from market.findings.planning import beginning_of_plans
-from market.models import BuyerApplication, CaseEvidence
+from market.models import BuyerApplication, CaseEvidence, ProcurementCase
 from market.needs import erasing, files
 from market.needs import matching as needs
 from market.needs import sealed as sealed_rows
@@ -78,4 +78,9 @@ def register_privacy() -> None:
     hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries)
     hidden_rows.register("filing.StoredFile", "bids", sealed_rows.files)
     hidden_rows.register("market.NeedQuestion", "bids", sealed_rows.questions)
+    hidden_rows.register_private(ProcurementCase)
+    hidden_rows.register_private(ProcurementCase, "market.ProcurementCase_reasons", column="procurementcase")
+    hidden_rows.register_private(ProcurementCase, "filing.StateChange", column="object_key", value="code")
+    hidden_rows.register_private(CaseEvidence)
+    hidden_rows.register_private(CaseEvidence, "filing.StoredFile", value="file")
     clock.register(gettext_noop("files of unsent bids"), uploads.remove_unsent_bid_files)

@@ -117,7 +117,7 @@ COMPUTED = {
     "filing.ListWord.word": lambda: "a" * saved_answers.LONGEST,
     "filing.ListWord.meaning": lambda: "a" * Institution._meta.get_field("key").max_length,
     "post.Message.key": lambda: longest_of(
-        [confirmation_key(FIRM, SimpleNamespace(pk=LAST), "a" * 20), certificate_key(CERTIFICATE)]
+        [confirmation_key(FIRM, SimpleNamespace(key=LAST), "a" * 20), certificate_key(CERTIFICATE)]
     ),
     "post.Message.to": lambda: EMAIL,
     "post.Message.attachment_name": lambda: f"{'a' * 80}.ics",

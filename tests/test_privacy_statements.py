@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from filing.models import StoredFile
 from filing.uploads import store_file
-from members.models import Firm, FirmReview
+from members.models import Firm, FirmDocument, FirmReview
 from members.services.directory import publish_firms
 from members.services.enquiries import write_to_firm
 from members.staff.views import TABS
@@ -23,9 +23,10 @@ from tests import build
 from tests.addresses import address, admin_model, named_addresses
 from tests.crawling import Visitor
 from tests.handover.test_export import exported
+from tests.members import build_firms
 from tests.papers import PDF
 from tests.world import make_world
-from trainings.models import Application
+from trainings.models import Application, CourseFeedback, Enrolment
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long]
 
@@ -181,9 +182,34 @@ def test_the_firm_reads_its_enquiries_and_applications_and_no_note_of_staff(foun
 
 
 def test_the_export_of_everything_holds_no_enquiry_application_or_private_message(world, shared_cast):
-    _job, pack = exported(shared_cast["administrator"])
+    _job, pack = exported(build.user(is_staff=True, is_superuser=True))
     with pack:
         text = " ".join(text_in(pack.read(name)) for name in pack.namelist())
 
     assert [marker for marker in FOR_THE_FIRM if marker in text] == []
     assert [marker for marker in FOR_STAFF if marker not in text] == []
+
+
+@pytest.mark.parametrize("is_reviewer", [False, True])
+def test_export_follows_its_creators_access(world, shared_cast, is_reviewer):
+    creator, other = shared_cast["administrator"], build.user(is_staff=True, is_superuser=True)
+    if is_reviewer:
+        creator, other = other, creator
+    file = store_file(SimpleUploadedFile("licence.pdf", PDF + b"licence"), by=None)
+    FirmDocument.objects.create(firm=Firm.objects.first(), kind="licence", file=file)
+    build_firms.firm_return(build_firms.firm())
+    CourseFeedback.objects.create(enrolment=Enrolment.objects.first(), kind="follow_up", use="often", effect="job")
+
+    job, pack = exported(creator)
+
+    with pack:
+        for table in (
+            "market.procurementcase",
+            "members.firmdocument",
+            "members.firmreturn",
+            "members.historicalfirmreturn",
+        ):
+            assert bool(pack.read(f"data/{table}.jsonl")) == is_reviewer
+        assert (file.path in pack.namelist()) == is_reviewer
+        assert pack.read("data/trainings.coursefeedback.jsonl") == b""
+    assert job.file not in StoredFile.objects.visible_to(other)

@@ -136,7 +136,7 @@ class Reader:
     def read(self, current=None):
         """The whole board. ``current``: the item in work, by its key."""
         meeting = self.meeting
-        all_seats, (attendances, declared) = self.read_seats(), self.read_attendances()
+        all_seats, (attendances, declared) = self.read_all_seats(), self.read_attendances()
         seats = [seat for seat in all_seats if seat.is_in_force(meeting.held_on)]
         rule = rule_of(meeting)
         quorum = self.quorum(rule, seats, attendances)
@@ -187,6 +187,9 @@ class Reader:
 
     # Reading ---------------------------------------------------------------
     def read_seats(self):
+        return [seat for seat in self.read_all_seats() if seat.is_in_force(self.meeting.held_on)]
+
+    def read_all_seats(self):
         """All seats, without alternates, with what each answered to the newest invitation."""
         answers = Invitation.objects.filter(meeting=self.meeting, seat=OuterRef("pk")).order_by("-round")
         seats = Seat.objects.filter(alternate_for__isnull=True)

@@ -16,8 +16,10 @@ from post.models import OrderedWork
 
 class ExportQuerySet(models.QuerySet):
     def visible_to(self, user):
-        """It holds everything that the portal knows: only who may order one opens one."""
-        return self if user.has_perm("handover.export_portal") else self.none()
+        """Its file holds what its creator may read, so other administrators see only that one is running."""
+        if not user.has_perm("handover.export_portal"):
+            return self.none()
+        return self.filter(models.Q(by=user) | models.Q(state__in=Export.OPEN))
 
 
 class Export(OrderedWork):

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
+from filing.hidden_rows import readable_by
 from filing.made import forget_files_of, keep_made, remove_files
 from filing.models import StoredFile
 from filing.services import record_change
@@ -52,12 +53,14 @@ def run(job):
 
 def fill(job, out):
     """Every table, every file, the page that explains them, the checksums. Memory does not grow with their size."""
-    models, stored = own_models(), files_to_pack()
+    models, stored = own_models(), readable_by(files_to_pack(), job.by)
     tell(job, total=len(models) + stored.count())
     day = today()
     with Pack(out, day=day.timetuple()[:3], beat=lambda: beat(job)) as pack:
         for model in models:
-            pack.add(f"data/{model._meta.label_lower}.jsonl", table_lines(model, lambda count: add_rows(job, count)))
+            pack.add(
+                f"data/{model._meta.label_lower}.jsonl", table_lines(model, job.by, lambda count: add_rows(job, count))
+            )
             job.done += 1
         facts = {"files": add_files(job, pack, stored), "rows": job.rows, "missing": job.missing}
         pack.add("README.txt", [readme(day=day, address=absolute("reports:home"), **facts).encode()])

@@ -87,6 +87,7 @@ class ReleaseForm(ActForm):
 
 
 State = ProcurementCase.State
+RELATED = ("firm", "institution", "category")
 LATE, REFUSED = 409, 422
 STEPS = dict(State.choices) | {  # else names were released
     "not released": gettext_lazy("publication of names revoked"),
@@ -215,12 +216,12 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
             is_own=services.is_own(case, request.user),
             able=list(able[: reading.SUGGESTED]),
             able_count=able.count(),
-            look_alikes=list(services.look_alikes(case).select_related("firm", "institution", "category")[:10]),
+            look_alikes=list(services.look_alikes(case).visible_to(request.user).select_related(*RELATED)[:10]),
             reasons=list(case.reasons.all()),
             papers=list(case.evidence.select_related("file")),
             can_correct=is_correctable(case, request.user),
             steps=[(STEPS.get(row.new, _("names made public")), row) for row in reading.steps_of(case)],
-            following=ProcurementCase.objects.waiting().exclude(pk=case.pk).first(),
+            following=ProcurementCase.objects.visible_to(request.user).waiting().exclude(pk=case.pk).first(),
         )
 
     def frame(self, request, **context):

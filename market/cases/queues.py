@@ -15,17 +15,27 @@ def waiting_items(user):
     items = []
     if user.has_perm("market.check_case"):
         items.append(
-            item(State.SUBMITTED, _("Reported purchases to review"), _("Reports from firms and unions appear here."))
+            item(
+                user,
+                State.SUBMITTED,
+                _("Reported purchases to review"),
+                _("Reports from firms and unions appear here."),
+            )
         )
     if user.has_perm("market.decide_case"):
         items.append(
-            item(State.CHECKED, _("Reviewed purchases to count or reject"), _("The reporter is waiting for a reply."))
+            item(
+                user,
+                State.CHECKED,
+                _("Reviewed purchases to count or reject"),
+                _("The reporter is waiting for a reply."),
+            )
         )
     return items
 
 
-def item(state, title, hint):
-    count = ProcurementCase.objects.in_state(state).count()
+def item(user, state, title, hint):
+    count = ProcurementCase.objects.visible_to(user).in_state(state).count()
     return WaitingItem(count, title, cases_in(state), hint, kind=Kind.PERSON)
 
 

@@ -76,14 +76,16 @@ class ProcurementCaseQuerySet(models.QuerySet):
     def visible_to(self, user):
         """Whole cases are private: who checks them sees all, a firm's people its own, an institution's agents its own.
 
-        Who acts for the buyer is not shown what is said of it. The public reads figures and ``released()``.
+        A buyer's agent, even on the staff, is not shown what others report about it, except the outcome of its own
+        request. The public reads figures and ``released()``.
         """
-        if user.has_perm("market.view_procurementcase"):
-            return self
         if not user.is_authenticated:
             return self.none()
         agencies = InstitutionAgent.objects.institutions_of(user)
-        return self.filter(Q(firm__in=Firm.objects.of(user)) | Q(institution__in=agencies))
+        own = Q(firm__in=Firm.objects.of(user)) | Q(institution__in=agencies)
+        if user.has_perm("market.view_procurementcase"):
+            return self.filter(own | Q(filed_by=user) | Q(need__isnull=False) | ~Q(buyer__in=agencies))
+        return self.filter(own)
 
     def in_state(self, state):
         return self.filter(state=state)

@@ -14,6 +14,7 @@ from members.firm_fields import firm_field
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
 from members.services.colleagues import STAFF_PERMISSION
 from members.staff import registry
+from members.staff.actions import is_own
 from persian.jalali import year_of
 
 VERSIONED = ("state", *(name for name in Firm.TOLD if name != "wants_requests"), "language")
@@ -71,8 +72,9 @@ def surveys(request: Any, firm: Firm) -> dict[str, Any]:
     }
 
 
-def history(_request: Any, firm: Firm) -> dict[str, Any]:
+def history(request: Any, firm: Firm) -> dict[str, Any]:
     return {
+        "is_own": is_own(firm, request.user),
         "steps": list(FirmReview.objects.filter(firm__in=firm.records).select_related("by").order_by("-at", "-pk")),
         "versions": versions_of(firm),
         "changes": list(firm.changes.select_related("asked_by")),

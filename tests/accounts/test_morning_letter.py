@@ -4,12 +4,14 @@ import datetime as dt
 
 import pytest
 import time_machine
+from django.test import Client
 from django.utils import timezone
 
 from accounts import morning, waiting
 from accounts.waiting import WaitingItem
 from post.delivery import deliver_due
 from post.models import Message
+from tests.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 FIRST = dt.datetime(2026, 12, 19, 8, 5, tzinfo=dt.timezone(dt.timedelta(hours=3, minutes=30)))
@@ -85,3 +87,36 @@ def test_a_summary_that_could_not_leave_on_its_day_is_dropped(staff, queue):
     with time_machine.travel(FIRST + dt.timedelta(days=1)):
         assert deliver_due() == 0
     assert Message.objects.get().state == "dropped"
+
+
+def test_unchanged_digest_is_not_repeated(supervisor, queue):
+    weeks = enumerate([3, 3, 3, 2, 2, 4])
+    counts = [letters_of(supervisor, FIRST + dt.timedelta(weeks=week), queue, length) for week, length in weeks]
+    assert counts == [1, 1, 1, 2, 2, 3]
+
+
+def test_dropped_digest_is_sent_again(supervisor, queue):
+    letters_of(supervisor, FIRST, queue, 1)
+    deliver_due()
+    assert letters_of(supervisor, FIRST + dt.timedelta(weeks=1), queue, 1) == 2
+
+
+def test_digest_can_be_switched_off(client, staff, queue):
+    client.force_login(staff)
+    submit_form(client, "/en/accounts/digest/", button="Turn off the summary")
+    assert letters_of(staff, FIRST, queue, 1) == 0
+    submit_form(client, "/en/accounts/digest/", button="Turn on the summary")
+    assert letters_of(staff, FIRST, queue, 1) == 1
+
+
+def test_link_only_switches_digest_off(staff, queue):
+    letters_of(staff, FIRST, queue, 1)
+    url, client = Message.objects.get().stop_url, Client(enforce_csrf_checks=True)
+    assert not client.get(url).context["is_off"]
+    assert client.post(f"{url[:-2]}/").status_code == 404
+
+    client.post(url, {"turn_on": "1"})
+
+    assert client.get(url).context["is_off"]
+    with time_machine.travel(FIRST):
+        assert deliver_due() == 0

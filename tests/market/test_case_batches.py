@@ -9,8 +9,8 @@ import pytest
 from django.apps import apps
 from django.db import connection
 
-from market.cases.sums import Past
-from market.cases.suppression import Cell, NewCase, Support, entering, hidden_keys
+from market.cases.periods import combine
+from market.cases.suppression import Cell, Support, hidden_keys
 from market.models import ProcurementCase
 from market.services.case_figures import publish_figures
 from members.models import Capability
@@ -25,10 +25,11 @@ FILERS, BATCHES, TABLES = 6, 3, 150
 @pytest.mark.django_db
 def test_what_was_hidden_with_a_cell_stays_hidden_with_it(firms, branches, staff):
     """A new branch would be the next smallest to hide; the network, shown instead, would tell the hardware's 1,300."""
-    first = publish_figures(by=staff) if write(firms, branches) else None
+    write(firms, branches)
+    first = publish_figures(by=staff)
     cloud = build_firms.capability("cloud", name="ابر", order=0)
     lines = [(filer, "cloud", 2, 1, ["price"]) for filer in range(3)]
-    lines += [(filer, "software", 2, 1, ["price"]) for filer in range(3)]
+    lines += [(filer, "software", 2, 1, ["price"]) for filer in range(2, 5)]
     write(firms, branches | {"cloud": cloud}, lines=lines, local=())
 
     second = publish_figures(by=staff)
@@ -67,26 +68,6 @@ def test_the_migration_gives_each_case_the_branch_in_which_its_capability_stands
     assert found == {case.pk: "top" for case in cases}
 
 
-def cell(key, filers, **known):
-    return Cell(key, 0, filers, Support(filers, filers), **known)
-
-
-def test_one_that_moved_alone_is_shown_only_when_another_that_moved_is_hidden():
-    """Minus the growth of the total it would be the one filer's of before; the others' sum stands on enough."""
-    still = {"was_hidden": True, "is_moved": False}
-    grown, small, large = cell("grown", 4, was_hidden=True), cell("small", 1, **still), cell("large", 3, **still)
-    seen, open_now = cell("seen", 3, is_moved=False), cell("open", 5)
-
-    def hidden(*cells):
-        return hidden_keys(cells, lambda keys: Support(9, 9))
-
-    assert hidden(grown, small, large, seen) == {"grown", "small", "large"}
-    # another one that moved hides the growth; it was the smaller
-    assert hidden(cell("other", 3), grown, small, large, seen) == {"other", "small", "large"}
-    # what everybody has read hides nothing
-    assert hidden(small, seen, open_now) == {"small", "open"}
-
-
 class Reader:
     """Knows which cells which batch moved, and every published figure; solves the equations."""
 
@@ -114,36 +95,35 @@ class Reader:
 
 
 def batches_of(chance, pick):
-    """The cases of some publications, each (filer, what it stands in), as the rule lets them in."""
-    cells = range(4)
-    first = [(filer % FILERS, pick(chance, cells)) for filer in range(chance.randint(FILERS, 10))]
-    made = [first]
-    while len(made) < BATCHES:
-        waiting = [(chance.randrange(FILERS), pick(chance, cells)) for _case in range(chance.randint(6, 14))]
-        new = [
-            NewCase(pk, filer, filer, sides(found, overlaps=pick is some)) for pk, (filer, found) in enumerate(waiting)
-        ]
-        made.append([waiting[case.pk] for case in entering(new)])
-    return made
+    """The cases of some periods, each (filer, its cells)."""
+    return [
+        [(filer % FILERS, pick(chance, range(4))) for filer in range(chance.randint(FILERS, 14))]
+        for _period in range(BATCHES)
+    ]
 
 
-def sides(found, overlaps):
-    return frozenset((cell, cell in found) for cell in range(4) if overlaps or cell in found)
-
-
-def hidden_in(batches, number, shown, is_blind, overlaps=False):
-    """``(filled cells, hidden cells)`` of a publication; ``shown``: what the one before showed."""
-    cases = [case for batch in batches[: number + 1] for case in batch]
-    filled = sorted({cell for _filer, found in cases for cell in found})
-    new, past, cells = batches[number], Past(shown, new=True), []
-    for key in filled:
+def shown_in(cases, overlaps):
+    cells = []
+    for key in sorted({cell for _filer, found in cases for cell in found}):
         inside = [case for case in cases if key in case[1]]
-        moved, added = sum(key in found for _filer, found in new), len(new) if overlaps else None
-        known = past.of_cell({"cell": key, "cases": len(inside)}, moved, added, {key: {"key": key}})
         rest = support(case for case in cases if key not in case[1]) if overlaps else None
-        cells.append(Cell(key, key, len(inside), support(inside), rest, **({} if is_blind or not number else known)))
+        cells.append(Cell(key, key, len(inside), support(inside), rest))
     hidden = hidden_keys(cells, lambda keys: support(case for case in cases if set(keys) & set(case[1])))
-    return filled, hidden
+    return {cell.key for cell in cells} - hidden
+
+
+def published_sums(batches, number, is_blind, overlaps=False):
+    """(cell, the periods that its all-years figure adds). A period's amount is one bit, so a sum names its parts."""
+    so_far = batches[: number + 1]
+    if is_blind:
+        return [(key, range(number + 1)) for key in shown_in([case for batch in so_far for case in batch], overlaps)]
+    periods = []
+    for place, batch in enumerate(so_far):
+        shown = shown_in(batch, overlaps)
+        table = [{"key": key, "cases": 1, "amount": 2**place, "hidden": key not in shown} for key in range(4)]
+        periods.append({"all": None, "outside": None, "tables": {"reasons": table}})
+    sums = {key: cell[1] for key, cell in rows(combine(periods), "reasons").items() if cell}
+    return [(key, [place for place in range(BATCHES) if amount & 2**place]) for key, amount in sums.items()]
 
 
 def support(cases):
@@ -157,14 +137,11 @@ def leaks(batches, is_blind):
     for number, batch in enumerate(batches):
         for filer, (found,) in batch:
             atoms.setdefault((number, found), set()).add(filer)
-    reader, shown = Reader(atoms), frozenset()
+    reader = Reader(atoms)
     for number in range(BATCHES):
-        filled, hidden = hidden_in(batches, number, shown, is_blind)
-        so_far = {atom for atom in atoms if atom[0] <= number}
-        shown = frozenset(filled) - hidden
-        reader.reads(so_far)
-        for key in shown:
-            reader.reads({atom for atom in so_far if atom[1] == key})
+        reader.reads({atom for atom in atoms if atom[0] <= number})
+        for key, periods in published_sums(batches, number, is_blind):
+            reader.reads({(period, key) for period in periods})
     return [few for few in few_of(atoms) if reader.knows(few)]
 
 
@@ -182,16 +159,11 @@ def leaks_of_reasons(batches, is_blind):
         for filer, found in batch:
             for key in range(4):
                 filers.setdefault(key, {}).setdefault((number, key in found), set()).add(filer)
-    shown = frozenset()
     for number in range(BATCHES):
-        filled, hidden = hidden_in(batches, number, shown, is_blind, overlaps=True)
-        shown = frozenset(filled) - hidden
         for key, atoms in filers.items():
-            reader = readers.setdefault(key, Reader(atoms))
-            so_far = {atom for atom in atoms if atom[0] <= number}
-            reader.reads(so_far)
-            if key in shown:
-                reader.reads({atom for atom in so_far if atom[1]})
+            readers.setdefault(key, Reader(atoms)).reads({atom for atom in atoms if atom[0] <= number})
+        for key, periods in published_sums(batches, number, is_blind, overlaps=True):
+            readers[key].reads({(period, True) for period in periods})
     return [(key, few) for key, atoms in filers.items() for few in few_of(atoms) if readers[key].knows(few)]
 
 
@@ -209,5 +181,5 @@ def test_who_reads_all_publications_works_out_no_sum_that_fewer_than_three_moved
     tables = [batches_of(chance, pick) for _table in range(TABLES)]
 
     assert [table for table in tables if leaks_in(table, is_blind=False)] == []
-    # the control: who chooses what to hide without looking at the publication before gives cells away
+    # the control: suppressing the running total instead of each period gives cells away
     assert [table for table in tables if leaks_in(table, is_blind=True)] != []

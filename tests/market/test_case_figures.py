@@ -7,9 +7,8 @@ from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
 
 from market.cases.sums import figures_of
-from market.cases.suppression import NewCase, entering
 from market.models import CaseFigures, ProcurementCase
-from market.services.case_figures import publish_figures, publish_nightly
+from market.services.case_figures import publish_figures
 from tests.market import build_cases
 from tests.market.case_tables import OUTSIDE, rows, write
 
@@ -74,7 +73,8 @@ def test_what_stayed_here_is_not_told_apart_when_two_firms_reported_it(firms, br
 
     document = publish_figures(by=staff).document
 
-    assert (document["all"], "winners" in document["tables"]) == (None, False)
+    assert document["all"] is None
+    assert rows(document, "winners") == {"other_province": (10, 5500), "local": None}
     assert document["outside"] == {"cases": 10, "amount": 5500}
 
 
@@ -116,55 +116,10 @@ def test_one_more_case_waits_and_the_figures_stay(firms, branches, staff):
     with pytest.raises(ValidationError) as refused:
         publish_figures(by=staff)
 
-    assert (refused.value.code, CaseFigures.objects.get()) == ("held_back", first)
+    assert (refused.value.code, CaseFigures.objects.get()) == ("too_few", first)
     # the control: taken in by itself, the difference of the two publications would be its amount
     naive = figures_of(ProcurementCase.objects.filter(state="counted"))
     assert naive["outside"]["amount"] - first.document["outside"]["amount"] == 777
-
-
-def test_new_cases_enter_together_when_each_moved_figure_is_moved_by_three(firms, branches, staff):
-    write(firms, branches)
-    publish_figures(by=staff)
-    write(firms, branches, lines=[(filer, "software", 2, 10, ["surplus-cost"]) for filer in range(5)], local=())
-    lonely = build_cases.row(firm=firms[0], category=branches["network"], amount=5)
-
-    second = publish_figures(by=staff)
-
-    assert (second.number, second.added) == (2, 5)
-    assert second.document["outside"] == {"cases": 15, "amount": 10500}
-    assert rows(second.document, "categories")["software"] == (10, 6500)
-    lonely.refresh_from_db()
-    assert lonely.batch is None
-
-
-def new(pk, filer, *cells, buyer=None):
-    return NewCase(pk, filer, buyer or f"of {filer}", frozenset(cells))
-
-
-@pytest.mark.parametrize(
-    ("cases", "enter"),
-    [
-        ([new(place, "abc"[place % 3], "t") for place in range(5)], [0, 1, 2, 3, 4]),
-        ([new(place, "abc"[place % 3], "t") for place in range(4)], []),
-        ([new(place, "ab"[place % 2], "t") for place in range(6)], []),
-        ([new(place, "abc"[place % 3], "t", buyer="one") for place in range(6)], []),
-        ([*(new(place, "abc"[place % 3], "t", "x") for place in range(5)), new(5, "d", "t", "y")], [0, 1, 2, 3, 4]),
-        # the fifth holds y back, and without it only two filers move x
-        ([new(0, "a", "x"), new(1, "b", "x"), new(2, "c", "x", "y"), new(3, "a", "x"), new(4, "b", "x")], []),
-    ],
-)
-def test_who_enters(cases, enter):
-    assert [case.pk for case in entering(cases)] == enter
-
-
-def test_the_clock_tries_once_a_day(firms, branches):
-    assert publish_nightly() is None
-    write(firms, branches)
-
-    assert publish_nightly().made_by is None
-    write(firms, branches, lines=[(filer, "software", 2, 10, ["surplus-cost"]) for filer in range(5)], local=())
-    assert publish_nightly() is None
-    assert publish_figures(by=None).added == 5  # they could have entered, only not on the same day
 
 
 def test_a_publication_never_changes_and_names_nobody(firms, branches, staff):

@@ -1,4 +1,4 @@
-"""Once a year: the letter, the link that confirms with one button, the mark, the hiding, the return."""
+"""Once a year: the letter, the link that confirms with one button, and the mark."""
 
 import datetime as dt
 import re
@@ -12,16 +12,18 @@ from django.utils import timezone
 
 from accounts.links import Refusal
 from accounts.waiting import items_for
+from filing.data_checks import open_findings
 from filing.models import StateChange
 from members.confirmation_links import confirmation_token
 from members.directory import confirming
 from members.models import DirectoryEntry, Firm
 from members.services.confirmation import confirm_firm
+from members.services.directory import rebuild_directory
 from persian.jalali import today
 from post.models import Message
 from tests import build
+from tests.forms import submit_form
 from tests.members import build_firms
-from tests.members.test_directory_entry import counted
 
 pytestmark = pytest.mark.django_db
 YEAR = dt.timedelta(days=365)
@@ -210,45 +212,52 @@ def test_the_page_of_a_link_is_kept_by_nobody(client):
     assert '<meta name="robots" content="noindex">' in answer.text
 
 
-# The mark and the hiding ---------------------------------------------------------
-def test_a_term_that_ends_is_marked_then_hidden_then_back_after_confirming(monkeypatch):
-    firm, person = firm_until(0)
+def test_contact_without_account_can_confirm(client):
+    firm = build_firms.firm(confirmed_until=today(), contact_email="shop@example.org", language="en")
+    letters()
+    [letter] = letters()
+    assert letter.to == "shop@example.org"
 
-    def seen(number):
+    submit_form(client, link_in(letter), button="Yes, it is correct")
+
+    firm.refresh_from_db()
+    assert firm.confirmed_until == today() + YEAR
+
+
+def test_replaced_contact_cannot_confirm(client):
+    build_firms.firm(confirmed_until=today(), contact_email="shop@example.org")
+    [letter] = letters()
+    Firm.objects.update(contact_email="new@example.org")
+
+    assert client.post(link_in(letter)).status_code == 403
+
+
+# The mark ------------------------------------------------------------------------
+def test_unconfirmed_member_stays_listed(monkeypatch):
+    firm, person = firm_until(0)
+    for number, is_stale in ((0, False), (1, True), (181, True), (900, True)):
         on_day(monkeypatch, number)
         confirming.publish_what_expired()
-        return list(DirectoryEntry.objects.values_list("is_stale", flat=True))
-
-    assert [seen(number) for number in (0, 1, 180, 181)] == [[False], [True], [True], []]
-    assert counted() == {}
-    assert Firm.objects.filter(pk=firm.pk).exists()
+        assert DirectoryEntry.objects.get().is_stale == is_stale
+        assert rebuild_directory() == 1
 
     confirm_firm(firm=firm, by=person)
 
-    assert list(DirectoryEntry.objects.values_list("is_stale", flat=True)) == [False]
-    assert counted()[0, 0, "", ""] == 1
+    assert not DirectoryEntry.objects.get().is_stale
 
 
-def test_a_firm_whose_address_died_unnoticed_stays_until_staff_have_seen_to_it(monkeypatch, client, staff):
-    firm_until(0)
-    letters()
-    Message.objects.update(state="sent", sent_at=timezone.now())
-    on_day(monkeypatch, 50)
-    letters()  # this one is refused
-    Message.objects.filter(state="waiting").update(state="failed", last_error="550 no such user")
+def test_hidden_member_awaits_review(staff):
+    firm, _person = firm_until(-181)
+    build_firms.firm(confirmed_until=firm.confirmed_until, is_listed=False)
+    confirming.publish_what_expired()
+    assert rebuild_directory() == 0
+    [finding] = open_findings("members.unlisted")
+    assert firm.name in finding.problem
 
-    def is_listed(number):
-        on_day(monkeypatch, number)
-        confirming.publish_what_expired()
-        return DirectoryEntry.objects.exists()
+    confirm_firm(firm=firm, by=staff)
 
-    assert [is_listed(number) for number in (181, 400)] == [True, True]
-
-    client.force_login(staff)
-    failed = Message.objects.get(state="failed")
-    client.post(reverse("admin:post_message_changelist"), {"action": "close", "_selected_action": [failed.pk]})
-
-    assert not is_listed(400)
+    assert DirectoryEntry.objects.get().firm == firm
+    assert open_findings("members.unlisted") == []
 
 
 def test_a_run_without_anything_to_mark_takes_one_query(django_assert_num_queries, monkeypatch):

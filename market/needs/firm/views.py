@@ -235,7 +235,7 @@ def file_once(request, firm, need, form):
         if getattr(refusal, "code", None) == "changed":
             show_version(form, own_answer(need, firm))
         return False
-    messages.success(request, _("Your bid was saved. No one else can read it before the deadline."))
+    messages.success(request, _("Your bid was saved. It is sealed until the deadline."))
     return True
 
 

@@ -165,7 +165,7 @@ class AddendumForm(DeadlineForm):
 class WhyForm(forms.Form):
     why = NormalisedCharField(
         label=gettext_lazy("reason"),
-        help_text=gettext_lazy("Visible only to the firms that bid, not to the public."),
+        help_text=gettext_lazy("Visible only to the firms that bid and the secretariat, not to the public."),
         max_length=1000,
         widget=forms.Textarea(LINES),
     )
