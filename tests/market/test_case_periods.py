@@ -109,7 +109,7 @@ def test_incomplete_sums_have_no_share(client, firms, branches):
     write(firms, branches, local=[4], year=1404)
     publish_figures(by=None)
 
-    lines = {line[1]: line[2:] for line in csv.reader(client.get("/en/market/cases.csv").text.splitlines())}
+    lines = {line[1]: line[2:] for line in csv.reader(client.get("/en/market/cases/figures.csv").text.splitlines())}
     assert lines["from this province"] == ["4", "200", "", "", "yes"]
     assert lines["all counted purchases"] == ["24", "11200", "", "", "yes"]
     assert lines["from another province"] == ["20", "11000", "", "", ""]
@@ -129,7 +129,7 @@ def test_headline_falls_back_to_latest_period(client, firms, branches):
     assert purchases()["period"] == "2025/26"
     assert "/en/market/cases/?period=2" in client.get("/en/market/").text
     assert "Local firms won 2.7%" in client.get("/en/market/cases/?period=2").text
-    assert "all counted purchases,hidden" in client.get("/en/market/cases.csv?period=1").text
+    assert "all counted purchases,hidden" in client.get("/en/market/cases/figures.csv?period=1").text
     assert client.get("/en/market/cases/?period=3").status_code == 404
 
 

@@ -8,13 +8,14 @@ from accounts import roles
 from accounts.personal_data import pseudonymise_user
 from council import services
 from council.models import Institution, Seat, SeatElection
+from council.vacancies import vacant_seats
 from post.models import Message
 from tests import build
 from tests.accounts.addresses import change_email, sign_in
 from tests.conftest import group_key
 from tests.simulation.browser import RefusedError
 from tests.simulation.council.records import admin_url
-from tests.simulation.machine import action
+from tests.simulation.machine import action, invariant
 
 
 class PeopleActions:
@@ -65,7 +66,16 @@ class PeopleActions:
     def end_seat(self):
         self.require(self.sitting().count() > 4)
         seat = self.pick(self.sitting())
-        self.edit_seat(seat, valid_to=max(seat.valid_from, self.day_in(-15, 10)))
+        last_day = max(seat.valid_from, self.day_in(-15, 10))
+        self.edit_seat(seat, valid_to=last_day, is_abolished="on" if last_day.day % 3 == 0 else None)
+
+    @invariant(every=10)
+    def council_never_shrinks_unnoticed(self):
+        seats, vacant = Seat.objects.voting(), vacant_seats(self.today)
+        assert not [seat for seat in vacant if seat.is_abolished or seat.is_in_force(self.today)]
+        founders = seats.filter(valid_from=seats.earliest("valid_from").valid_from, is_abolished=False)
+        accounted = seats.in_force(self.today) | seats.filter(is_abolished=True)
+        assert accounted.count() + len(vacant) >= founders.count()
 
     @action(weight=1)
     def rename_seat(self):
