@@ -106,11 +106,20 @@ def awards(figures: Figures) -> Awards | None:
 
 
 def headline_period(document: Figures) -> tuple[Figures, int | None]:
-    """The figures for all years, or the latest period and its number if only that has a share won."""
-    periods = published_periods(document)
-    if awards(document) is None and awards(periods[-1]):
-        return periods[-1], len(periods)
+    """The figures for all years; if they have no share won, the latest whole period that has one, and its number."""
+    if awards(document) is None:
+        for place, period in reversed(list(enumerate(published_periods(document), 1))):
+            if "years" in period and awards(period):
+                return period, place
     return document, None
+
+
+def headline_name(document: Figures) -> str:
+    """Says why later periods are passed over, since their local share may well be lower."""
+    figures, place = headline_period(document)
+    if place is None or place == len(published_periods(document)):
+        return period_name(figures)
+    return _("%(period)s; too few local wins were reported to give a later share") % {"period": period_name(figures)}
 
 
 def period_name(figures: Figures) -> str:

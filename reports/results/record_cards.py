@@ -5,7 +5,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from core.charts.trends import ROOMY, Period, Series
-from market.cases.periods import awards, headline_period, period_name
+from market.cases.periods import awards, headline_name, headline_period
 from market.cases.public import newest
 from market.cases.sums import WINNERS
 from market.overview.purchases import locations
@@ -76,7 +76,7 @@ def purchases() -> dict[str, Any] | None:
     if publication is None:
         return None
     figures, place = headline_period(publication.document)
-    card = {"period": period_name(figures), "period_number": place, "is_sample": publication.is_sample}
+    card = {"period": headline_name(publication.document), "period_number": place, "is_sample": publication.is_sample}
     if won := awards(figures):
         text = _("Local firms won %(share)s of reported purchases, by value")
         rows = [
