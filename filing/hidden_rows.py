@@ -1,4 +1,4 @@
-"""Rows that staff may not list yet, such as audit entries and files that would show who submitted a sealed bid."""
+"""Rows that lists and exports omit: sealed ones for everybody, and traces of records that the reader cannot see."""
 
 from collections import defaultdict
 from collections.abc import Callable
@@ -8,6 +8,7 @@ from django.db.models import Q, QuerySet
 
 _conditions: dict[str, dict[str, Callable[[], Q]]] = defaultdict(dict)
 _blanks: dict[str, dict[str, Callable[[], Q]]] = defaultdict(dict)
+_traces: dict[str, set[tuple[Any, str, str]]] = defaultdict(set)
 
 
 def register(label: str, name: str, condition: Callable[[], Q]) -> None:
@@ -31,3 +32,22 @@ def blanked_columns(rows: QuerySet[Any]) -> dict[str, set[Any]]:
     """By column, the primary keys of the rows that are exported without it."""
     conditions = _blanks[rows.model._meta.label].items()
     return {column: set(rows.filter(condition()).values_list("pk", flat=True)) for column, condition in conditions}
+
+
+def register_private(model: Any, label: str = "", *, column: str = "pk", value: str = "pk") -> None:
+    """Show the rows of ``model`` only as its ``visible_to()`` does.
+
+    With ``label``: the rows of that model whose ``column`` holds the ``value`` of a record, such as its file.
+    """
+    _traces[label or model._meta.label].add((model, column, value))
+
+
+def readable_by(rows: QuerySet[Any], user: Any) -> QuerySet[Any]:
+    """Without sealed rows and the traces of private records."""
+    for model, column, value in _traces[rows.model._meta.label]:
+        closed = model.objects.exclude(pk__in=model.objects.visible_to(user).values("pk"))
+        condition = Q(**{f"{column}__in": closed.values(value)})
+        if column == "object_key":  # an audit key is unique only within its model
+            condition &= Q(model=model._meta.label_lower)
+        rows = rows.exclude(condition)
+    return exclude_sealed(rows)

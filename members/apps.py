@@ -11,15 +11,14 @@ class MembersConfig(AppConfig):
         from accounts import address_changes, personal_data, waiting
         from accounts.start import on_start
         from council import section_changes
-        from filing import access, data_checks, public_images
+        from filing import data_checks
         from members import erasing, personal_records
         from members.addresses import follow_address
-        from members.data_checks import CHECK
+        from members.data_checks import CHECK, UNLISTED
         from members.desk.returns import desk_panel
         from members.directory import confirming
         from members.exchange import firms, lists
         from members.merging.own_rules import register_rules
-        from members.models import FirmDocument
         from members.notices import returns
         from members.panels import desk_panels
         from members.queues import waiting_items
@@ -32,9 +31,7 @@ class MembersConfig(AppConfig):
         from members.start import firm_parts
         from post.tasks import clock
 
-        access.register("firm documents", lambda user: FirmDocument.objects.visible_to(user).values("file_id"))
-        public_images.register("directory", lambda: self.get_model("DirectoryEntry").objects.values("logo_id"))
-        access.register("exports of lists", exports.files_visible_to)
+        self.register_files()
         clock.register(gettext_noop("expired profiles"), confirming.publish_what_expired)
         clock.register(gettext_noop("confirmation of profiles"), confirming.ask_for_confirmations)
         clock.register(gettext_noop("registration drafts"), forget_drafts)
@@ -55,6 +52,18 @@ class MembersConfig(AppConfig):
         on_start.register(10, firm_parts)
         desk_panels.register(22, desk_panel)
         data_checks.register(CHECK)
+        data_checks.register(UNLISTED)
         personal_records.register(erasing.producer_records)
         register_rules()
         register_parts()
+
+    def register_files(self):
+        from filing import access, hidden_rows, public_images
+        from members.models import DirectoryEntry, FirmDocument
+        from members.services import exports
+
+        access.register("firm documents", lambda user: FirmDocument.objects.visible_to(user).values("file_id"))
+        access.register("exports of lists", exports.files_visible_to)
+        hidden_rows.register_private(FirmDocument)
+        hidden_rows.register_private(FirmDocument, "filing.StoredFile", value="file")
+        public_images.register("directory", lambda: DirectoryEntry.objects.values("logo_id"))

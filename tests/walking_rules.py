@@ -7,6 +7,7 @@ import re
 WALKERS = {"anonymous": 3, "firm_a": 2, "council_member": 1, "supervisor": 1, "staff": 2, "administrator": 1}
 # Why no link leads there.
 BY_LETTER = {
+    "accounts:digest_stop",
     "accounts:invitation",
     "council:answer",
     "council:ballot_answer",

@@ -14,7 +14,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from filing.content import pieces
-from filing.hidden_rows import blanked_columns, exclude_sealed
+from filing.hidden_rows import blanked_columns, exclude_sealed, readable_by
 from persian.jalali import format_day
 from post import kinds
 
@@ -41,7 +41,10 @@ PRIVATE = {
     "members.VerdictBallot",
     "trainings.Application",
     "trainings.ApplicationReply",
+    "trainings.CourseFeedback",  # promised to be anonymous, and a row names its enrolment
 }
+# Only for whoever may read survey responses in the admin.
+SURVEY_ANSWERS = {"members.FirmReturn", "members.HistoricalFirmReturn", "members.PublishedReturn"}
 KNOWN = {"post.Message": {"secret_until"}}  # a time; the codes themselves are left out, see ``rows_of``
 
 
@@ -69,10 +72,12 @@ def is_secret(name):
     return any(part in name for part in SECRET_NAMES)
 
 
-def rows_of(model):
+def rows_of(model, user):
     """The rows by key, as no manager of the model hides any; what is sealed is left out whole, with its files."""
-    rows = exclude_sealed(QuerySet(model).order_by("pk"))
+    rows = readable_by(QuerySet(model).order_by("pk"), user)
     if model._meta.label in PRIVATE:
+        return rows.none()
+    if model._meta.label in SURVEY_ANSWERS and not user.has_perm("members.view_firmreturn"):
         return rows.none()
     if model._meta.label == "post.Message":
         rows = rows.filter(kind_name__in=kinds.readable_names())
@@ -124,12 +129,12 @@ class Pack:
         self.sums.append(f"{total.hexdigest()}  {name}\n")
 
 
-def table_lines(model, count):
+def table_lines(model, user, count):
     """The table as JSON lines, some thousand at a time; ``count(n)`` hears how many rows were written."""
     names = columns_of(model)
     blanks = blanked_columns(QuerySet(model))
     piece = []
-    for row in rows_of(model).values(*names).iterator(chunk_size=AT_A_TIME):
+    for row in rows_of(model, user).values(*names).iterator(chunk_size=AT_A_TIME):
         row.update({name: "" for name, keys in blanks.items() if row[model._meta.pk.attname] in keys})
         piece.append(json.dumps(row, cls=ExactEncoder, ensure_ascii=False))
         if len(piece) == AT_A_TIME:
@@ -188,6 +193,10 @@ def lines(day, address, rows, files, missing):
         ),
         _("Also excluded: sealed or withdrawn bids, idea scores while scoring is incomplete, and idea tracking codes."),
         _("Private messages, enquiries to firms and job applications are excluded. They are included in backups."),
+        _(
+            "Survey responses, firms’ documents and reported purchases are included only if the person who creates the "
+            "export can read them in the admin. Individual course feedback is never included."
+        ),
         _(
             "The portal stayed in use while the tables were exported one by one. For a snapshot of a single moment, "
             "make a backup."

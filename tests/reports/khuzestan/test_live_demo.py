@@ -28,6 +28,7 @@ from editions.models import YearEdition
 from editions.services import publish_closing_report
 from filing import data_checks
 from handover.models import Duty
+from market.cases.public import newest
 from market.models import Finding
 from members.models import Firm, ReturnRound
 from ops.demo import loading
@@ -83,6 +84,11 @@ def test_nine_plans_run_and_two_of_them_are_late():
     statuses = Counter(plan.status.value for plan in figures(1405).plans)
 
     assert (statuses["on_track"], statuses["at_risk"] + statuses["behind"]) == (7, 2)
+
+
+def test_finished_years_of_purchases_are_published(client):
+    assert [period["years"] for period in newest().document["periods"]] == [[1403, 1403], [1404, 1404]]
+    assert 'id="outflow"' in client.get("/market/").text
 
 
 def test_plans_continue_with_their_findings_and_photos(client):
