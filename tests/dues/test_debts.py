@@ -194,7 +194,9 @@ def test_erasure_hides_reasons(staff, is_learner):
     def mentions():
         pages = [account_page(staff, subject), open_page(staff, "dues:receipt", payment.pk)]
         pages.append(open_page(staff, "admin:dues_export", kind="payments"))
-        tables = [b"".join(table_lines(model, int)).decode() for model in (Payment, Reversal)]
+        tables = [
+            b"".join(table_lines(model, build.user(is_superuser=True), int)).decode() for model in (Payment, Reversal)
+        ]
         return {"Sara" in text for text in (*tables, *(page.text for page in pages))}
 
     assert mentions() == {True}

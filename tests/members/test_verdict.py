@@ -131,7 +131,7 @@ def test_the_export_of_the_portal_holds_no_answer_that_waits_to_be_counted():
     answer("disagree")
 
     assert VerdictBallot.objects.get().pending == {"heard": "disagree"}
-    assert list(table_lines(VerdictBallot, lambda _rows: None)) == []
+    assert list(table_lines(VerdictBallot, build.user(is_superuser=True), lambda _rows: None)) == []
 
 
 def enter_survey(staff, firm, people="12"):
