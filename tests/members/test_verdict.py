@@ -10,6 +10,7 @@ from members.services.merging import merge_firms
 from members.services.returns import close_round
 from members.services.verdict import count_verdict, record_verdict
 from members.verdict import Tally, verdict_of
+from tests import build
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of, edit, messages_of, url
 
