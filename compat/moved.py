@@ -178,6 +178,7 @@ ATTRIBUTES = {
     "market.notices.needs.reader_of": "market.notices.released.reader_of",
     "market.notices.needs.with_people": "market.notices.released.with_people",
     "members.desk.forms.dress": "compat.first_release.dress",
+    "market.services.case_figures.LEAST_ADDED": "members.suppression.LEAST_TOTAL",
     "members.directory.searching.holds": "search.words.holds",
     "members.exchange.sheets.read_rows": "compat.first_release.read_rows",
     "reports.pages.charts.SIDE": "compat.curve.SIDE",
