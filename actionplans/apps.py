@@ -43,6 +43,7 @@ class ActionplansConfig(AppConfig):
         clock.register(gettext_noop("visits"), visits.remind_of_visits)
 
     def register_decisions(self):
+        # Part of ready(): these modules need the models to be loaded.
         from actionplans import kinds
         from actionplans import subjects as linked
         from actionplans.dependents import refuse_dependents

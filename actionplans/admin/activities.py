@@ -63,6 +63,6 @@ class IndicatorAdmin(PlanRowAdmin):
     list_display = ["title", "plan", "level", "unit", "shown_target"]
     list_filter = [program_year_filter("plan__year"), "level"]
     list_select_related = ["plan__year"]
-    search_fields = ["title", "title_en", "responsible"]
+    search_fields = ["title", "title_en"]
 
     shown_target = column(_("target"), "target", number)

@@ -19,6 +19,7 @@ from persian.wording import pgettext_lazy
 from spreadsheets.importing.money import MONEY_UNIT
 from spreadsheets.reading.columns import Column, head_key
 from spreadsheets.reading.sheets import Kind
+from spreadsheets.reading.table import Table
 
 PLAN = {
     "year": Column("year", _("Year"), ("سال برنامه", "سال اجرا")),
@@ -208,6 +209,18 @@ def columns_of(*groups: dict[str, Column], required: tuple[str, ...], **others: 
     )
 
 
+def refine_projects(table: Table, names: list[str | None]) -> list[str | None]:
+    """In a list of dated plans, each its own activity, an indicator says when it is done."""
+    refined = refine_columns(table, names)
+    if {"start", "finish", "period", *SCHEDULE}.isdisjoint(names):
+        return refined
+    as_rows = list(map(ROWS.matcher({}).named, table.heads))
+    if "target" in as_rows or "activity" in as_rows:
+        return refined
+    pairs = zip(refined, as_rows, strict=True)
+    return ["done_when" if name is None and other == "indicator" else name for name, other in pairs]
+
+
 TITLES, NUMBERS = ("عنوان", "نام", "شرح", "Title", "Name"), ("شماره", "کد", "Number")
 PLAN_WEIGHTS = ("وزن", "ضریب", "درصد وزنی", "سهم", "Weight")
 ROWS = Kind(
@@ -279,6 +292,6 @@ PROJECTS = Kind(  # plans with dates of their own, and no activities
         money_unit=("واحد",),
     ),
     subject="plans",
-    refine=refine_columns,
+    refine=refine_projects,
 )  # fmt: skip
 KINDS = (PLANS, ROWS, OUTLINE, ACTIVITIES, INDICATORS, PAYERS, PROJECTS)

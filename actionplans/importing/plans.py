@@ -1,12 +1,13 @@
 """Collect the rows of all sheets into draft plans."""
 
+import re
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
 from django.utils.translation import gettext as _
 
-from actionplans.importing.columns import MONTH_COLUMNS
+from actionplans.importing.columns import MONTH_COLUMNS, PROJECTS
 from actionplans.importing.dates import DATE_COLUMNS, row_period
 from actionplans.importing.quantities import figure_in, unit_around
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_stated_year
@@ -14,6 +15,7 @@ from actionplans.importing.words import Words
 from actionplans.importing.years import lines_in_year
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
+from persian.text import plain
 from spreadsheets.importing.money import MONEY_UNIT, Amounts
 from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Answers, Checked, Missing
@@ -24,6 +26,7 @@ from spreadsheets.reading.sheets import Sheet
 
 OF_ACTIVITY = ("weight", "start", "finish")
 PLAUSIBLE = 100_000  # rials; a smaller budget was probably meant in a larger unit
+RANGE = re.compile(r"\d[\d,.]*[%٪]? ?[-–—] ?\d[\d,.]* ?[%٪]?")
 ANY_UNIT = "indicator_unit"  # the answer for indicators without a unit
 
 
@@ -116,15 +119,14 @@ class PlansOfFile:
             line.refuse("indicator", _("Specify which indicator this figure belongs to."))
 
     def add_sole_activity(self, plan: ReadPlan) -> None:
-        """A plan that is a single row with dates is its own activity."""
+        """A plan that is a single row with dates, or in a list of such plans, is its own activity."""
         line = plan.line
         if plan.activities or not plan.title or sum(one.sheet is line.sheet for one in plan.own_lines) > 1:
             return
-        if any(map(line.has, (*DATE_COLUMNS, *MONTH_COLUMNS))):
-            activity = self.activity(line)
-            activity.title, activity.weight = plan.title, None
-            plan.activities.append((line, activity))
-            line.warn(_("The plan has dates but no activities, so it gets one activity with the same title."))
+        columns = line.cells.keys() & {*DATE_COLUMNS, *MONTH_COLUMNS}
+        if any(map(line.has, columns)) or (columns and line.sheet.kind == PROJECTS.name):
+            plan.activities.append((line, self.activity(line, title=plan.title, weight=None)))
+            line.warn(_("The plan has no activities, so it gets one activity with the same title."))
 
     def add_weight(self, line: Line, plan: ReadPlan, name: str) -> None:
         weight = self.weight(line, name, "plan_weight")
@@ -159,7 +161,7 @@ class PlansOfFile:
         if line.has("partners"):
             plan.partners = list(dict.fromkeys([*plan.partners, *self.words.institutions.several(line, "partners")]))
 
-    def activity(self, line: Line) -> Activity:
+    def activity(self, line: Line, **overrides: Any) -> Activity:
         line.refuse_merged("weight")
         start, finish = row_period(line, self.year)
         values: dict[str, Any] = {
@@ -172,7 +174,7 @@ class PlansOfFile:
             "done_when": line.text("done_when", one_line=False),
             "responsible": line.text("responsible"),
         }
-        return Activity(**values)
+        return Activity(**values | overrides)
 
     def indicator(self, line: Line) -> Indicator:
         values = {"level": self.words.level(line), "direction": self.words.direction(line)}
@@ -201,8 +203,10 @@ class PlansOfFile:
 
 
 def has_numeric_target(line: Line) -> bool:
-    """A mistyped number counts too, so that it is refused and not taken for words."""
+    """A mistyped number counts too, so that it is refused and not taken for words. A range does not."""
     quiet = line.quiet()
+    if RANGE.fullmatch(plain(quiet.text("target"))):
+        return False
     return line.has("target") and (quiet.quantity("target")[0] is not None or not LETTER.search(quiet.text("target")))
 
 

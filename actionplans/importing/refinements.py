@@ -16,7 +16,7 @@ WEIGHTS = ("weight", "plan_weight")
 def refine_columns(table: Table, names: list[str | None]) -> list[str | None]:
     refined = list(names)
     for place, (head, name) in enumerate(zip(table.heads, names, strict=True)):
-        if name in (None, PASSED) or table.columns.is_own(head):
+        if name in (None, PASSED) or (table.columns.is_own(head) and head_key(head) != "lead"):  # also an everyday word
             continue
         if name in WEIGHTS and is_other_percentage(table, head):
             refined[place] = None

@@ -81,9 +81,13 @@ def propose_budgets(*, decision, plans, by):
 
 
 def save_proposal(proposal, by):
-    """Save it with a historical record that names the author, also outside a request."""
-    vars(proposal).update(_history_user=by, _history_date=clock.now())
+    """Save it with a historical record that names the author, also outside a request.
+
+    The record carries the plan's key, which still tells the year once the plan or the year is deleted.
+    """
+    vars(proposal).update(_history_user=by, _history_date=clock.now(), _change_reason=proposal.plan.key)
     proposal.save()
+    del vars(proposal)["_change_reason"]
 
 
 @transaction.atomic

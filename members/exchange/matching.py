@@ -1,5 +1,6 @@
 """Adapts a file of firms to the import wizard: what is known about the file, and the answers given."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -10,9 +11,9 @@ from members.exchange.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, FirmColum
 from members.models import ImportJob
 from members.services.imports import answer_import
 from persian.numbers import number
-from spreadsheets.importing.answers import LEAVE_OUT_REST, take_answers
+from spreadsheets.importing.answers import LEAVE_OUT_REST, VALUE, take_answers
 from spreadsheets.importing.findings import Findings
-from spreadsheets.importing.matching import take_matches
+from spreadsheets.importing.matching import keep_posted, take_matches
 from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unknown
 from spreadsheets.importing.wizard import shown
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
@@ -23,8 +24,8 @@ State = ImportJob.State
 MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can be
 
 
-def shown_job(job: ImportJob) -> dict[str, Any]:
-    """The context of ``admin/filing/import.html`` for the job's current state."""
+def shown_job(job: ImportJob, refused: QueryDict | None = None) -> dict[str, Any]:
+    """The context of ``admin/filing/import.html`` for the job's current state. ``refused``: answers to show again."""
     findings, is_matching = job.findings or {}, job.state == State.MATCHING
     checked = None
     if job.state == State.REFUSED:
@@ -34,13 +35,28 @@ def shown_job(job: ImportJob) -> dict[str, Any]:
     elif job.state in (State.READY, State.DONE):
         checked = previewed(job)
     columns = [column for name, column in MATCHED.items() if name not in GIVEN_ONLY]
-    return shown(checked, columns, sheets_of(findings), is_matching=is_matching) | {
+    sheets = sheets_of(findings)
+    if refused and checked:
+        keep_posted(refused, sheets)
+        keep_answers(refused, checked, findings.get("questions", {}))
+    return shown(checked, columns, sheets, is_matching=is_matching) | {
         "first_questions": "admin/members/import_firms.html",
         "questions": findings.get("questions", {}) if is_matching else {},
         "is_written": job.state == State.DONE,
         "unread": findings.get("unread", []),
         "left": max(job.total - len(job.preview), 0) if job.preview else 0,
     }
+
+
+def keep_answers(posted: QueryDict, checked: Checked, questions: dict[str, Any]) -> None:
+    checked.missing = [replace(one, said=posted.get(VALUE + one.name, one.said)) for one in checked.missing]
+    for place, unknown in enumerate(checked.unknown.values()):
+        unknown.proposed = posted.get(f"meaning-{place}")
+    questions["all_alike"] = posted.get("alike-*")
+    for row in questions.get("alike", []):
+        row["answer"] = posted.get(f"alike-{row.get('key', row['row'])}")
+    if questions.get("zeros"):
+        questions["zeros"]["answer"] = posted.get("digits")
 
 
 def sheets_of(findings: dict[str, Any]) -> list[dict[str, Any]]:

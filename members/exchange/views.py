@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from core.admin.pages import for_who_may, framed
+from core.admin.pages import REFUSED, for_who_may, framed
 from filing.idempotency import claim
 from members.exchange.columns import COLUMNS
 from members.exchange.matching import answer, shown_job
@@ -73,9 +73,12 @@ def import_job(request, pk):
     undo = UndoFirms(str(job.pk))
     if "undo" in request.GET:
         return undo_page(request, undo, TEMPLATE, frame(request, title=_("Firm import"), job=job))
+    refused = None
     if request.method == "POST":
-        take(request, job)
-        return redirect("admin:members_importjob_change", job.pk)
+        if take(request, job) or request.POST.get("act") != "answer" or job.state != State.MATCHING:
+            return redirect("admin:members_importjob_change", job.pk)
+        job.refresh_from_db()
+        refused = request.POST
     waiting = imported_by(job).count() if job.state == State.DONE else 0
     decides = job.state == State.DONE and request.user.has_perm("members.approve_firm")
     context = frame(
@@ -88,10 +91,10 @@ def import_job(request, pk):
         channels=Channel.choices if asks_for_consent(job) else [],
         invitable=invitable(job).count() if decides else 0,
         states=State,
-        **shown_job(job),
+        **shown_job(job, refused),
         **(sending(FileForm()) if job.state == State.REFUSED else {}),
     )
-    return page_of(render(request, TEMPLATE, context), job)
+    return page_of(render(request, TEMPLATE, context, status=REFUSED if refused else 200), job)
 
 
 def asks_for_consent(job):
@@ -131,7 +134,7 @@ def invite(request, job, end):
 
 
 def take(request, job):
-    """Run the chosen act; a refusal is shown on the job's page."""
+    """Run the chosen act and return whether it succeeded; a refusal is shown on the job's page."""
     act = request.POST.get("act")
     try:
         if act == "write":
@@ -155,3 +158,5 @@ def take(request, job):
             raise ValidationError(_("Choose an action."))
     except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
+        return False
+    return True

@@ -129,3 +129,32 @@ def test_word_file_gets_advice(desk):
 
     for name in ("plans.docx", "renamed.xlsx"):
         assert "paste it into a spreadsheet" in Wizard(desk, "plans", content.getvalue(), name).text()
+
+
+def test_members_keep_refused_answers(desk):
+    Wizard(desk, "firms", [["Empresa", "Codi"], ["Karun", "10380284790"]])
+    answers = {"column-0-0": "name", "column-0-1": "name", "value-city": "Ahvaz"}
+    page = desk.post(f"/en/admin/members/importjob/{ImportJob.objects.get().pk}/change/", answers | {"act": "answer"})
+
+    assert "Two columns cannot" in page.text
+    assert page.text.count('value="name" selected') == 2
+    assert 'value="Ahvaz"' in page.text
+
+
+def test_range_as_target_is_done_when(desk):
+    Wizard(desk, "plans", [["Plan", "Activity", "KPI", "Target"], ["Market", "Fair", "Firms", "10-15"]]).accept()
+
+    assert Activity.objects.get(title="Fair").done_when == "Firms: 10-15"
+
+
+def test_each_project_becomes_an_activity(desk):
+    Wizard(desk, "plans", [["Project", "Period", "KPI"], ["Lab", "Mehr", "Opened"], ["Site", None, "Online"]]).accept()
+
+    assert Activity.objects.get(title="Lab").done_when == "Opened"
+    assert Activity.objects.get(title="Site").done_when == "Online"
+
+
+def test_varying_lead_is_responsible(desk):
+    Wizard(desk, "plans", [["Plan", "Activity", "Lead"], ["Market", "Fair", "HR"], ["Market", "Guide", "IT"]]).accept()
+
+    assert Activity.objects.get(title="Guide").responsible == "IT"

@@ -133,7 +133,10 @@ def test_long_and_repeated_titles_are_whole(desk):
 def test_dated_plan_is_its_own_activity(desk):
     wizard = upload(desk, "Project|Weight|Period", "Fair|70|Mehr", "Lab|30|")
 
-    assert wizard.accept() == [("Fair", "Fair", 100, "1404/07/01", "1404/07/30")]
+    assert wizard.accept() == [
+        ("Fair", "Fair", 100, "1404/07/01", "1404/07/30"),
+        ("Lab", "Lab", 100, "1404/01/01", "1404/12/29"),
+    ]
     assert drafts() == [("Fair", 70), ("Lab", 30)]
 
 
