@@ -58,6 +58,7 @@ class MembersConfig(AppConfig):
         register_parts()
 
     def register_files(self):
+        # Part of ready(): these modules need the models to be loaded.
         from filing import access, hidden_rows, public_images
         from members.models import DirectoryEntry, FirmDocument
         from members.services import exports

@@ -16,8 +16,14 @@ from actionplans.services.year_rows import held_year
 from actionplans.services.years import approve_year, start_year
 from core import cluster_settings
 from core.governance import gettext as _
-from council.models import Cluster, Decision, Meeting, ProgramYear
-from council.services.paper_decisions import PERMISSION, Paper, record_paper_decision
+from council.models import Cluster, Decision, ProgramYear
+from council.services.paper_decisions import (
+    PERMISSION,
+    Paper,
+    convened_meetings,
+    reached_council,
+    record_paper_decision,
+)
 from persian.digits import localised
 from persian.jalali import format_day, year_bounds
 
@@ -41,18 +47,18 @@ def may_record_for(year: ProgramYear, user: User) -> bool:
 
 
 def was_put_to_council(year: ProgramYear) -> bool:
-    """Deleting the plan or its proposal changes nothing, unless the proposal never left a draft agenda."""
+    """Deleting the year, plan or proposal changes nothing, unless the proposal never left a draft agenda."""
     if PlanProposal.objects.filter(plan__year=year, decision__paper_minutes=None).exists():
         return True
     former_plans = ActionPlan.history.filter(year_id=year.pk, is_sample=False).values("id")
-    former = PlanProposal.history.filter(Q(plan_id__in=year.plans.values("pk")) | Q(plan_id__in=former_plans))
-    keys = set(former.values_list("decision_id", flat=True))
-    convened = Meeting.history.filter(state__in=[Meeting.State.CALLED, *Meeting.AFTER], source=None, is_sample=False)
-    decisions = Decision.objects.filter(pk__in=keys)
-    if decisions.filter(Q(ballot__isnull=False) | Q(agenda_item__meeting__in=convened.values("id"))).exists():
+    named = PlanProposal.history.filter(history_change_reason__startswith=f"{year.key}/").values("plan_id")
+    of_year = Q(plan_id__in=year.plans.values("pk")) | Q(plan_id__in=former_plans) | Q(plan_id__in=named)
+    keys = set(PlanProposal.history.filter(of_year).values_list("decision_id", flat=True))
+    if reached_council(keys):
         return True
     # A deleted decision leaves no trace of its meeting, so any meeting that could have approved the plans counts.
-    return decisions.count() < len(keys) and convened.filter(held_on__lte=year.end).exists()
+    has_deleted = Decision.objects.filter(pk__in=keys).count() < len(keys)
+    return has_deleted and convened_meetings().filter(held_on__lte=year.end).exists()
 
 
 def fingerprint(year: ProgramYear) -> str:

@@ -12,7 +12,7 @@ from council.admin.base import CouncilAdmin
 from council.admin.governance_names import governance_names
 from council.models import Cluster, Meeting, ProgramYear, Section, Source, Statement
 from council.services.brand import record_brand
-from council.services.programme import align_years, is_stage_final, surplus_years
+from council.services.programme import align_years, has_council_decided, is_stage_final, surplus_years
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.public_images import image_field, store_image
 from persian.digits import localised, to_latin
@@ -45,6 +45,13 @@ class ClusterForm(forms.ModelForm):
     @property
     def moves_years(self):
         return bool({"stage", "first_year"} & set(self.changed_data))
+
+    def clean_stage(self):
+        """A portal from an earlier release was never asked, and its late answer must not replace a vote."""
+        stage = self.cleaned_data["stage"]
+        if stage == Cluster.Stage.HANDED_OVER and has_council_decided():
+            raise forms.ValidationError(_("Decisions are already taken in this portal. Put the handover to a vote."))
+        return stage
 
     def clean(self):
         cleaned = super().clean()

@@ -5,23 +5,25 @@ adopted in one transaction, so nothing but what the caller links can ever be att
 """
 
 import datetime as dt
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
+from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.utils import translation
 from django.utils.translation import gettext as _
 
 from accounts import roles
 from accounts.models import User
 from council import effects
-from council.models import Cluster, Decision, Meeting, PaperMinutes, ProgramYear
+from council.models import AgendaItem, Cluster, Decision, Meeting, PaperMinutes, ProgramYear
 from council.services.decisions import freeze
 from council.services.tabling import add_proposal
 from council.subjects.values import LANGUAGES, in_both_languages
-from filing.models import StoredFile
+from filing.models import StateChange, StoredFile
 from filing.services import record_change
 from filing.uploads import store_file
 from persian.digits import to_latin
@@ -73,6 +75,24 @@ def require_before_setup(day: dt.date) -> None:
     if set_up_on is None or day >= set_up_on:
         text = _("The date must be before the portal was set up, on %(day)s. Record a later decision in its meeting.")
         raise ValidationError({"decided_on": text % {"day": format_day(set_up_on)}})
+
+
+def convened_meetings() -> QuerySet[Any]:
+    """The historical records of meetings that were called or held in the portal."""
+    records: QuerySet[Any] = Meeting.history.filter(source=None, is_sample=False)
+    return records.filter(state__in=[Meeting.State.CALLED, *Meeting.AFTER])
+
+
+def reached_council(decision_ids: Collection[int]) -> bool:
+    """Whether one of these proposals was on a ballot or a called meeting's agenda, even if it has moved since."""
+    items = AgendaItem.objects.filter(meeting__in=convened_meetings().values("id"))
+    sent = Q(ballot__isnull=False) | Q(agenda_item__in=items) | Q(agenda_item__thread__in=items.values("thread"))
+    turned_down = StateChange.objects.filter(  # the audit log outlasts a deleted proposal
+        model=Decision._meta.label_lower,
+        object_key__in=[Decision(pk=pk).key for pk in decision_ids],
+        new__in=[Decision.State.REJECTED, Decision.State.DEFERRED],
+    )
+    return Decision.objects.filter(sent, pk__in=decision_ids).exists() or turned_down.exists()
 
 
 def store_scan(upload: UploadedFile, by: User) -> StoredFile:

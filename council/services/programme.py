@@ -38,8 +38,11 @@ def add_year(year: ProgramYear, *, by: User) -> ProgramYear:
 
 def is_stage_final(cluster: Cluster) -> bool:
     """The answer can be corrected until the handover is recorded or the council decides something in the portal."""
-    decided = Decision.objects.filter(snapshot__isnull=False, paper_minutes=None, is_sample=False)
-    return bool(cluster.handed_over_on or (cluster.stage and decided.exists()))
+    return bool(cluster.handed_over_on or (cluster.stage and has_council_decided()))
+
+
+def has_council_decided() -> bool:
+    return Decision.objects.filter(snapshot__isnull=False, paper_minutes=None, is_sample=False).exists()
 
 
 def is_used(year: ProgramYear) -> bool:

@@ -6,7 +6,7 @@ from django.db import transaction
 from accounts.models import User
 from core.governance import gettext as _
 from council.models import Cluster, Decision, ProgramYear
-from council.services.paper_decisions import Paper, record_paper_decision
+from council.services.paper_decisions import Paper, reached_council, record_paper_decision
 from council.services.programme import add_year
 from filing.models import StateChange
 from handover.models import HandoverClosing
@@ -26,11 +26,11 @@ def obstacle(cluster: Cluster) -> str:
 
 
 def was_put_to_council() -> bool:
-    """The audit log remembers a sign-off that was taken off its proposal after the council turned it down."""
-    entries = StateChange.objects.filter(model=HandoverClosing._meta.label_lower)
-    refused = Decision.objects.filter(state__in=[Decision.State.REJECTED, Decision.State.DEFERRED])
-    keys = [HandoverClosing(decision=decision).key for decision in refused]
-    return HandoverClosing.objects.exists() or entries.filter(object_key__in=keys).exists()
+    """The audit log remembers a sign-off that was taken off its proposal."""
+    prefix = "closing/proposal/"
+    entries = StateChange.objects.filter(model=HandoverClosing._meta.label_lower, object_key__startswith=prefix)
+    ids = {int(key.removeprefix(prefix)) for key in entries.values_list("object_key", flat=True)}
+    return HandoverClosing.objects.exists() or reached_council(ids)
 
 
 @transaction.atomic

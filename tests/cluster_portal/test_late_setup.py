@@ -61,12 +61,24 @@ def test_contradictions_are_refused(staff_client, case):
             assert years() == {1401: 1}
 
 
-def test_setup_facts_become_final(staff_client):
-    build.cluster(stage="running")
+def decide_in_portal():
     build.rule()
     decision = build.decision(by_consensus=True)
     build.attendance(decision.agenda_item.meeting, build.seat())
     adopt_decision(decision=decision, by=None)
+
+
+def test_upgraded_portal_declares_no_handover(staff_client):
+    decide_in_portal()
+    assert submit_form(staff_client, profile(), {"stage": "handed_over"}).errors
+
+    submit_form(staff_client, profile(), {"stage": "running"})
+    assert Cluster.objects.get().stage == "running"
+
+
+def test_setup_facts_become_final(staff_client):
+    build.cluster(stage="running")
+    decide_in_portal()
     fields = staff_client.get(profile()).context["adminform"].form.fields
     assert "stage" not in fields
     assert "set_up_on" not in fields

@@ -14,13 +14,16 @@ from actionplans.services.earlier_approval import obstacle, record_earlier_appro
 from actionplans.services.opening import open_year
 from council.models import Cluster, Decision, Meeting, ProgramYear
 from council.services import revoke_decision
+from council.services.moving import move_to_meeting
 from council.services.paper_decisions import Paper
+from filing.models import ImportBatch
 from handover.services import earlier_handover, propose_closing, withdraw_closing
 from handover.services.earlier_handover import record_earlier_handover
 from persian.jalali import today
 from post.models import Message
 from reports import following
 from tests import build
+from tests.filing.sending import go_on, send
 from tests.forms import submit_form
 from tests.world import PDF
 
@@ -249,3 +252,49 @@ def test_rejected_handover_stays_rejected(staff):
     withdraw_closing(decision=Decision.objects.get(), by=staff)
     with pytest.raises(ValidationError, match="put to the council"):
         record_earlier_handover(paper=paper(), by=staff)
+
+
+def propose_and_withdraw(plan, staff):
+    [proposal] = services.propose_plans(decision=build.decision(), plans=[plan], by=staff)
+    services.withdraw_proposal(proposal=proposal, by=staff)
+
+
+def test_undone_import_stays_with_council(staff, desk):
+    year, url = build.year(state="planning"), reverse("admin:actionplans_import", args=[1403])
+    go_on(desk, send(desk, url, b"Plan,Activity\nMarket,Fair\n", "plans.csv"))
+    propose_and_withdraw(year.plans.get(), staff)
+
+    submit_form(desk, f"{url}?undo={ImportBatch.objects.get().pk}", {"reason": "Wrong file"})
+    assert not year.plans.exists()
+    assert "put to the council" in obstacle(year)
+
+
+def test_reopened_year_stays_with_council(staff, staff_client):
+    plan = build.plan(year=build.year(1402, state="planning"))
+    build.activity(plan, start=plan.year.start, finish=plan.year.end)
+    propose_and_withdraw(plan, staff)
+    plan.activities.all().delete()
+    plan.delete()
+
+    staff_client.post(reverse("admin:council_programyear_delete", args=[plan.year_id]), {"post": "yes"})
+    assert "put to the council" in obstacle(open_year(by=staff, expected=1402))
+    assert not obstacle(open_year(by=staff, expected=1401))
+
+
+def test_moved_proposal_stays_with_council(plan, staff):
+    proposed = build.decision()
+    services.propose_plans(decision=proposed, plans=[plan], by=staff)
+    move_to_meeting(item=proposed.agenda_item, meeting=build.meeting(state="draft"), by=staff)
+
+    services.withdraw_proposal(proposal=plan.proposals.get(), by=staff)
+    assert "put to the council" in obstacle(plan.year)
+
+
+@pytest.mark.parametrize(("state", "is_refused"), [("draft", False), ("called", True)])
+def test_withdrawn_handover(staff, state, is_refused):
+    build.cluster(stage="handed_over")
+    proposed = build.decision(build.agenda_item(build.meeting(state=state)))
+    propose_closing(decision=proposed, by=staff)
+
+    withdraw_closing(decision=proposed, by=staff)
+    assert bool(earlier_handover.obstacle(Cluster.objects.get())) == is_refused
