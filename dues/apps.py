@@ -13,7 +13,7 @@ class DuesConfig(AppConfig):
         from council.panels import fee_panels
         from dues import erasing, merging, notifications, panels, services
         from dues.account import amounts_owed
-        from dues.balances import paid_for
+        from dues.balances import accounts_of, paid_for
         from dues.data_checks import UNPAID_COURSES
         from dues.joining import fee_panel
         from dues.measures import MEASURES
@@ -40,6 +40,7 @@ class DuesConfig(AppConfig):
         for measure in MEASURES:
             measures.register(measure)
         payments.register(paid_for)
+        payments.register_accounts(accounts_of)
         merging.register_rules()
         register_eraser(erasing.erase_receipts)
         personal_data.register_notice("dues", erasing.ledger_notice)

@@ -14,7 +14,7 @@ register(
         order=70,
         is_on_by_default=False,
         urls=("dues:*", "admin:dues_*"),
-        published=("dues:totals", "dues:receipt"),
+        published=("dues:totals", "dues:receipt", "dues:learner_receipt"),
         code=("dues.*",),
         message_kinds=("dues.*",),
         jobs=("charge dues to new members", "publish dues totals", "dues reminders"),

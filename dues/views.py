@@ -11,6 +11,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.current_user import signed_in_user
+from accounts.links import OpenedLink, link_view
 from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from core.forms.errors import refusal_in, refusal_told
@@ -23,6 +24,7 @@ from members.batching import LEAST_CHANGED
 from members.desk.views import own_firm
 from members.models import Firm
 from persian.jalali import today
+from trainings.links import OWN_COURSES
 
 
 @require_safe
@@ -84,7 +86,17 @@ def withdraw_receipt(request: HttpRequest, firm: Firm, pk: int) -> HttpResponse:
 def payment_receipt(request: HttpRequest, pk: int) -> HttpResponse:
     """The printable receipt. A reversed payment keeps its page, which says so."""
     payments: Any = Payment.objects.visible_to(request.user).filter(is_waiver=False)
-    payment = get_object_or_404(payments, pk=pk)
+    return receipt_page(request, get_object_or_404(payments, pk=pk))
+
+
+@require_safe
+@link_view(OWN_COURSES)
+def learner_receipt(request: HttpRequest, link: OpenedLink, pk: int) -> HttpResponse:
+    """The same for a learner without an account."""
+    return receipt_page(request, get_object_or_404(Payment, pk=pk, enrolment__learner=link.subject, is_waiver=False))
+
+
+def receipt_page(request: HttpRequest, payment: Any) -> HttpResponse:
     contact = "" if payment.subject.firm else payment.subject.learner.address
     context = {"room": "members", "payment": payment, "payer_contact": contact}
     if not (payment.is_refund or payment.is_reversed):

@@ -30,6 +30,18 @@ def sample_english(text: object) -> str:
     return "\n".join(lines) if all(lines) else ""
 
 
+def sample_name(name: str) -> str:
+    """A sample person's name as an English page of a demo shows it; any other name as it is."""
+    return html.unescape(PERSIAN_RUN.sub(_translated_run, name)) if settings.DEMO and get_language() == "en" else name
+
+
+def stored_name(typed: str) -> str:
+    """The reverse, for searching a demo: the Persian of a name that was typed in English, or else empty."""
+    persian = {english.lower(): word for word, english in _names().items()} if settings.DEMO else {}
+    parts = [persian.get(word, "") for word in typed.lower().split()]
+    return " ".join(parts) if all(parts) else ""
+
+
 def translate_sample_page(response: HttpResponseBase) -> None:
     """Translate the sample texts of a whole page, as in the admin's lists. Form values stay as they are stored."""
     if not (settings.DEMO and get_language() == "en"):

@@ -1,6 +1,6 @@
 """In-process cache of closed courses' results. Only changed courses are reloaded.
 
-A closed course's results are fixed, certificate changes are audited, and feedback is append-only. So the newest audit
+Corrected results and certificate changes are audited, and feedback is append-only. So the newest audit
 entries and feedback identify what changed. If older rows differ or a course is gone, everything is reloaded.
 """
 

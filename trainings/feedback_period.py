@@ -19,7 +19,7 @@ def asking_key(enrolment: Enrolment, kind: str) -> str:
 
 def is_closed(course: Course, kind: str) -> bool:
     """Counts from the day the invitations were due, or were queued if that was later. Two queries at most."""
-    came = course.enrolments.filter(state__in=[Enrolment.State.COMPLETED, Enrolment.State.FAILED])
+    came = course.enrolments.taught()  # with no-shows, so that a corrected result does not move the period
     people = list(came.only("course", "ended_at"))
     last_day = course.ends_on or today()
     results_on = max((timezone.localdate(one.ended_at) for one in people if one.ended_at), default=last_day)

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.links import Claim, LinkRefusedError, PersonalLink, PlainLink, read_legacy
 from members.models import Firm
-from trainings.models import CourseFeedback, Enrolment, EnrolmentRequest, Learner
+from trainings.models import Course, CourseFeedback, Enrolment, EnrolmentRequest, Learner
 from trainings.recipients import acting_for
 
 KEPT_FOR, FEEDBACK_FOR = dt.timedelta(days=180), dt.timedelta(days=183)
@@ -123,3 +123,29 @@ FEEDBACK = PersonalLink(
 
 def feedback_token(enrolment, kind):
     return FEEDBACK.token(f"{enrolment.pk}-{CourseFeedback.Kind(kind)}", address=enrolment.learner.address)
+
+
+def teacher_of(subject):
+    course, version = subject
+    is_current = course.teacher_link_version == version and course.state in (Course.State.OPEN, Course.State.RUNNING)
+    return [course.teacher_contact] if is_current else []
+
+
+def taught_course(key):
+    """(course, version of the link)."""
+    pk, _dash, version = key.partition("-")
+    course = Course.objects.filter(pk=pk).first()
+    return (course, int(version)) if course else None
+
+
+TEACHER = PersonalLink(
+    purpose="teacher",
+    lifetime=dt.timedelta(days=731),
+    find=taught_course,
+    holders=teacher_of,
+    refusal=_("The course has ended, or the organisers have revoked this link."),
+)
+
+
+def teacher_token(course):
+    return TEACHER.token(f"{course.pk}-{course.teacher_link_version}", address=course.teacher_contact)

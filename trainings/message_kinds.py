@@ -26,14 +26,21 @@ from trainings.recipients import employers_of, told_of_place
 
 State = Enrolment.State
 HELD = (Course.State.OPEN, Course.State.RUNNING)
-# The states in which a message about a place is still true. A message about an ending stays true.
+# The states in which a message about a place is still true. An ending is true until it is undone.
 TRUE_IN = {
     "confirmed": (State.CONFIRMED,),
     "waiting": (State.WAITING,),
     "offered": (State.OFFERED,),
     "open": (State.WAITING,),
     "begun": (State.WAITING,),
+    "reinstated": Enrolment.LIVE,
     "changed": Enrolment.LIVE,
+}
+ENDINGS = {
+    "withdrawn": Enrolment.OVER,
+    "left": Enrolment.OVER,
+    "lapsed": Enrolment.OVER,
+    "not_completed": (State.FAILED, State.NO_SHOW),
 }
 
 
@@ -50,8 +57,12 @@ def enrolment_of(message: Message) -> Enrolment | None:
 
 def is_place_as_described(message: Message) -> bool:
     enrolment, occasion = enrolment_of(message), message.facts["occasion"]
-    if enrolment is None or occasion not in TRUE_IN:
-        return enrolment is not None
+    if enrolment is None:
+        return False
+    if occasion == "cancelled":
+        return enrolment.course.is_cancelled
+    if occasion not in TRUE_IN:
+        return enrolment.state in ENDINGS.get(occasion, State.values)
     if occasion == "open" and enrolment.course.asked_all_at is None:
         return False
     return enrolment.course.state in HELD and enrolment.state_at(timezone.now()) in TRUE_IN[occasion]
@@ -127,6 +138,12 @@ def owes_outcome(message: Message) -> bool:
     return vacancy is not None and goes_to_one_of(message, employers_of(vacancy, Topic.MEMBERSHIP))
 
 
+def is_teacher(message: Message) -> bool:
+    courses = Course.objects.filter(pk=message.about_id, state__in=HELD, teacher_contact=message.to)
+    return courses.filter(teacher_link_version=message.facts["version"]).exists()
+
+
+TEACHER_LINK = kinds.register("trainings.teacher_link", _("teacher’s link"), check=is_teacher)
 PLACE = kinds.register("trainings.place", _("enrolment status"), check=is_place_as_described)
 REMINDER = kinds.register("trainings.reminder", _("course reminder"), check=has_session_tomorrow)
 FEEDBACK = kinds.register("trainings.feedback", _("feedback request"), check=has_not_answered)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from typing import Any
 
 from django.db.models import Q
 
@@ -10,10 +11,22 @@ from trainings.models import Course, Enrolment
 
 Lookup = Callable[[list[Enrolment]], dict[int, int]]
 _lookups: list[tuple[int, Lookup]] = []
+_ledgers: list[tuple[int, Callable[[list[Enrolment]], list[Any]]]] = []
 
 
 def register(lookup: Lookup) -> None:
     _lookups.append((0, lookup))
+
+
+def register_accounts(lookup: Callable[[list[Enrolment]], list[Any]]) -> None:
+    _ledgers.append((0, lookup))
+
+
+def accounts_for(enrolments: Iterable[Enrolment]) -> dict[int, Any]:
+    """The ledger's accounts that have a fee or an entry, by enrolment ID. Empty while dues are switched off."""
+    rows = [row for row in enrolments if not row.replaced_by_id]
+    accounts = (account for lookup in modules.active(_ledgers) for account in lookup(rows))
+    return {account.subject.pk: account for account in accounts if account.fee or account.payments}
 
 
 def paid_for(enrolments: Iterable[Enrolment]) -> dict[int, int]:

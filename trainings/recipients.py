@@ -26,7 +26,7 @@ def as_recipients(users: Iterable[User]) -> list[Recipient]:
 def told_of_place(enrolment: Enrolment, topic: Topic = Topic.JOBS) -> list[Recipient]:
     """The learner. For one without an address: the firm that enrolled them, else the member of staff who did."""
     learner, by = enrolment.learner, enrolment.enrolled_by
-    if learner.is_removed:
+    if learner.is_removed or enrolment.course.is_retrospective:
         return []
     if addresses := learner.addresses:
         return recipient_at(None, learner.full_name, addresses, learner.language)
@@ -40,7 +40,7 @@ def acting_for(learner: Learner) -> list[Any]:
     """Who may open a learner's own page by a link: the learner, or whoever is notified in their place."""
     if addresses := learner.addresses:
         return list(addresses)
-    enrolments = learner.enrolments.select_related("learner", "firm", "enrolled_by")
+    enrolments = learner.enrolments.select_related("course", "learner", "firm", "enrolled_by")
     return [person for enrolment in enrolments for person in told_of_place(enrolment, Topic.MEMBERSHIP)]
 
 

@@ -21,6 +21,7 @@ urlpatterns = [
     path(f"{DESK}<slug:slug>/", firm.firm_course, name="firm_course"),
     path(f"{DESK}<slug:slug>/<int:number>/withdraw/", firm.firm_withdraw, name="firm_withdraw"),
     path(f"{DESK}<slug:slug>/<int:number>/accept/", firm.firm_accept, name="firm_accept"),
+    path(f"{DESK}<slug:slug>/<int:number>/restore/", firm.firm_restore, name="firm_restore"),
     path(f"{DESK}<slug:slug>/invited/<uuid:pk>/take-back/", firm.firm_take_back, name="firm_take_back"),
     # The code of a certificate is the whole secret, so the addresses hold nothing else.
     path("certificates/", certifying.certificate_find, name="certificate_find"),
@@ -30,6 +31,9 @@ urlpatterns = [
     path("trainings/door/<slug:slug>/", door.door_course, name="door"),
     path("trainings/door/<slug:slug>/<int:session>/", door.door_session, name="door_session"),
     path("trainings/door/<slug:slug>/<int:session>/list.pdf", door.door_list, name="door_list"),
+    path("trainings/teacher/<str:token>/", door.teacher_start, name="teacher"),
+    path("trainings/teacher/<str:token>/<int:session>/", door.teacher_session, name="teacher_session"),
+    path("trainings/teacher/<str:token>/<int:session>/list.pdf", door.teacher_sheet, name="teacher_sheet"),
     path("trainings/mine/", mine.mine, name="mine"),
     path("trainings/mine/<str:token>/", mine.mine_open, name="mine_open"),
     path("trainings/stop/<str:token>/", mine.stop, name="stop"),

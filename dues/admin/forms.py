@@ -8,13 +8,13 @@ from django import forms
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from dues.exports import EXPORTS
 from accounts.models import User
 from dues.balances import Account
+from dues.exports import EXPORTS
 from dues.forms import PaymentForm, ReasonForm
-from dues.services.surplus import Split, offered_splits
 from dues.models import FeeSchedule
 from dues.services.charges import chargeable_firms, recalculated
+from dues.services.surplus import Split, offered_splits
 from filing.versions import VersionedModelForm
 from members.models import Firm
 from persian.forms import JalaliDateField, JalaliYearField, NormalisedCharField, RialField, RialOrZeroField

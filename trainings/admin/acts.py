@@ -1,6 +1,6 @@
 """What happens to a course, each step on a page of its own: it says first what will happen, and does it once.
 
-With it the people of a course in their groups, and the page that adds many days at once.
+With it the page that adds many days at once.
 """
 
 from collections import Counter
@@ -12,7 +12,6 @@ from django.db import transaction
 from django.db.models import Count, Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils import timezone
 from django.utils.crypto import get_random_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -28,9 +27,9 @@ from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.hours import hours_fields
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
-from trainings.payments import paid_for, withdrawals
+from trainings.payments import paid_for
 from trainings.recipients import told_of_place
-from trainings.services import courses
+from trainings.services import courses, undo
 from trainings.services.series import add_series
 
 Standing = Enrolment.State
@@ -42,29 +41,9 @@ def people_of(course):
     return rows.annotate(attended=Count("attendances", filter=Q(attendances__is_present=True)))
 
 
-def groups_of(course):
-    """People by what holds of them at this moment: an offer whose time is over has lapsed."""
-    now, groups = timezone.now(), {"placed": [], "offered": [], "waiting": [], "result": [], "gone": []}
-    people = people_of(course)
-    outcomes = withdrawals(people)
-    for row in people:
-        row.course, row.now, row.withdrawal = course, row.state_at(now), outcomes[row.pk]
-        groups[group_of(row.now)].append(row)
-    for place, row in enumerate(groups["waiting"], start=1):
-        row.place = place
-    return groups
-
-
-def group_of(state):
-    if state in Enrolment.ENDED_WITH_RESULT:
-        return "result"
-    names = {Standing.CONFIRMED: "placed", Standing.OFFERED: "offered", Standing.WAITING: "waiting"}
-    return names.get(state, "gone")
-
-
 def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
-    if act == "cancel":
+    if act in ("cancel", "reinstate"):
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
         return {"people": len(live), "letters": sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
@@ -88,15 +67,20 @@ def to_refund(course, act):
 
 def results(course):
     """How many would get which result, and what is still missing."""
-    rows = courses.with_attended(course.enrolments.filter(state=Standing.CONFIRMED))
+    rows = courses.with_attended(course.enrolments.filter(state=Standing.CONFIRMED)).select_related(
+        "learner", "enrolled_by"
+    )
     sessions = course.sessions.count()
     found = Counter(courses.result_of(course, row.attended, sessions) for row in rows)
+    failing = [row for row in rows if row.attended < course.sessions_needed(sessions)]
     lapsed = course.enrolments.waiting().count()
     return {
         "results": [(Standing(state).label, found[state]) for state in Enrolment.ENDED_WITH_RESULT],
         "waiting": lapsed,
         "missing": missing(course),
-        "letters": 0,
+        "failing": failing,
+        "sessions": sessions,
+        "letters": sum(len(told_of_place(row)) for row in failing),
     }
 
 
@@ -149,8 +133,29 @@ ACTS = {
         ANNOUNCE,
         State.CANCELLED,
         gettext_lazy("Cancel course"),
-        gettext_lazy("Cancel course permanently"),
+        gettext_lazy("Cancel course"),
         gettext_lazy("The course has been cancelled."),
+    ),
+    "record": Act(
+        ANNOUNCE,
+        State.RUNNING,
+        gettext_lazy("Record as already held"),
+        gettext_lazy("Record as already held"),
+        gettext_lazy("Now enter the learners and their attendance."),
+    ),
+    "reinstate": Act(
+        ANNOUNCE,
+        State.OPEN,
+        gettext_lazy("Undo the cancellation"),
+        gettext_lazy("Undo the cancellation"),
+        gettext_lazy("The course is no longer cancelled."),
+    ),
+    "draft": Act(
+        ANNOUNCE,
+        State.DRAFT,
+        gettext_lazy("Return to draft"),
+        gettext_lazy("Return to draft"),
+        gettext_lazy("Only staff can see the course until it is announced."),
     ),
     "copy": Act(
         "trainings.add_course",
@@ -164,18 +169,25 @@ ACTS = {
 
 def steps(user, course):
     """(name, words) of the acts that this person may take now."""
-    return [
-        (name, act.title)
-        for name, act in ACTS.items()
-        if user.has_perm(act.permission) and is_next(course, act.becomes)
-    ]
+    return [(name, act.title) for name, act in ACTS.items() if user.has_perm(act.permission) and is_next(course, name)]
 
 
-def is_next(course, state):
-    """A course is not begun before its first day, so that step is not offered before."""
-    if state == State.RUNNING and course.starts_on and course.starts_on > today():
+def is_next(course, name):
+    """Whether the step is possible, and its day has come."""
+    first_day = {"begin": course.starts_on, "end": course.ends_on}.get(name)
+    if (first_day and first_day > today()) or (name == "announce" and is_possible(course, "record")):
         return False
-    return state is None or state in Course.TRANSITIONS[course.state]
+    return is_possible(course, name)
+
+
+def is_possible(course, name):
+    outside_transitions = {
+        "copy": True,
+        "record": course.state == State.DRAFT and course.ends_on is not None and course.ends_on < today(),
+        "reinstate": course.is_cancelled,
+        "draft": undo.can_return_to_draft(course),
+    }
+    return outside_transitions.get(name, ACTS[name].becomes in Course.TRANSITIONS[course.state])
 
 
 @read_or_write
@@ -203,7 +215,7 @@ def course_act(request, pk, act):
         "key": get_random_string(32),
         "forecast": forecast(course, act),
         "paid": to_refund(course, act),
-        "is_possible": ACTS[act].becomes is None or ACTS[act].becomes in Course.TRANSITIONS[course.state],
+        "is_possible": is_possible(course, act),
     }
     return render(request, "admin/trainings/act.html", context, status=REFUSED if form.errors else 200)
 
@@ -232,6 +244,12 @@ def run(act, course, by, why, hours=None):
         courses.announce_course(course=course, by=by)
     elif act == "begin":
         courses.start_course(course=course, by=by)
+    elif act == "record":
+        courses.record_past_course(course=course, by=by)
+    elif act == "draft":
+        undo.return_to_draft(course=course, by=by)
+    elif act == "reinstate":
+        return undo.reinstate_course(course=course, by=by)
     elif act == "end":
         courses.close_course(course=course, by=by, hours=hours)
     else:
@@ -259,7 +277,7 @@ def course_series(request, pk):
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
     form = SeriesForm(request.POST if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid() and add_days(request, course, form):
-        return redirect("admin:trainings_course_change", course.pk)
+        return redirect("admin:trainings_course_details", course.pk)
     context = admin.site.each_context(request) | {
         "opts": Course._meta,
         "title": _("Add a series of sessions"),

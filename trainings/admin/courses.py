@@ -7,7 +7,6 @@ from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from accounts import waiting
 from core import modules
@@ -21,10 +20,11 @@ from filing.services import record_change
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
 from persian.forms import RialOrZeroField
+from persian.holidays import warn_of_holidays
 from persian.jalali import format_day
 from persian.widgets import RialInput
 from trainings import queues
-from trainings.admin import acts, desk, export
+from trainings.admin import acts, desk, export, pattern, tabs
 from trainings.admin.forms import CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
 from trainings.fee_change import FeeChangeAdmin
@@ -34,6 +34,8 @@ from trainings.services.changes import begin_change, finish_change
 from trainings.services.courses import clashes, refresh_days, slug_for
 from trainings.services.fees import apply_new_fee
 from trainings.services.places import EnrolmentRefused, change_seats
+from trainings.services.series import add_series
+from trainings.services.teachers import set_teacher_contact
 
 State = Course.State
 KEPT_BY_SERVICES = {"seats"}  # once it is announced
@@ -43,7 +45,7 @@ class SessionInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
     model = CourseSession
     formset = SessionFormSet
     extra = 0
-    fields = ["day", "starts_at", "ends_at", "subject", "place", "teacher"]
+    fields = ["day", "starts_at", "ends_at", "subject", "subject_en", "place", "teacher"]
 
     def get_formset(self, request, obj=None, **kwargs):
         """In Persian the subject of a session is another word than that of a message, which the model's name shares."""
@@ -75,30 +77,47 @@ class CourseAdmin(
         models.PositiveBigIntegerField: {"form_class": RialOrZeroField, "widget": RialInput},
     }
     fieldsets = [
-        (None, {"fields": ["title", "title_en", ("kind", "level"), ("provider", "plan"), "sections", "teacher"]}),
+        (_("Course"), {"fields": ["title", "title_en", "summary", "provider", "kind", "place", "online_link"]}),
+        (_("Enrolment"), {"fields": ["seats", "fee", "payment"], "classes": ["quarters"]}),
         (
-            _("Content"),
+            _("Rules"),
             {
                 "fields": [
-                    "summary",
-                    "summary_en",
-                    "syllabus",
-                    "syllabus_en",
-                    "capabilities",
-                    ("hours", "fee"),
-                    "payment",
+                    "opens_on",
+                    "closes_on",
+                    "eligibility",
+                    "firm_quota",
+                    "offer_hours",
+                    "attendance_share",
                     "records_fees",
-                ]
+                ],
+                "description": _("Enrolment period, who can enrol, attendance"),
             },
         ),
-        (pgettext_lazy("trainings", "Location"), {"fields": ["city", "place", "place_en", "online_link"]}),
         (
-            _("Places and enrolment"),
-            {"fields": [("seats", "offer_hours"), ("opens_on", "closes_on"), ("eligibility", "firm_quota")]},
+            _("More details"),
+            {
+                "fields": [
+                    "teacher",
+                    "teacher_contact",
+                    "syllabus",
+                    "level",
+                    "plan",
+                    "city",
+                    "hours",
+                    "sections",
+                    "capabilities",
+                ],
+                "description": _("Teacher, syllabus, action plan"),
+            },
         ),
-        (_("Result"), {"fields": ["attendance_share"]}),
+        (_("In English"), {"fields": ["summary_en", "syllabus_en", "place_en"], "description": _("Optional")}),
     ]
     own_pages = [
+        path("pattern/", pattern.pattern_preview, name="trainings_course_pattern"),
+        path("<int:pk>/attendance/", tabs.course_attendance, name="trainings_course_attendance"),
+        path("<int:pk>/details/", tabs.course_details, name="trainings_course_details"),
+        path("<int:pk>/result/<int:number>/", tabs.course_result, name="trainings_course_result"),
         path("<int:pk>/act/<slug:act>/", acts.course_act, name="trainings_course_act"),
         path("<int:pk>/series/", acts.course_series, name="trainings_course_series"),
         path("<int:pk>/desk/", desk.course_desk, name="trainings_course_desk"),
@@ -122,6 +141,8 @@ class CourseAdmin(
 
     def get_form(self, request, obj=None, change=False, **kwargs):
         """Institutions and plans are made at their own pages, not from here."""
+        if obj is None:
+            kwargs["form"] = pattern.NewCourseForm
         form = super().get_form(request, obj, change, **kwargs)
         for name in ("provider", "plan", "sections"):
             if name in form.base_fields:
@@ -129,6 +150,15 @@ class CourseAdmin(
                 widget.can_add_related = widget.can_change_related = widget.can_delete_related = False
                 widget.can_view_related = False
         return form
+
+    def get_inlines(self, request, obj):
+        return self.inlines if obj else []
+
+    def response_post_save_add(self, request, obj):
+        return acts.to_desk(obj)
+
+    def response_post_save_change(self, request, obj):
+        return acts.to_desk(obj)
 
     def get_changeform_initial_data(self, request):
         return super().get_changeform_initial_data(request) | {"records_fees": modules.is_on("dues")}
@@ -158,6 +188,8 @@ class CourseAdmin(
         names = [name for name in form.changed_data if name in form.fields and name in COLUMNS]
         if obj.state != State.DRAFT:
             names = [name for name in names if name not in KEPT_BY_SERVICES]
+        if "teacher_contact" in names:
+            set_teacher_contact(course=obj, contact=obj.teacher_contact, by=request.user)
         obj.changed_at = timezone.now()
         obj.save(update_fields=[*names, "sort_text", "changed_at"])
         if "fee" in names:
@@ -177,11 +209,14 @@ class CourseAdmin(
         if change:
             finish_change(form.instance, form.before)
             remind_to_tell(request, form.instance)
+        else:
+            made = add_series(course=form.instance, **{name: form.cleaned_data[name] for name in pattern.PATTERN})
+            warn_of_holidays(request, [session.day for session in made])
 
     def render_change_form(self, request, context, *args, **kwargs):
         course = context.get("original")
         if course:
-            context |= {"clashes": clashes(course) if course.is_open else [], "steps": acts.steps(request.user, course)}
+            context |= {"clashes": clashes(course) if course.is_open else []}
         return super().render_change_form(request, context, *args, **kwargs)
 
     shown_title = column(_("course"), "", isolated, order="sort_text")

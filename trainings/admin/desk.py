@@ -1,6 +1,6 @@
 """The desk of one course: who has a place, who is offered one, who waits; enrolling, withdrawing, more places."""
 
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
@@ -10,18 +10,18 @@ from core.admin.pages import REFUSED, for_who_may
 from persian.digits import sent_number
 from persian.numbers import rial
 from persian.text import search_key
-from trainings.admin.acts import groups_of, steps
 from trainings.admin.forms import EnrolForm, SeatsForm
+from trainings.admin.overview import course_context
 from trainings.models import Course, Enrolment
-from trainings.notices.terms import untold_of
 from trainings.payments import withdrawals
-from trainings.services import attendance, places
+from trainings.services import places, undo
+from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
 
 ENROL = "trainings.enrol_learner"
-MOVES = ("withdraw", "promote", "add_place")
+MOVES = ("withdraw", "promote", "add_place", "restore")
 TELL = "tell"
 
 
@@ -41,25 +41,32 @@ def course_desk(request, pk):
         if problem is None:
             return redirect("admin:trainings_course_desk", course.pk)
         course = get_object_or_404(courses, pk=pk)
-    context = admin.site.each_context(request) | {
-        "opts": Course._meta,
-        "title": _("Manage course"),
-        "course": course,
-        "groups": groups_of(course),
-        "sessions": (sessions := list(attendance.with_recorded(course.sessions))),
-        "untold": untold_of(course, sessions),
+    context = course_context(request, course, "people")
+    context |= {
+        "groups": groups_of(context["register"], context["accounts"]),
         "is_for_all": is_for_all(course, timezone.now()),
         "enrolling": enrolling,
         "seats": seats,
         "problem": problem,
-        "steps": steps(request.user, course),
         "is_full": course.taken >= course.seats,
-        "may_enrol": request.user.has_perm(ENROL) and course.state in (Course.State.OPEN, Course.State.RUNNING),
-        "may_tick": request.user.has_perm("trainings.record_attendance"),
-        "may_certify": request.user.has_perm("trainings.issue_certificate") and course.state == Course.State.CLOSED,
-        "may_export": request.user.has_perm("trainings.export_course"),
+        "will_wait": context["may_enrol"] and not free_places(course),
     }
-    return render(request, "admin/trainings/desk.html", context, status=200 if problem is None else REFUSED)
+    return render(request, "admin/trainings/course/people.html", context, status=200 if problem is None else REFUSED)
+
+
+def groups_of(register, accounts):
+    """People by what holds of them at this moment: an offer whose time is over has lapsed."""
+    now, rows = timezone.now(), sorted(register.everybody, key=lambda row: row.number)
+    outcomes, latest = withdrawals(rows), {row.learner_id: row for row in rows}
+    for row in rows:
+        row.now, row.withdrawal, row.account = row.state_at(now), outcomes[row.pk], accounts.get(row.pk)
+        row.is_current = latest[row.learner_id] is row and not row.learner.is_removed
+    return {
+        "placed": register.enrolled,
+        "offered": [row for row in rows if row.now == Enrolment.State.OFFERED],
+        "waiting": [row for row in rows if row.now == Enrolment.State.WAITING],
+        "gone": [row for row in rows if row.now in Enrolment.OVER],
+    }
 
 
 def take(request, course, act, enrolling, seats):
@@ -104,6 +111,8 @@ def enrol(request, course, form):
     learner = made.learner
     if made.state == Enrolment.State.CONFIRMED:
         text = _("%(person)s is enrolled.")
+    elif made.course.taken < made.course.seats:
+        text = _("Others are already waiting, so %(person)s is on the waiting list.")
     else:
         text = _("The course is full, so %(person)s is on the waiting list.")
     messages.success(request, text % {"person": learner.full_name})
@@ -126,6 +135,9 @@ def move(request, enrolment, act):
         messages.success(request, _("%(person)s’s enrolment was withdrawn.") % person)
         if paid := withdrawals([enrolment])[enrolment.pk].refund:
             messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
+    elif act == "restore":
+        undo.restore_enrolment(enrolment=enrolment, by=request.user, door=Enrolment.Door.STAFF)
+        messages.success(request, _("The enrolment was restored."))
     else:
         places.promote(enrolment=enrolment, by=request.user, adds_place=act == "add_place")
         messages.success(request, _("%(person)s is enrolled.") % person)

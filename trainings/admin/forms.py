@@ -3,10 +3,11 @@
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import F, Q
-from django.utils.dates import WEEKDAYS
+from django.utils.dates import WEEKDAYS_ABBR
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from accounts.sign_in_fields import AddressField
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
 from members.matching import match_key
@@ -25,7 +26,18 @@ MOST_NAMED = 5  # firms that a refusal lists
 WEEK = (5, 6, 0, 1, 2, 3, 4)  # as Python counts: the week here begins on Saturday
 
 
-class CourseForm(FeeChangeForm, VersionedModelForm):
+class TeacherForm(forms.Form):
+    teacher_contact = AddressField(
+        label=_("teacher’s email or mobile number"),
+        required=False,
+        widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}),
+    )
+
+    def clean_teacher_contact(self):
+        return self.cleaned_data["teacher_contact"] or ""
+
+
+class CourseForm(TeacherForm, FeeChangeForm, VersionedModelForm):
     """A course with its sessions, whose changes raise its version too."""
 
     class Meta:
@@ -87,9 +99,9 @@ class SessionFormSet(VersionedInlineFormSet):
 
 class SeriesForm(forms.Form):
     weekdays = forms.TypedMultipleChoiceField(
-        label=_("Days of the week"),
+        label=_("Every week on"),
         coerce=int,
-        choices=[(day, WEEKDAYS[day]) for day in WEEK],
+        choices=[(day, WEEKDAYS_ABBR[day]) for day in WEEK],
         widget=forms.CheckboxSelectMultiple,
     )
     first_on = JalaliDateField(label=_("Start date"))
@@ -98,7 +110,6 @@ class SeriesForm(forms.Form):
     ends_at = LocalTimeField(label=_("To"))
     skips_holidays = forms.BooleanField(
         label=_("Skip public holidays"),
-        help_text=_("The series will then end later. Lunar calendar holidays are estimated and may move by a day."),
         required=False,
         initial=True,
     )

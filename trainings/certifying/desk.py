@@ -18,6 +18,7 @@ from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin
 from persian.numbers import number
 from post.tasks.leases import page_of
+from trainings.admin.overview import course_context
 from trainings.certifying.checking import certificate_words, check_code, fact_rows
 from trainings.certifying.jobs import begin_issue
 from trainings.models import Certificate, CertificateJob, Course, Enrolment
@@ -43,7 +44,7 @@ def frame(request, **context):
 def course_certificates(request, pk):
     """The people of one course with their certificates or the reason why there is none; POST asks the worker for all.
 
-    Seven queries of its own, whatever the size of the course.
+    The same queries, whatever the size of the course.
     """
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
     if request.method == "POST":
@@ -56,19 +57,14 @@ def course_certificates(request, pk):
 
 def page_context(request, course, job):
     page = Paginator(counted(course.enrolments.taught()), ON_A_PAGE).get_page(request.GET.get("page"))
-    return frame(
-        request,
-        title=_("Certificates"),
-        opts=Certificate._meta,
-        course=course,
-        job=job,
-        page=page,
-        rows=list(explain(page.object_list, course)),
-        counts=counts_of(course),
-        is_closed=course.state == Course.State.CLOSED,
-        may_revoke=request.user.has_perm("trainings.revoke_certificate"),
-        states=CertificateJob.State,
-    )
+    return course_context(request, course, "certificates") | {
+        "job": job,
+        "page": page,
+        "rows": list(explain(page.object_list, course)),
+        "counts": counts_of(course),
+        "is_closed": course.state == Course.State.CLOSED,
+        "may_revoke": request.user.has_perm("trainings.revoke_certificate"),
+    }
 
 
 def counts_of(course):

@@ -12,15 +12,19 @@ from documents.typesetting import set_pdf
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number
+from persian.sample_english import sample_name
 from trainings.models import Enrolment
 
 TEMPLATE = Path(__file__).with_name("signature.typ")
 COLUMNS = 4  # sessions that one paper has room for
 
 
-def signature_pdf(session):
+def signature_pdf(session, *, names_only=False):
     """The bytes of the PDF in the language that is active. Accessible (PDF/UA-1). Four queries."""
-    return set_pdf(TEMPLATE, pdf_data(session), brand=brand_at())
+    data = pdf_data(session)
+    if names_only:
+        data["people"] = [person | {"firm": ""} for person in data["people"]]
+    return set_pdf(TEMPLATE, data, brand=brand_at())
 
 
 def pdf_data(session):
@@ -81,6 +85,6 @@ def people_of(course):
 def person_words(place, enrolment):
     return {
         "number": number(place),
-        "name": enrolment.learner.full_name,
+        "name": sample_name(enrolment.learner.full_name),
         "firm": str(enrolment.firm) if enrolment.firm else "",
     }

@@ -1,6 +1,6 @@
 """Who was there, ticked on a phone. One form; with script each tick is sent by itself (static/js/door.js)."""
 
-from django.contrib import messages
+from django.contrib import admin, messages
 from django.contrib.auth.decorators import login_required, permission_required
 from django.core.exceptions import ValidationError
 from django.http import HttpResponse, JsonResponse
@@ -9,11 +9,14 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from accounts.links import link_view
 from core.admin.pages import REFUSED, read_or_write
 from persian.jalali import today
 from trainings.door.signature import people_of, signature_pdf
+from trainings.links import TEACHER
 from trainings.models import Course
-from trainings.services.attendance import record_attendance, with_recorded
+from trainings.register import by_name, current_session
+from trainings.services.attendance import record_attendance
 
 PERMISSION = "trainings.record_attendance"
 MARKS = {"p": True, "a": False, "": None}
@@ -33,17 +36,9 @@ def find_session(request, slug, session):
 @login_required
 @permission_required(PERMISSION, raise_exception=True)
 def door_course(request, slug):
-    """The sessions of a course with how far their lists are. Three queries of its own."""
     courses = Course.objects.visible_to(request.user)
     course = get_object_or_404(courses.exclude(state=Course.State.DRAFT), slug=slug)
-    day = today()
-    context = {
-        "course": course,
-        "sessions": list(with_recorded(course.sessions)),
-        "people": people_of(course).count(),
-        "today": day,
-    }
-    return render(request, "trainings/door/course.html", context)
+    return redirect("admin:trainings_course_attendance", course.pk)
 
 
 @never_cache
@@ -51,26 +46,63 @@ def door_course(request, slug):
 @login_required
 @permission_required(PERMISSION, raise_exception=True)
 def door_session(request, slug, session):
-    """Everybody who has a place, with a tick. POST takes marks of the form, or of the script, which asks for JSON."""
     found = find_session(request, slug, session)
+    context = {"url_key": slug, "session_url": "trainings:door_session", "sheet_url": "trainings:door_list"}
+    return attendance_form(request, found, request.user, context)
+
+
+@require_safe
+@link_view(TEACHER)
+def teacher_start(request, link):
+    """Opens today's session, else the last one held, else the first."""
+    course, _version = link.subject
+    return redirect("trainings:teacher_session", link.token, current_session(list(course.sessions.all())).pk)
+
+
+@read_or_write
+@link_view(TEACHER)
+def teacher_session(request, link, session):
+    course, _version = link.subject
+    context = {
+        "url_key": link.token,
+        "session_url": "trainings:teacher_session",
+        "sheet_url": "trainings:teacher_sheet",
+    }
+    # Staff who open the teacher's link still mark in their own name.
+    by = request.user if request.user.has_perm(PERMISSION) else None
+    return attendance_form(request, get_object_or_404(course.sessions, pk=session), by, context | {"is_teacher": True})
+
+
+@require_safe
+@link_view(TEACHER)
+def teacher_sheet(request, link, session):
+    course, _version = link.subject
+    return sheet_response(get_object_or_404(course.sessions, pk=session), names_only=True)
+
+
+def attendance_form(request, session, by, context):
+    """POST takes marks of the form, or of the script, which asks for JSON. ``by`` is None for the teacher."""
     if request.method == "POST" and request.headers.get("Accept") == "application/json":
-        return JsonResponse(take_each(found, sent_marks(request.POST), request.user))
+        return JsonResponse(take_each(session, sent_marks(request.POST), by))
     refusal = None
     if request.method == "POST":
-        refusal = take_form(request, found)
+        refusal = take_form(request, session, by)
         if refusal is None:
-            return redirect("trainings:door_session", slug, session)
-    rows = list(rows_of(found))
-    context = {
-        "session": found,
-        "course": found.course,
+            return redirect(request.path)
+    rows, course = by_name(rows_of(session)), session.course
+    context |= {} if context.get("is_teacher") else admin.site.each_context(request)
+    context |= {
+        "title": _("Attendance"),
+        "session": session,
+        "sessions": course.sessions.all(),
+        "course": course,
         "rows": rows,
         "recorded": sum(row.mark != "" for row in rows),
-        "is_early": found.day > today(),
-        "may_mark": found.course.state in (Course.State.OPEN, Course.State.RUNNING) and found.day <= today(),
+        "is_early": session.day > today(),
+        "may_mark": course.is_open and session.day <= today(),
         "refusal": refusal,
     }
-    return render(request, "trainings/door/session.html", context, status=200 if refusal is None else REFUSED)
+    return render(request, "trainings/attendance.html", context, status=200 if refusal is None else REFUSED)
 
 
 @require_safe
@@ -78,17 +110,20 @@ def door_session(request, slug, session):
 @permission_required(PERMISSION, raise_exception=True)
 def door_list(request, slug, session):
     """The list to sign, as PDF."""
-    found = find_session(request, slug, session)
-    response = HttpResponse(signature_pdf(found), content_type="application/pdf")
-    response.headers["Content-Disposition"] = f'inline; filename="{slug}-{found.day:%Y-%m-%d}.pdf"'
+    return sheet_response(find_session(request, slug, session), names_only=False)
+
+
+def sheet_response(session, *, names_only):
+    response = HttpResponse(signature_pdf(session, names_only=names_only), content_type="application/pdf")
+    response.headers["Content-Disposition"] = f'inline; filename="{session.course.slug}-{session.day:%Y-%m-%d}.pdf"'
     return response
 
 
 def rows_of(session):
     """The people with their mark in this session, as the form says it. Two queries."""
     marks = dict(session.attendances.values_list("enrolment_id", "is_present"))
-    for place, row in enumerate(people_of(session.course), start=1):
-        row.place, row.mark = place, LETTERS[marks.get(row.pk)]
+    for row in people_of(session.course):
+        row.mark = LETTERS[marks.get(row.pk)]
         yield row
 
 
@@ -105,7 +140,7 @@ def sent_marks(data):
 def take_each(session, marks, by):
     """All at once, else one by one, so that one that is refused holds up no other: what was kept, and why not."""
     try:
-        record_attendance(session=session, marks=marks, by=by)
+        record_attendance(session=session, marks=marks, by=by, by_teacher=by is None)
     except ValidationError:
         return one_by_one(session, marks, by)
     return {"saved": {key: LETTERS[mark] for key, mark in marks.items()}, "refused": {}}
@@ -115,7 +150,7 @@ def one_by_one(session, marks, by):
     saved, refused = {}, {}
     for key, mark in marks.items():
         try:
-            record_attendance(session=session, marks={key: mark}, by=by)
+            record_attendance(session=session, marks={key: mark}, by=by, by_teacher=by is None)
         except ValidationError as refusal:
             refused[key] = " ".join(refusal.messages)
         else:
@@ -123,14 +158,14 @@ def one_by_one(session, marks, by):
     return {"saved": saved, "refused": refused}
 
 
-def take_form(request, session):
+def take_form(request, session, by):
     """Without script: what was changed on the page, or one mark for all who have none. None when it is kept."""
     rest = {"present": True, "absent": False}.get(request.POST.get("rest"))
     marks = {key: mark for key, mark in sent_marks(request.POST).items() if is_changed(request.POST, key, mark)}
     if rest is not None:
         marks |= {row.pk: rest for row in rows_of(session) if marks.get(row.pk, MARKS[row.mark]) is None}
     try:
-        record_attendance(session=session, marks=marks, by=request.user)
+        record_attendance(session=session, marks=marks, by=by, by_teacher=by is None)
     except ValidationError as refusal:
         return " ".join(refusal.messages)
     messages.success(request, _("Attendance saved."))

@@ -3,7 +3,7 @@
 import hashlib
 import uuid
 from dataclasses import dataclass
-from functools import wraps
+from functools import partial, wraps
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -36,6 +36,7 @@ from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
 from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
 from trainings.services.requests import invite_colleague, invited, withdraw_invitation
+from trainings.services.undo import can_undo_withdrawal, restore_enrolment
 
 
 def active_firm(view):
@@ -71,6 +72,10 @@ class Standing:
     def may_accept(self):
         is_offered = self.state == Enrolment.State.OFFERED and self.enrolment.course.state == Course.State.OPEN
         return is_offered or self.is_for_all
+
+    @property
+    def may_undo(self):
+        return can_undo_withdrawal(self.enrolment, as_firm=True)
 
     @property
     def may_withdraw(self):
@@ -243,6 +248,13 @@ def firm_withdraw(request, firm, slug, number):
 @active_firm
 def firm_accept(request, firm, slug, number):
     return act(request, firm, slug, number, accept_offer, _("%(person)s’s place is confirmed."))
+
+
+@require_POST
+@active_firm
+def firm_restore(request, firm, slug, number):
+    restore = partial(restore_enrolment, door=Enrolment.Door.FIRM)
+    return act(request, firm, slug, number, restore, _("The enrolment was restored."))
 
 
 @require_POST

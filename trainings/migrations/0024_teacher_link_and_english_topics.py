@@ -1,5 +1,6 @@
-import persian.fields
 from django.db import migrations, models
+
+import persian.fields
 
 
 class Migration(migrations.Migration):

@@ -16,27 +16,28 @@ from core.admin.pages import REFUSED, read_or_write
 from persian.jalali import today
 from trainings import throttle
 from trainings.enrolling.views import ContactForm
-from trainings.links import OWN_COURSES, find_stopping
+from trainings.links import OWN_COURSES, find_stopping, learner_token
 from trainings.models import Course, Enrolment, Learner
-from trainings.payments import withdrawals
+from trainings.payments import accounts_for, withdrawals
 from trainings.services.learners import choose_jobs, choose_letters
 from trainings.services.offers import is_for_all
 from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
 from trainings.services.requests import ask_for_link
+from trainings.services.undo import can_undo_withdrawal, restore_enrolment
 
 State = Enrolment.State
 HELD = (Course.State.OPEN, Course.State.RUNNING)
 
 
 def enrolments_of(learners):
-    """All enrolments of these rows, the newest course first. Three queries with their sessions and certificates."""
+    """All enrolments of these rows, the newest course first. Four queries."""
     ahead = Enrolment.objects.filter(
         course=OuterRef("course"), state=State.WAITING, number__lte=OuterRef("number")
     ).order_by()
     return (
         Enrolment.objects.filter(learner__in=learners)
         .select_related("course__provider", "firm", "learner")
-        .prefetch_related("course__sessions", "certificates")
+        .prefetch_related("course__sessions", "certificates", "attendances")
         .annotate(
             place=Coalesce(Subquery(ahead.values("course").annotate(count=Count("pk")).values("count")), 0),
         )
@@ -50,7 +51,13 @@ def with_words(enrolments):
     A lapsed offer is never an open one, whether or not the clock has run since.
     """
     now, day, coming, over = timezone.now(), today(), [], []
+    accounts = accounts_for(enrolments)
     for row in enrolments:
+        row.account, row.can_undo = accounts.get(row.pk), can_undo_withdrawal(row)
+        marks = {mark.session_id: mark.is_present for mark in row.attendances.all()}
+        row.recorded, row.attended = len(marks), sum(marks.values())
+        row.missed = [one for one in row.course.sessions.all() if marks.get(one.pk) is False]
+        row.needed = row.course.sessions_needed(len(row.course.sessions.all()))
         row.now = row.state_at(now)
         course = row.course
         is_held = course.state in HELD and course.ends_on >= day
@@ -70,7 +77,7 @@ def live_of(learners):
     return Enrolment.objects.filter(Q(learner__in=learners)).select_related("course", "learner", "firm")
 
 
-DONE = ("withdrawn", "left", "accepted", "stopped", "resumed", "jobs", "no-jobs", "sent")
+DONE = ("restored", "withdrawn", "left", "accepted", "stopped", "resumed", "jobs", "no-jobs", "sent")
 
 
 @never_cache
@@ -118,6 +125,10 @@ def own_page(request, learners, here, *, refusal="", status=200):
         context["has_begun"] = enrolment.course.starts_on <= today()
         return render(request, "trainings/mine_withdraw.html", context | {"room": "trainings"})
     coming, over = with_words(enrolments_of(learners))
+    token = request.resolver_match.kwargs.get("token")
+    for row in (*coming, *over):
+        if row.account and (token or row.learner.user_id != request.user.pk):
+            row.receipt_token = token or learner_token(row.learner)
     context = {
         "learners": learners,
         "coming": coming,
@@ -156,6 +167,9 @@ def act(request, learners, here):
         if do == "withdraw":
             withdraw(enrolment=enrolment, by=by)
             return redirect(f"{here}?done={'left' if enrolment.state == Enrolment.State.WAITING else 'withdrawn'}")
+        if do == "restore":
+            restore_enrolment(enrolment=enrolment, by=by, door=Enrolment.Door.PUBLIC)
+            return redirect(f"{here}?done=restored")
         if do == "accept":
             accept_offer(enrolment=enrolment, by=by)
             return redirect(f"{here}?done=accepted")

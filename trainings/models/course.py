@@ -30,7 +30,7 @@ from persian.wording import gettext_lazy as _
 from persian.wording import pgettext_lazy
 
 MOST_SEATS = 5000
-RESERVED_SLUGS = {"mine", "calendar.ics", "feed.atom", "door", "feedback", "stop", "invited"}  # see trainings/urls.py
+RESERVED_SLUGS = {"mine", "calendar.ics", "feed.atom", "door", "feedback", "stop", "invited", "teacher"}  # see urls.py
 
 
 class CourseQuerySet(models.QuerySet):

@@ -44,7 +44,10 @@ def due_follow_up(day):
 def asked(enrolments, kind):
     answered = CourseFeedback.objects.filter(kind=kind).values("enrolment_id")
     wanted = enrolments.filter(
-        course__state=Course.State.CLOSED, learner__wants_letters=True, learner__is_sample=False
+        course__state=Course.State.CLOSED,
+        course__is_retrospective=False,
+        learner__wants_letters=True,
+        learner__is_sample=False,
     ).exclude(pk__in=answered)
     return wanted.select_related("course", "learner").order_by("pk")
 

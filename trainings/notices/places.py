@@ -27,7 +27,11 @@ from trainings.recipients import told_of_place
 
 State = Enrolment.State
 CANCELLED, LEFT, OPEN, BEGUN, CHANGED = "cancelled", "left", "open", "begun", "changed"
+NOT_COMPLETED, CORRECTED, REINSTATED = "not_completed", "corrected", "reinstated"
 SUBJECTS = {
+    NOT_COMPLETED: gettext_lazy("You did not attend enough sessions for a certificate: %(course)s"),
+    CORRECTED: gettext_lazy("Your result was corrected: %(course)s"),
+    REINSTATED: gettext_lazy("The course is no longer cancelled: %(course)s"),
     State.CONFIRMED: gettext_lazy("Your place is confirmed: %(course)s"),
     State.WAITING: gettext_lazy("You are on the waiting list: %(course)s"),
     State.OFFERED: gettext_lazy("A place is available for you: %(course)s"),
@@ -39,9 +43,9 @@ SUBJECTS = {
     CHANGED: gettext_lazy("Changed: %(course)s"),
     CANCELLED: gettext_lazy("Course cancelled: %(course)s"),
 }
-DETAILED = (State.CONFIRMED, State.OFFERED, State.WAITING, OPEN, CHANGED)  # with days, place and fee
+DETAILED = (State.CONFIRMED, State.OFFERED, State.WAITING, OPEN, CHANGED, REINSTATED)  # with days, place and fee
 KEPT = DETAILED  # who is told when something changes
-IN_CALENDARS = (State.CONFIRMED, CHANGED, CANCELLED)
+IN_CALENDARS = (State.CONFIRMED, CHANGED, CANCELLED, REINSTATED)
 ANSWERS = (State.CONFIRMED, State.WAITING, State.WITHDRAWN)  # to what one person did a moment ago
 
 
@@ -100,6 +104,8 @@ class Letters:
             remember_told(enrolments, self.terms)
 
     def letters_of(self, enrolment, occasion, **more):
+        if occasion == State.CONFIRMED and self.course.ends_on < today() and not enrolment.fee:
+            return []  # entered afterwards, with nothing to attend or pay
         return [self.letter_of(enrolment, person, occasion, **more) for person in told_of_place(enrolment)]
 
     def letter_of(self, enrolment, person, occasion, *, old=None, at_once=False, **more):
@@ -109,6 +115,7 @@ class Letters:
         """
         learner, to = enrolment.learner, person.address
         colleague = f"/{person.key}" if person.user and person.user != enrolment.enrolled_by else ""
+        again = f"/again-{enrolment.times_restored}" if enrolment.times_restored else ""
         is_mail, has_place = "@" in to, enrolment.state == State.CONFIRMED
         new, before = (
             terms and with_fee(terms.facts if has_place else without_link(terms.facts), fee)
@@ -126,7 +133,7 @@ class Letters:
                 "trainings/email/place",
                 context | more,
                 subject=SUBJECTS[occasion] % {"course": self.course},
-                key=f"enrolment/{enrolment.pk}/{occasion}/{more.get('at', '')}{colleague}",
+                key=f"enrolment/{enrolment.pk}/{occasion}/{more.get('at', '')}{colleague}{again}",
                 at_once=at_once or (occasion in (CHANGED, CANCELLED) and self.is_near()),
                 attachment=self.calendar_in(learner.language, details, old) if has_entry else None,
                 kind=kinds.PLACE,
@@ -150,6 +157,7 @@ class Letters:
             "withdrawal": self.withdrawals.get(enrolment.pk),
             "until": format_moment(enrolment.offered_until) if enrolment.offered_until else "",
             "has_begun": self.course.starts_on is not None and self.course.starts_on <= day,
+            "is_over": self.course.ends_on is not None and self.course.ends_on < day,
             "may_return": self.course.is_open_on(day),
             "url": absolute("trainings:mine_open", learner_token(enrolment.learner, person)),
             "course_url": absolute("trainings:course_detail", self.course.slug),

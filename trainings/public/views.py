@@ -24,7 +24,7 @@ from council.public.feeds import ClusterFeed
 from council.public.meetings import calendar_response
 from members.capability_tree import read_tree
 from persian.cities import city_name
-from persian.jalali import format_day, today
+from persian.jalali import day_and_month, format_day, today
 from trainings.entries import entry_of
 from trainings.jobs.public import newest_vacancies
 from trainings.models import Course, CourseSession
@@ -83,7 +83,7 @@ def event(course, session):
     """Never the address of an online class."""
     return {
         "@type": "Event",
-        "name": session.subject or str(course),
+        "name": session.shown_subject or str(course),
         "startDate": session.begins.isoformat(),
         "endDate": session.ends.isoformat(),
     }
@@ -177,8 +177,9 @@ def course_detail(request, slug):
         "course": course,
         "sessions": sessions,
         "sections": list(course.sections.all()),
-        "has_subjects": any(session.subject for session in sessions),
-        "has_others": any(session.place or session.teacher for session in sessions),
+        "tiles": [(session, *day_and_month(session.day)) for session in sessions],
+        "needed": course.sessions_needed(len(sessions)),
+        "taken": course.seats - course.free,
         "plan": plans.first() if course.plan_id else None,
         "json_ld": mark_safe(course_data(course, sessions)),  # noqa: S308  (its signs are escaped as JSON)
         "panels": course_panels.of(course, request.user),

@@ -13,7 +13,7 @@ from trainings.services.places import lock_course
 
 
 @transaction.atomic
-def record_attendance(*, session, marks, by):
+def record_attendance(*, session, marks, by, by_teacher=False):
     """Write ``marks``: enrolment id → True (was there), False (was not), None (not known: the tick is taken off).
 
     Under the course's lock. Raises ValidationError, and then nothing is written: before the session's day, after the
@@ -26,16 +26,16 @@ def record_attendance(*, session, marks, by):
     require_places(course, marks)
     if course.state == Course.State.OPEN:
         start_course(course=course)
-    write(session, marks, by)
+    write(session, marks, by, by_teacher=by_teacher)
 
 
-def write(session, marks, by):
+def write(session, marks, by, *, by_teacher=False):
     """Only what differs is written, so that who said it first stays named. Four queries at most."""
     there = {row.enrolment_id: row for row in session.attendances.filter(enrolment__in=list(marks))}
     gone = [row.pk for key, row in there.items() if marks[key] is None]
     if gone:
         SessionAttendance.objects.filter(pk__in=gone).delete()
-    facts = {"recorded_by": by, "recorded_at": timezone.now()}
+    facts = {"recorded_by": by, "by_teacher": by_teacher, "recorded_at": timezone.now()}
     for is_present in (True, False):
         turned = [row.pk for key, row in there.items() if marks[key] is is_present and row.is_present is not is_present]
         if turned:

@@ -6,10 +6,11 @@ from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from filing.services import record_changes
+from filing.services import record_change, record_changes
+from persian.jalali import today
 from trainings.models import Course, Enrolment
+from trainings.models.course import MOST_SEATS
 from trainings.notices.places import tell_many
-from trainings.services.fees import carry_payments_over
 from trainings.services.learners import learner_of
 from trainings.services.places import (
     EnrolmentRefused,
@@ -19,6 +20,7 @@ from trainings.services.places import (
     require_registration,
     settle_course,
 )
+from trainings.services.reenrolment import carry_over
 
 State = Enrolment.State
 
@@ -75,6 +77,8 @@ def refusal_of(course, firm):
 
 def free_places(course):
     """What who comes now would find: nothing while somebody waits who may have a place."""
+    if course.ends_on and course.ends_on < today():  # whoever is entered afterwards was there
+        return MOST_SEATS - course.taken
     return 0 if course.enrolments.waiting().eligible().exists() else max(course.seats - course.taken, 0)
 
 
@@ -97,9 +101,12 @@ def write(course, people, *, door, by, now):
         for at, (learner, firm) in enumerate(people)
     ]
     facts = {"taken": F("taken") + placed, "last_number": F("last_number") + len(rows)}
+    if (seats := course.taken + placed) > course.seats:
+        facts |= {"seats": seats, "row_version": F("row_version") + 1}
+        record_change(course, by=by, old=f"{course.seats} seats", new=f"{seats} seats")
     Course.objects.filter(pk=course.pk).update(**facts)
     rows = Enrolment.objects.bulk_create(rows)
-    carry_payments_over(course, rows)
+    carry_over(course, rows)
     for state in (State.CONFIRMED, State.WAITING):
         record_changes([row for row in rows if row.state == state], by=by, old="", new=state)
     tell_many(rows)

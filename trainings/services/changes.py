@@ -58,6 +58,8 @@ def finish_change(course: Course, before: Before | None) -> None:
 
 def follow_first_day(course: Course) -> None:
     """A course that was postponed before anybody attended has not begun, and no offer outlasts the first day."""
+    if course.is_retrospective and course.ends_on and course.ends_on >= today():
+        Course.objects.filter(pk=course.pk).update(is_retrospective=False)
     if course.starts_on is None or course.starts_on <= today():
         return
     if course.state == Course.State.RUNNING and not course.sessions.filter(attendances__isnull=False).exists():

@@ -1,5 +1,6 @@
 """A course's way: announced, begun, ended with its results, or cancelled."""
 
+import datetime as dt
 from contextlib import suppress
 
 from django.core.exceptions import ValidationError
@@ -18,7 +19,7 @@ from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
 from trainings.notices.invitations import tell_invited_of_end
-from trainings.notices.places import BEGUN, CANCELLED, tell, tell_many
+from trainings.notices.places import BEGUN, CANCELLED, NOT_COMPLETED, tell, tell_many
 from trainings.services.places import end, lock_course
 
 State = Course.State
@@ -78,6 +79,20 @@ def announce_course(*, course, by):
 
 
 @transaction.atomic
+def record_past_course(*, course, by):
+    """Publish a draft that has already been held. Its learners get no messages, and owe no fees here."""
+    course = lock_course(course)
+    require_step(course, State.OPEN)
+    if course.ends_on is None or course.ends_on >= today():
+        raise ValidationError(_("This course has not been held yet. Announce it instead."), code="early")
+    course.full_clean(exclude=["slug"])
+    opened_at = dt.datetime.combine(course.opens_on, dt.time(), timezone.get_default_timezone())
+    facts = {"is_retrospective": True, "records_fees": False, "opened_at": opened_at, "changed_at": timezone.now()}
+    move_row(course, State.RUNNING, by=by, **facts)
+    return course
+
+
+@transaction.atomic
 def start_course(*, course, by=None):
     """From the first day on nobody moves up from the wait list, open offers end, and all of them are told.
 
@@ -129,6 +144,9 @@ def close_course(*, course, by, hours=None):
     groups[Enrolment.State.NO_PLACE] = list(course.enrolments.waiting())
     for state, enrolments in groups.items():
         finish(course, enrolments, state, by=by)
+    failed = course.enrolments.taught().exclude(state=Enrolment.State.COMPLETED)
+    tell_many(list(failed.select_related("learner", "enrolled_by", "firm")), NOT_COMPLETED)
+    Course.objects.filter(pk=course.pk).update(teacher_contact="")  # it was stored for the link only
     return course
 
 

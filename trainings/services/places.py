@@ -24,8 +24,9 @@ from post.tasks.failed_jobs import do_each
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notices.places import LEFT, OPEN, tell, tell_many
-from trainings.services.fees import carry_payments_over, let_fee_stand
+from trainings.services.fees import let_fee_stand
 from trainings.services.offers import first_day, is_for_all, is_last_call, offer_ends
+from trainings.services.reenrolment import carry_over
 
 State, Door = Enrolment.State, Enrolment.Door
 DOORS_OF_THE_HOUSE = (Door.STAFF, Door.IMPORT)
@@ -54,7 +55,10 @@ def enrol(*, course, learner, door, by=None, firm=None):
     require_registration(course, door)
     require_new(course, learner)
     require_firm(course, firm)
-    has_place = not course.enrolments.waiting().eligible().exists() and take_place(course)
+    if course.ends_on < today():  # the person was there, whatever the capacity and the waiting list
+        has_place = take_place(course) or add_place(course, by)
+    else:
+        has_place = not course.enrolments.waiting().eligible().exists() and take_place(course)
     enrolment = Enrolment(
         course=course,
         learner=learner,
@@ -67,7 +71,7 @@ def enrol(*, course, learner, door, by=None, firm=None):
         agreed_fee=course.fee,
     )
     enrolment.save(force_insert=True)
-    carry_payments_over(course, [enrolment])
+    carry_over(course, [enrolment])
     record_change(enrolment, by=by, old="", new=enrolment.state)
     tell(enrolment, OPEN if enrolment.state == State.WAITING and is_for_all(course, now) else "")
     return enrolment
@@ -82,10 +86,7 @@ def withdraw(*, enrolment, by=None, why=""):
     enrolment = lock_enrolment(enrolment)
     if enrolment.state == State.WITHDRAWN:
         return enrolment
-    if State.WITHDRAWN not in Enrolment.TRANSITIONS[enrolment.state] or enrolment.course.state not in (
-        Course.State.OPEN,
-        Course.State.RUNNING,
-    ):
+    if enrolment.state not in Enrolment.LIVE or not enrolment.course.is_open:
         raise EnrolmentRefused(
             _("This enrolment can no longer be withdrawn because its status is “%(state)s”.")
             % {"state": enrolment.get_state_display()},
@@ -345,17 +346,15 @@ def end(enrolment, state, *, by, why=""):
 
 
 def require_registration(course, door):
-    """Strangers and firms enrol within the window; the desk also before and after it, until the course is over."""
+    """Visitors and firms enrol within the window; staff also before and after it, until results are recorded."""
     day = today()
-    if course.state in (Course.State.DRAFT, Course.State.CANCELLED, Course.State.CLOSED) or course.ends_on < day:
-        text = _("No one can be enrolled because the course status is “%(state)s”.") % {
-            "state": course.get_state_display()
-        }
-        if course.ends_on and course.ends_on < day and course.state in (Course.State.OPEN, Course.State.RUNNING):
-            text = _("This course ended on %(day)s.") % {"day": format_day(course.ends_on)}
-        raise EnrolmentRefused(text, code="past")
+    if course.state in (Course.State.DRAFT, Course.State.CANCELLED, Course.State.CLOSED):
+        text = _("No one can be enrolled because the course status is “%(state)s”.")
+        raise EnrolmentRefused(text % {"state": course.get_state_display()}, code="past")
     if door in DOORS_OF_THE_HOUSE:
         return
+    if course.ends_on < day:
+        raise EnrolmentRefused(_("This course ended on %(day)s.") % {"day": format_day(course.ends_on)}, code="past")
     if day < course.opens_on:
         text = _("Enrolment opens on %(day)s. Please come back then.") % {"day": format_day(course.opens_on)}
         raise EnrolmentRefused(text, code="early")

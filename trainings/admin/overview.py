@@ -1,0 +1,88 @@
+"""What every tab of a course's page shows: its stage, its figures and the next step."""
+
+from decimal import Decimal
+from typing import Any
+
+from django.contrib import admin
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from trainings.admin.acts import steps
+from trainings.models import Course, Enrolment
+from trainings.notices.terms import untold_of
+from trainings.payments import accounts_for
+from trainings.queues import without_certificate
+from trainings.register import Register
+from trainings.services.courses import clashes
+
+State = Course.State
+STAGES = [State.DRAFT, State.OPEN, State.RUNNING, State.CLOSED]
+CORRECT = ["trainings.record_attendance", "trainings.issue_certificate", "trainings.revoke_certificate"]
+MILLION = Decimal(1_000_000)
+
+
+def course_context(request: HttpRequest, course: Course, tab: str) -> dict[str, Any]:
+    user, register, now = request.user, Register(course), timezone.now()
+    accounts = accounts_for(register.everybody) if user.has_perm("dues.view_payment") else {}
+    coming = [one for one in register.sessions if one.ends > now] if course.is_open else []
+    completed = sum(row.state == Enrolment.State.COMPLETED for row in register.enrolled)
+    uncertified = without_certificate().filter(course=course).count() if completed else 0
+    is_held = course.state in (State.OPEN, State.RUNNING)
+    context = admin.site.each_context(request) | {
+        "opts": Course._meta,
+        "title": str(course),
+        "course": course,
+        "tab": tab,
+        "register": register,
+        "accounts": accounts,
+        "fees": fee_totals(list(accounts.values())),
+        "stages": [*(state.label for state in STAGES), _("Certificates issued")],
+        "stage": 0 if course.is_cancelled else STAGES.index(State(course.state)) + bool(completed and not uncertified),
+        "coming": coming,
+        "session_number": len(register.sessions) - len(coming) + 1,
+        "completed": completed,
+        "uncertified": uncertified,
+        "waiting": sum(row.state == Enrolment.State.WAITING for row in register.everybody),
+        "untold": untold_of(course, register.sessions),
+        "clashes": clashes(course) if coming else [],
+        "steps": dict(steps(user, course)),
+        "may_edit": user.has_perm("trainings.change_course") and course.is_open,
+        "may_enrol": user.has_perm("trainings.enrol_learner") and is_held,
+        "may_tick": user.has_perm("trainings.record_attendance") and course.state != State.DRAFT,
+        "may_certify": user.has_perm("trainings.issue_certificate"),
+        "may_correct": user.has_perms(CORRECT) and course.state == State.CLOSED,
+    }
+    return context | {"next_step": next_step(course, register, context)}
+
+
+def fee_totals(accounts: list[Any]) -> dict[str, Any]:
+    """In millions of rials, without waivers and refunds due."""
+    if not accounts:
+        return {}
+    due = sum(max(one.fee - one.waived, 0) for one in accounts)
+    owed = [one.outstanding for one in accounts if one.outstanding]
+    return {"due": due / MILLION, "paid": (due - sum(owed)) / MILLION, "owing": len(owed)}
+
+
+def next_step(course: Course, register: Register, context: dict[str, Any]) -> dict[str, str]:
+    """The label and URL of the page's one filled button, if there is something to do."""
+    if context["may_edit"] and not register.sessions:
+        return {"label": _("Add sessions"), "url": reverse("admin:trainings_course_series", args=[course.pk])}
+    if context["may_tick"] and course.is_open and register.incomplete:
+        session = min(register.incomplete, key=lambda one: not one.is_today)
+        return {"label": _("Take attendance"), "url": reverse("trainings:door_session", args=[course.slug, session.pk])}
+    for act in ("announce", "record", "end"):
+        if act in context["steps"] and (act != "end" or register.enrolled):
+            url = reverse("admin:trainings_course_act", args=[course.pk, act])
+            return {"label": context["steps"][act], "url": url, "act": act}
+    if context["may_enrol"]:
+        people = "" if context["tab"] == "people" else reverse("admin:trainings_course_desk", args=[course.pk])
+        return {"label": _("Enrol a person"), "url": f"{people}#enrol"}
+    if context["may_certify"] and context["uncertified"] and context["tab"] != "certificates":
+        return {
+            "label": _("Issue certificates"),
+            "url": reverse("admin:trainings_course_certificates", args=[course.pk]),
+        }
+    return {}

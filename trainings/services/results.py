@@ -1,0 +1,70 @@
+"""Correct a learner's result after the course has ended."""
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Max
+from django.utils import timezone, translation
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from filing.services import record_change
+from persian.text import normalise
+from trainings.models import Certificate, Course, Enrolment
+from trainings.notices.places import CORRECTED, tell
+from trainings.services import attendance, places
+from trainings.services.bundles import remove_bundles
+from trainings.services.certificates import issue_certificate, lock_enrolments, revoke_certificate
+from trainings.services.courses import result_of
+from trainings.services.undo import is_latest
+
+
+@transaction.atomic
+def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: User) -> Enrolment:
+    """Record the IDs of the sessions that the learner ``attended``; the result and certificate follow. Idempotent.
+
+    ``ended_at`` stays the day of the course's results, so the feedback period does not move.
+    """
+    enrolment = places.lock_enrolment(enrolment)
+    lock_enrolments([enrolment.pk])
+    course, old = enrolment.course, enrolment.state
+    if course.state != Course.State.CLOSED or enrolment.learner.is_removed or not is_latest(enrolment):
+        raise ValidationError(_("This enrolment has no result to correct."), code="state")
+    if not (why := normalise(why)):
+        raise ValidationError(_("Give a reason for the correction."), code="required")
+    marks = {session: session.pk in attended for session in course.sessions.all()}
+    before = set(enrolment.attendances.filter(is_present=True).values_list("session", flat=True))
+    if before == attended and (old in Enrolment.ENDED_WITH_RESULT or not attended):
+        return enrolment
+    for session, is_present in marks.items():
+        attendance.write(session, {enrolment.pk: is_present}, by)
+    if old in Enrolment.OVER:
+        _give_place(enrolment, by)
+    enrolment.state = result_of(course, sum(marks.values()), len(marks))
+    enrolment.save(update_fields=["state", "ended_at", "retained_fee"])
+    record_change(enrolment, by=by, old=old, new=enrolment.state, why=why)
+    record_change(course, by=by, old="", new="result corrected")  # cached yearly figures follow the audit log
+    if enrolment.state != old:
+        tell(enrolment, CORRECTED, at=timezone.now().isoformat())
+    if enrolment.state != old or len(before) != len(attended):
+        _update_certificate(enrolment, was_completed=old == Enrolment.State.COMPLETED, by=by)
+    return enrolment
+
+
+def _give_place(enrolment: Enrolment, by: User) -> None:
+    """For somebody who attended although they were withdrawn or still waiting."""
+    course = enrolment.course
+    if not places.take_place(course):
+        places.add_place(course, by)
+    results_at = course.enrolments.taught().aggregate(last=Max("ended_at"))["last"]
+    enrolment.ended_at, enrolment.retained_fee = results_at or enrolment.ended_at, 0
+
+
+def _update_certificate(enrolment: Enrolment, *, was_completed: bool, by: User) -> None:
+    """A certificate states the sessions attended, so it is replaced. One that staff revoked stays revoked."""
+    issued = Certificate.objects.filter(enrolment__course=enrolment.course)
+    if valid := issued.valid().filter(enrolment=enrolment).first():
+        with translation.override(enrolment.learner.language):  # this reason is public, unlike the one staff gave
+            revoke_certificate(certificate=valid, by=by, why=_("The attendance record was corrected."))
+    if enrolment.state == Enrolment.State.COMPLETED and (valid or (not was_completed and issued.exists())):
+        issue_certificate(enrolment=enrolment, by=by)
+    remove_bundles(enrolment.course.certificate_jobs.filter(file__isnull=False))

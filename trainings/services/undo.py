@@ -1,0 +1,119 @@
+"""Undo a withdrawal, a cancellation or an announcement."""
+
+import datetime as dt
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import F
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from filing.models import StateChange
+from filing.services import move_row
+from members.models import Firm
+from persian.jalali import today
+from post.outcome import Outcome
+from trainings.models import Course, Enrolment, Learner
+from trainings.notices.places import REINSTATED, tell, tell_many
+from trainings.services import places
+
+State = Enrolment.State
+UNDO_WITHIN = dt.timedelta(days=1)  # for learners and firms; staff have no limit
+
+
+def _ending(enrolment: Enrolment) -> StateChange | None:
+    entries = StateChange.objects.filter(model="trainings.enrolment", object_key=enrolment.key, new=enrolment.state)
+    return entries.select_related("by").order_by("pk").last()
+
+
+def is_latest(enrolment: Enrolment) -> bool:
+    return not enrolment.course.enrolments.filter(learner=enrolment.learner_id, number__gt=enrolment.number).exists()
+
+
+def can_undo_withdrawal(enrolment: Enrolment, *, as_firm: bool = False) -> bool:
+    """A learner or a firm can undo their own withdrawal for a day, but not somebody else's."""
+    is_recent = enrolment.ended_at and timezone.now() - enrolment.ended_at < UNDO_WITHIN
+    if enrolment.state != State.WITHDRAWN or not is_recent or not enrolment.course.is_open:
+        return False
+    ending = _ending(enrolment)
+    if ending is None or enrolment.learner.is_removed or not is_latest(enrolment):
+        return False
+    if ending.by is None:
+        return not as_firm
+    if as_firm:
+        return Firm.objects.of(ending.by).filter(pk=enrolment.firm_id).exists()
+    return Learner.objects.of(ending.by).filter(pk=enrolment.learner_id).exists()
+
+
+@transaction.atomic
+def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str) -> Enrolment:
+    """The same enrolment again, with its queue number, fee, payments and attendance. Idempotent.
+
+    If its place has gone to somebody else, staff add one; a learner or a firm waits at the old position.
+    """
+    enrolment = places.lock_enrolment(enrolment)
+    course, is_staff = enrolment.course, door == Enrolment.Door.STAFF
+    if enrolment.state in Enrolment.LIVE:
+        return enrolment
+    if is_staff:
+        is_allowed = course.is_open and is_latest(enrolment) and not enrolment.learner.is_removed
+    else:
+        is_allowed = can_undo_withdrawal(enrolment, as_firm=door == Enrolment.Door.FIRM)
+    if not is_allowed:
+        raise places.EnrolmentRefused(_("This enrolment can no longer be restored."), code="state")
+    places.require_new(course, enrolment.learner)
+    places.require_firm(course, enrolment.firm)
+    ending = _ending(enrolment)
+    had_place = ending is not None and ending.old == State.CONFIRMED
+    has_place = had_place and (places.take_place(course) or (is_staff and places.add_place(course, by)))
+    enrolment.times_restored += 1
+    enrolment.retained_fee, enrolment.ended_at = 0, None
+    enrolment.fee_stands &= not has_place
+    enrolment.save(update_fields=["times_restored", "retained_fee", "fee_stands"])
+    places.move(enrolment, State.CONFIRMED if has_place else State.WAITING, by=by, why="enrolment restored")
+    tell(enrolment)
+    places.settle_course(course, timezone.now())
+    return enrolment
+
+
+@transaction.atomic
+def reinstate_course(*, course: Course, by: User) -> Outcome:
+    """Undo a cancellation. Everybody keeps their place or position, and is notified. Idempotent."""
+    course, now = places.lock_course(course), timezone.now()
+    if not course.is_cancelled:
+        return Outcome()
+    live = course.enrolments.live()
+    live.update(times_restored=F("times_restored") + 1, retained_fee=0)
+    people = list(live.select_related("learner", "enrolled_by", "firm"))
+    for row in people:
+        row.course = course
+        if row.state == State.OFFERED:  # it could not be accepted meanwhile, so it is offered again
+            places.end(row, State.WAITING, by=by)
+    state = Course.State.RUNNING if course.starts_on and course.starts_on <= today() else Course.State.OPEN
+    move_row(
+        course,
+        state,
+        by=by,
+        cancelled_because="",
+        changed_at=now,
+        revised_at=now,
+        asked_all_at=None,
+        row_version=course.row_version + 1,
+    )
+    outcome = tell_many(people, REINSTATED)
+    places.settle_course(course, now)
+    return outcome
+
+
+def can_return_to_draft(course: Course) -> bool:
+    return course.state in (Course.State.OPEN, Course.State.RUNNING) and not course.last_number
+
+
+@transaction.atomic
+def return_to_draft(*, course: Course, by: User) -> None:
+    """Undo an announcement that nobody has answered."""
+    course = places.lock_course(course)
+    if not can_return_to_draft(course) or course.requests.exists():
+        raise ValidationError(_("People have already enrolled or been invited. Edit or cancel the course instead."))
+    move_row(course, Course.State.DRAFT, by=by, opened_at=None, is_retrospective=False, changed_at=timezone.now())
