@@ -131,9 +131,11 @@ def test_without_script_the_list_is_one_form(visit, client, person_in, course):
 def test_the_pages_are_accessible(look_over, person_in, course):
     admin = f"/admin/trainings/course/{course.pk}"
     pages = [
-        f"/trainings/door/{course.slug}/",
+        "/admin/trainings/course/add/",
+        f"/admin/trainings/certificate/course/{course.pk}/",
+        f"/trainings/{course.slug}/",
         door(course),
-        *(f"{admin}/{end}/" for end in ("desk", "series", "act/end")),
+        *(f"{admin}/{end}/" for end in ("desk", "attendance", "details", "change", "series", "act/end")),
     ]
 
     look_over(*pages, user=person_in("facilitator"), height=3000)

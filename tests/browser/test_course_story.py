@@ -54,7 +54,8 @@ def as_person(visit):
 def announce(page, plan):
     """The facilitator writes the course, adds two mornings from ten days on, and announces it."""
     page.goto("/admin/trainings/course/add/")
-    page.locator(".english summary").click()
+    for fold in page.locator(".fold summary").all():
+        fold.click()
     for name, text in FORM.items():
         page.fill(f"#id_{name}", text)
     page.select_option("#id_kind", "ict")
@@ -62,15 +63,13 @@ def announce(page, plan):
     page.select_option("#id_plan", str(plan.pk))
     page.fill("#id_opens_on", format_day(today() - dt.timedelta(days=1), "numeric"))
     page.fill("#id_closes_on", format_day(today() + dt.timedelta(days=5), "numeric"))
-    press(page, "[name=_save]")
-    course = Course.objects.get()
-    page.goto(f"/admin/trainings/course/{course.pk}/series/")
     for box in page.locator("[name=weekdays]").all():
         box.check(force=True)
     for name, text in {"count": "۲", "starts_at": "۰۹:۰۰", "ends_at": "۱۳:۰۰"}.items():
         page.fill(f"#id_{name}", text)
     page.fill("#id_first_on", format_day(today() + dt.timedelta(days=10), "numeric"))
-    press(page, "form button[type=submit]")
+    press(page, "[name=_save]")
+    course = Course.objects.get()
     page.goto(f"/admin/trainings/course/{course.pk}/act/announce/")
     press(page, "form.card button")
     course.refresh_from_db()

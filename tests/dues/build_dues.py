@@ -7,6 +7,8 @@ from dues.models import Charge, FeeSchedule
 from members.models import Network
 from persian.jalali import to_gregorian, today, year_of
 from tests import build
+from tests.trainings import build_trainings
+from trainings.links import learner_token
 
 FEES = {"micro": 1_000_000, "small": 2_000_000, "medium": 4_000_000, "large": 8_000_000}
 
@@ -53,6 +55,8 @@ def rows(cast, firm, course):
     receipt = services.send_receipt(charge=charge, amount=2000, paid_on=today(), reference="77", by=cast["firm_a"])
     return {
         "dues:receipt pk": payment.pk,
+        "dues:learner_receipt pk": payment.pk,  # a firm's, which no learner's link opens
+        "dues:learner_receipt token": learner_token(build_trainings.learner()),
         "dues:withdraw pk": receipt.pk,
         "admin:dues_course pk": course.pk,
         "admin:dues_enrolment pk": course.enrolments.earliest("pk").pk,

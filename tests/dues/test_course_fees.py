@@ -22,9 +22,11 @@ from tests.dues.pages import account, account_page, open_page, use
 from tests.members import build_firms
 from tests.trainings import build_trainings
 from trainings.importing.undo import UndoEnrolments
+from trainings.links import learner_token
 from trainings.loading import remove_courses
 from trainings.services import batches, places
 from trainings.services.changes import tell_changes
+from trainings.services.undo import restore_enrolment
 
 pytestmark = pytest.mark.usefixtures("english")
 
@@ -218,3 +220,34 @@ def test_messages_about_sample_enrolments_are_removed_with_the_sample(course):
     remove_courses()
 
     assert [Message.objects.about(one).exists() for one in (real, sample)] == [True, False]
+
+
+def test_learner_sees_payments_and_own_receipt(client, course, paid):
+    row = enrol(course)
+    payment, token = pay(row, 400_000), learner_token(row.learner)
+    receipt = f"/en/dues/payments/{payment.pk}/{token}/"
+
+    page = client.get(f"/en/trainings/mine/{token}/").text
+
+    assert "500,000" in page
+    assert receipt in page
+    assert "400,000" in client.get(receipt).text
+    assert client.get(receipt.replace(token, learner_token(paid.learner))).status_code == 404
+
+
+def test_restored_enrolment_keeps_its_fee_and_payment(facilitator, course, paid):
+    places.withdraw(enrolment=paid)
+    edit(facilitator, course, fee=1_200_000)
+
+    restored = restore_enrolment(enrolment=paid, by=facilitator, door="staff")
+
+    assert restored.course.fee == 1_200_000
+    assert account(restored).fee == 900_000
+    assert account(restored).balance == 0
+
+
+def test_late_enrolment_owes_and_is_told_the_fee(firm):
+    row = enrol(build_trainings.course("running", days=(-1,), fee=900_000))
+
+    assert account(row).outstanding == 900_000
+    assert "900,000" in last_message(row)

@@ -25,6 +25,7 @@ from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Ses
 from trainings.services.certificates import issue_batch, revoke_certificate
 from trainings.services.courses import close_course
 from trainings.services.feedback import publish_due_feedback
+from trainings.services.results import correct_result
 
 pytestmark = pytest.mark.django_db
 SEEDS = range(2)
@@ -90,6 +91,17 @@ def counted_by_database(year):
         "certified": Certificate.objects.valid().filter(enrolment__in=came).count(),
     }
     return counts, {kind: summed(kind, rows.values()) for kind, rows in read_distributions(courses).items()}
+
+
+def test_corrected_result_reaches_the_cache(reads, year, by):
+    course = held(None, by, [(None, None, 0)])
+    assert people_counts.KEPT.of([shown()])[0].completed == 0
+
+    correct_result(
+        enrolment=course.enrolments.get(), attended={one.pk for one in course.sessions.all()}, why="Sheet", by=by
+    )
+
+    assert people_counts.KEPT.of([shown()])[0].completed == 1
 
 
 def ask(course, chance):

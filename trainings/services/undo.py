@@ -99,7 +99,6 @@ def reinstate_course(*, course: Course, by: User) -> Outcome:
         changed_at=now,
         revised_at=now,
         asked_all_at=None,
-        row_version=course.row_version + 1,
     )
     outcome = tell_many(people, REINSTATED)
     places.settle_course(course, now)

@@ -11,7 +11,7 @@ from tests.simulation.people.base import typed, url
 from tests.simulation.people.market import attachment
 from tests.trainings import build_trainings
 from trainings.models import Application, Course, Enrolment, Vacancy
-from trainings.services import attendance, certificates, courses, places
+from trainings.services import attendance, certificates, courses, places, results
 
 
 class CourseActions:
@@ -154,6 +154,16 @@ class CourseActions:
                 certificates.issue_certificate(enrolment=row, by=self.secretary.user)
                 self.reach("a certificate was issued")
         course.state, course.owed = "done", []
+
+    @action(weight=3)
+    def correct_course_result(self):
+        rows = Enrolment.objects.taught().order_by("course__slug", "number")
+        row = self.pick([row for row in rows if not row.learner.is_removed])
+        attended = set() if row.state == Enrolment.State.COMPLETED else {row.course.sessions.get().pk}
+        fixed = results.correct_result(enrolment=row, attended=attended, why="Paper sheet", by=self.facilitator.user)
+        assert (fixed.state == Enrolment.State.COMPLETED) == bool(attended)
+        assert attended or not row.certificates.valid().exists()
+        assert fixed.ended_at == row.ended_at
 
     def end_course(self, course):
         rows = course.row.enrolments.filter(state=Enrolment.State.CONFIRMED).order_by("number")

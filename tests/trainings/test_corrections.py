@@ -1,0 +1,186 @@
+"""Undoing a mistake on a course loses nothing."""
+
+import datetime as dt
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from post.models import Message
+from tests import build
+from tests.forms import submit_form
+from tests.trainings import build_trainings as make
+from tests.trainings.certifying import certificate, ended_course, taught
+from tests.trainings.course_forms import day, page
+from trainings.feedback_period import is_closed
+from trainings.links import learner_token
+from trainings.message_kinds import is_place_as_described
+from trainings.models import Certificate, Enrolment
+from trainings.notices.asking import due_after
+from trainings.services import batches, courses, places, undo
+from trainings.services.certificates import issue_certificate
+from trainings.services.results import correct_result
+
+PERSON = {"full_name": "Sara Karimi", "contact": "sara@example.org"}
+
+
+@pytest.fixture
+def submit(client, facilitator):
+    build.cluster()
+    client.force_login(facilitator)
+    return lambda course, tab, button, **values: submit_form(client, f"/en{page(course, tab)}", values, button=button)
+
+
+@pytest.fixture
+def correct(facilitator):
+    def run(row, sessions, why="Paper sheet"):
+        attended = {one.pk for one in row.course.sessions.all()[:sessions]}
+        return correct_result(enrolment=row, attended=attended, why=why, by=facilitator)
+
+    return run
+
+
+def enrol(course):
+    return places.enrol(course=course, learner=make.learner(), door="staff")
+
+
+def states(course):
+    return list(course.enrolments.order_by("number").values_list("state", flat=True))
+
+
+@pytest.mark.parametrize(
+    ("sessions", "state", "printed"), [(3, "completed", [3]), (2, "failed", []), (0, "no_show", [])]
+)
+def test_certificate_follows_correction(correct, sessions, state, printed):
+    old = certificate()
+
+    correct(old.enrolment, sessions)
+    row = correct(old.enrolment, sessions)
+
+    assert row.state == state
+    assert [one.payload["attended"] for one in Certificate.objects.valid()] == printed
+    assert "Paper sheet" not in Certificate.objects.exclude(revoked_at=None).get().revoked_because
+
+
+def test_correction_needs_reason_and_ended_course(correct):
+    with pytest.raises(ValidationError):
+        correct(taught(ended_course()), 1, why=" ")
+    with pytest.raises(ValidationError):
+        correct(enrol(make.course()), 1)
+
+
+@pytest.mark.parametrize("state", ["no_show", "withdrawn"])
+def test_correction_does_not_reopen_feedback(correct, state):
+    course = ended_course(days=(-50, -49))
+    row = taught(course, attended=0, state=state)
+    course.enrolments.update(ended_at=timezone.now() - dt.timedelta(days=40))
+
+    assert correct(row, 2).state == "completed"
+    assert is_closed(course, "after")
+    assert not due_after(day(1))
+
+
+def test_walk_ins_are_entered_afterwards(submit, facilitator):
+    course = make.course("running", seats=1, days=(-1,))
+    make.enrolment(course)
+    make.enrolment(course, state="waiting")
+
+    submit(course, "desk", "Enrol", **PERSON)
+    batches.enrol_many(
+        course=course,
+        people=[{"full_name": "Ali", "contact": "ali@example.org", "firm": None}],
+        door="import",
+        by=facilitator,
+    )
+
+    assert states(course) == ["confirmed", "waiting", "confirmed", "confirmed"]
+    assert not Message.objects.exists()
+
+
+def test_past_course_sends_nothing(submit, client, facilitator):
+    course = make.course("draft", days=(-90,), fee=1000)
+
+    submit(course, "act/record", "Record as already held")
+    submit(course, "desk", "Enrol", **PERSON)
+    submit_form(client, f"/en/trainings/door/{course.slug}/{course.sessions.get().pk}/", button="Mark the rest present")
+    ended = submit(course, "act/end", "End with these results")
+    row = issue_certificate(enrolment=course.enrolments.get(), by=facilitator).enrolment
+
+    assert "No one" not in ended.text
+    assert not row.course.records_fees
+    assert not due_after(day(1))
+    assert not Message.objects.exists()
+
+
+def test_course_with_free_places_is_not_called_full(submit):
+    course = make.course("running", days=(0, 1))
+    make.enrolment(course, state="waiting")
+
+    answer = submit(course, "desk", "Add to the waiting list", **PERSON)
+
+    assert "Others are already waiting, so Sara Karimi" in answer.text
+    assert "is full" not in answer.text
+
+
+def test_staff_restore_a_place_that_was_passed_on(submit):
+    course = make.course(seats=1)
+    first, _second = enrol(course), enrol(course)
+    places.withdraw(enrolment=first)
+
+    submit(course, "desk", "Restore the enrolment")
+
+    assert states(course) == ["confirmed", "offered"]
+    assert not is_place_as_described(Message.objects.get(key__contains="/withdrawn/"))
+    assert Message.objects.filter(key__contains="/confirmed/").count() == 2
+
+
+def test_learner_returns_to_front_of_queue(client, db):
+    course = make.course(seats=1)
+    first, _second, third = enrol(course), enrol(course), enrol(course)
+    places.withdraw(enrolment=first)
+
+    submit_form(client, f"/en/trainings/mine/{learner_token(first.learner)}/", button="Undo the withdrawal")
+
+    assert list(course.enrolments.waiting()) == [first, third]
+
+
+@pytest.mark.parametrize(("by_staff", "days", "door"), [(True, 0, "public"), (False, 2, "public"), (False, 0, "firm")])
+def test_only_own_recent_withdrawal_is_undone(facilitator, by_staff, days, door):
+    row = places.withdraw(enrolment=enrol(make.course()), by=facilitator if by_staff else None)
+    Enrolment.objects.update(ended_at=timezone.now() - dt.timedelta(days=days))
+
+    with pytest.raises(ValidationError):
+        undo.restore_enrolment(enrolment=row, by=None, door=door)
+
+
+def test_enrolling_again_keeps_attendance(facilitator):
+    course = make.course("running", days=(-1, 0))
+    old = places.withdraw(enrolment=taught(course, attended=1, state="confirmed"))
+
+    new = places.enrol(course=course, learner=old.learner, door="staff")
+
+    assert [mark.is_present for mark in new.attendances.all()] == [True, False]
+    with pytest.raises(ValidationError):
+        undo.restore_enrolment(enrolment=old, by=facilitator, door="staff")
+
+
+def test_cancellation_is_undone(submit, facilitator):
+    course = make.course(seats=2)
+    for state in ("confirmed", "offered", "waiting"):
+        make.enrolment(course, state=state)
+    courses.cancel_course(course=course, by=facilitator, why="Mistake")
+
+    submit(course, "act/reinstate", "Undo the cancellation")
+
+    assert states(course) == ["confirmed", "offered", "waiting"]
+    assert Message.objects.filter(key__contains="/reinstated/").count() == 3
+    assert not any(map(is_place_as_described, Message.objects.filter(key__contains="/cancelled/")))
+    assert courses.cancel_and_tell(course=course, by=facilitator, why="Now for real")[1].queued == 3
+
+
+def test_announcement_is_undone_until_someone_enrols(submit, facilitator):
+    course = make.course()
+
+    assert "Announce course" in submit(course, "act/draft", "Return to draft").text
+    with pytest.raises(ValidationError):
+        undo.return_to_draft(course=enrol(make.course()).course, by=facilitator)
