@@ -36,10 +36,15 @@ BY_LETTER = {
     "trainings:jobs_stop",
     "trainings:mine_open",
     "trainings:stop",
+    "trainings:teacher",
+    "trainings:teacher_session",
+    "trainings:teacher_sheet",
+    "dues:learner_receipt",
 }
 AFTER_AN_ACT = {"account_inactive", "account_password_reset_completed", "admin:password_change_done"}
 FOR_MACHINES = re.compile(
-    r"api-v1:|sitemap|robots$|theme$|security_txt$|healthz$|readyz$|admin:(jsi18n|badges)$|reports:\w+_picture$"
+    r"api-v1:|sitemap|robots$|theme$|security_txt$|healthz$|readyz$|admin:(jsi18n|badges)$"
+    r"|admin:trainings_course_pattern$|reports:\w+_picture$"
 )
 # Links that show once there is more than the world of these tests holds: another year, sums of firms, many calls. The
 # walk over a stored release meets them (tests/releases).
@@ -74,6 +79,8 @@ IN_USE = ("council_institution", "council_seat", "ideas_ideacall", "members_capa
 WHEN_NEEDED |= {f"admin:{name}_delete" for name in IN_USE}
 # Django's index of one app: the menu replaced it, and saved addresses still open it.
 REPLACED = {"admin:app_list"}
+# It redirects to a course's Attendance tab.
+REPLACED |= {"trainings:door"}
 # They redirect to a plan's editor and to its history.
 REPLACED |= {"admin:actionplans_amend", "admin:actionplans_actionplan_simple_history"}
 # Django's history of rows whose own page shows it, or has no place for it.

@@ -59,10 +59,10 @@ from tests.reach import build_reach
 from tests.trainings import build_trainings, certifying, job_rows
 from trainings.asking.views import feedback_token
 from trainings.certifying.jobs import begin_issue
-from trainings.links import invitation_token, learner_token
+from trainings.links import invitation_token, learner_token, teacher_token
 from trainings.models import EnrolmentRequest
 
-COURSE_DESKS = ["act", "series", "desk", "export", "import", "import_template"]
+COURSE_DESKS = ["act", "series", "desk", "attendance", "details", "export", "import", "import_template"]
 COURSE_PAGES = ["course_detail", "course_calendar", "enrol", "enrol_code"]
 
 
@@ -176,10 +176,14 @@ def make_world(cast):
         **{f"trainings:{name} slug": course.slug for name in ("door", "door_session", "door_list")},
         "session": course.sessions.first().pk,
         **{f"admin:trainings_course_{name} pk": course.pk for name in COURSE_DESKS},
-        **{f"trainings:firm_{name} slug": course.slug for name in ("course", "withdraw", "accept", "take_back")},
+        **{
+            f"trainings:firm_{name} slug": course.slug
+            for name in ("course", "withdraw", "accept", "restore", "take_back")
+        },
         "trainings:firm_take_back pk": invited.pk,
         "trainings:enrol_invited token": invitation_token(invited),
-        **{f"trainings:firm_{name} number": 1 for name in ("withdraw", "accept")},
+        **{f"trainings:firm_{name} number": 1 for name in ("withdraw", "accept", "restore")},
+        **teacher_rows(course),
         "admin:trainings_course_act act": "begin",
         **{f"admin:trainings_learner_{name} pk": course.enrolments.get().learner_id for name in ("address", "erase")},
         **build_dues.rows(cast, firm, course),
@@ -232,6 +236,8 @@ def certificate_rows():
     return {
         "code": made.code,
         "admin:trainings_course_certificates pk": made.enrolment.course_id,
+        "admin:trainings_course_result pk": made.enrolment.course_id,
+        "admin:trainings_course_result number": made.enrolment.number,
         "admin:trainings_certificate_revoke pk": made.pk,
         "trainings:feedback token": feedback_token(made.enrolment, "after"),
     }
@@ -347,3 +353,9 @@ def firm_rows(cast):
     imports.begin_import(upload=upload(xlsx([firm_row(1)])), by=cast["facilitator"])
     exports.order_export(kind="firms", query="", ending="csv", by=cast["staff"])
     return firm
+
+
+def teacher_rows(course):
+    course.teacher_contact = "teacher@example.org"
+    course.save(update_fields=["teacher_contact"])
+    return {f"trainings:teacher{page} token": teacher_token(course) for page in ("", "_session", "_sheet")}

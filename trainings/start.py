@@ -158,7 +158,7 @@ def facts_of(course: Any) -> list[str]:
     }
     return [
         _("starts on %(day)s") % {"day": format_day(course.starts_on, "daymonth")},
-        free if course.free > 0 else _("Full: waiting list only"),
+        free if course.free > 0 else _("Waiting list only"),
         rial(course.fee) if course.fee else _("free of charge"),
     ]
 

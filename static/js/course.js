@@ -1,5 +1,5 @@
 /* A course's admin pages: preview the dates of a weekly pattern, and copy the teacher's link. */
-"use strict";
+
 for (const pattern of document.querySelectorAll("[data-pattern]")) {
   const preview = pattern.querySelector(".remark");
   const names = [...pattern.querySelectorAll("[name]")].map((field) => field.name);
@@ -10,12 +10,16 @@ for (const pattern of document.querySelectorAll("[data-pattern]")) {
     if (query === latest) return;
     latest = query;
     const isComplete = values.every(([, value]) => value);
-    const response = isComplete && await fetch(`${pattern.dataset.pattern}?${query}`, {redirect: "manual"}).catch(() => null);
+    const response =
+      isComplete && (await fetch(`${pattern.dataset.pattern}?${query}`, { redirect: "manual" }).catch(() => null));
     const html = response?.ok ? await response.text() : "";
     if (query === latest) preview.innerHTML = html;
   };
   for (const type of ["input", "change"]) {
-    pattern.addEventListener(type, () => { clearTimeout(timer); timer = setTimeout(refresh, 250); });
+    pattern.addEventListener(type, () => {
+      clearTimeout(timer);
+      timer = setTimeout(refresh, 250);
+    });
   }
   refresh();
 }

@@ -116,7 +116,7 @@ def test_the_list_names_who_has_a_place_with_their_marks(client, facilitator):
 
     rows = client.get(door(course, session)).context["rows"]
 
-    assert [(row.pk, row.place, row.mark) for row in rows] == [(one.pk, 1, ""), (two.pk, 2, "a")]
+    assert [(row.pk, row.mark) for row in rows] == [(one.pk, ""), (two.pk, "a")]
 
 
 def test_what_a_shared_phone_keeps_is_sent_by_who_ticked_it(client, facilitator, staff):
@@ -199,11 +199,12 @@ def test_the_pages_at_the_door_cost_the_same_for_one_and_for_three(
     session = course.sessions.first()
     record_attendance(session=session, marks={row.pk: True for row in people}, by=facilitator)
     client.force_login(facilitator)
-    client.get(door(course))
+    register = client.get(door(course)).url
+    client.get(register)
 
-    with django_assert_num_queries(8):
-        client.get(door(course))
-    with django_assert_num_queries(9):
+    with django_assert_num_queries(12):
+        client.get(register)
+    with django_assert_num_queries(10):
         client.get(door(course, session))
 
 

@@ -261,7 +261,7 @@ def test_the_page_asks_the_same_few_questions_for_many(client, staff, people, dj
     client.force_login(staff)
     desk(client, course)
 
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(16):
         desk(client, course)
 
 

@@ -32,10 +32,10 @@ def submit(client, facilitator):
 
 
 @pytest.fixture
-def correct(facilitator):
-    def run(row, sessions, why="Paper sheet"):
+def correct(staff):
+    def run(row, sessions, why="Paper sheet", by=staff):
         attended = {one.pk for one in row.course.sessions.all()[:sessions]}
-        return correct_result(enrolment=row, attended=attended, why=why, by=facilitator)
+        return correct_result(enrolment=row, attended=attended, why=why, by=by)
 
     return run
 
@@ -60,6 +60,13 @@ def test_certificate_follows_correction(correct, sessions, state, printed):
     assert row.state == state
     assert [one.payload["attended"] for one in Certificate.objects.valid()] == printed
     assert "Paper sheet" not in Certificate.objects.exclude(revoked_at=None).get().revoked_because
+
+
+def test_only_who_may_revoke_takes_a_certificate_away(correct, facilitator):
+    with pytest.raises(ValidationError):
+        correct(certificate().enrolment, 1, by=facilitator)
+
+    assert Certificate.objects.valid().get().enrolment.state == "completed"
 
 
 def test_correction_needs_reason_and_ended_course(correct):

@@ -26,10 +26,21 @@ State, Place = Course.State, Enrolment.State
 def test_a_course_is_added_with_its_days(client, facilitator):
     client.force_login(facilitator)
 
-    client.post(f"{LIST}add/", typed(sessions=[(None, day(9)), (None, day(7))]))
+    pattern = {
+        "weekdays": [day(7).weekday(), day(9).weekday()],
+        "first_on": format_day(day(7), "numeric"),
+        "count": 2,
+        "starts_at": "9:00",
+        "ends_at": "17:00",
+    }
+    late = client.post(f"{LIST}add/", typed(closes_on=pattern["first_on"], **pattern))
+    assert list(late.context["adminform"].form.errors) == ["closes_on"]
+
+    client.post(f"{LIST}add/", typed(hours="", opens_on="", closes_on="", **pattern))
 
     course = Course.objects.get()
     assert (course.state, course.starts_on, course.ends_on) == (State.DRAFT, day(7), day(9))
+    assert (course.opens_on, course.closes_on) == (day(0), day(6))
     assert course.slug.startswith("network-security-14")
     assert (course.seats, course.hours, course.fee) == (20, 16, 0)
     assert StateChange.objects.get(model="trainings.course").new == "draft"

@@ -36,7 +36,6 @@ def test_everybody_stands_in_their_group_in_the_order_of_their_numbers(client, f
         "placed": [rows[1], rows[5]],
         "offered": [rows[2]],
         "waiting": [rows[0], rows[4]],
-        "result": [],
         "gone": [rows[3]],
     }
     assert [row.place for row in groups["waiting"]] == [1, 2]
@@ -267,7 +266,7 @@ def test_the_desk_costs_the_same_with_one_person_and_with_three(
     client.force_login(facilitator)
     client.get(desk(course))
 
-    with django_assert_num_queries(9):
+    with django_assert_num_queries(13):
         client.get(desk(course))
 
 

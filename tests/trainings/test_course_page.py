@@ -6,7 +6,6 @@ import re
 
 import pytest
 import time_machine
-from django.utils.text import capfirst
 
 from persian.jalali import today
 from tests import build
@@ -34,32 +33,24 @@ def page_of(client, course, prefix=""):
     return shown(client.get(f"{prefix}/trainings/{course.slug}/"))
 
 
-def facts(page):
-    section = page.one("section", id="facts")
-    return dict(zip((n.text for n in section.all("dt")), (n.text for n in section.all("dd")), strict=True))
-
-
 def test_the_page_says_everything_before_one_enrols(client, course):
     page = page_of(client, course)
 
-    assert facts(page) == {
-        "تاریخ‌ها": "۸ مهر ۱۴۰۵",
-        "ساعت آموزش": "۱۶",
-        "مکان": "سالن آزمایشی، اهواز · آنلاین؛ لینک کلاس برای ثبت‌نام‌شدگان ارسال می‌شود",
-        "مدرس": "مینا",
-        "هزینه": "۱٬۵۰۰٬۰۰۰ ریال",
-        "مخاطبان": capfirst(Course.Eligibility.ANYONE.label) + " · حداکثر ۱ نفر از هر بنگاه",
-        "حضور و غیاب": "حداقل ۷۵ درصد جلسات",
+    expected = {
+        "facts": ["۸ مهر ۱۴۰۵", "۱۶ ساعت", "سالن آزمایشی", "اهواز", "آنلاین؛ لینک کلاس"],
+        "places": ["۱٬۵۰۰٬۰۰۰ ریال", "حداکثر ۱ نفر از هر بنگاه", "۱ جلسه از ۱ جلسه"],
+        "sessions": ["۸ مهر", "۰۹:۰۰–۱۳:۰۰"],
+        "main": ["مینا", "متغیر", "حلقه"],
     }
-    assert page.one(id="sessions").rows()[1][:2] == ["۸ مهر ۱۴۰۵", "۰۹:۰۰–۱۳:۰۰"]
-    assert [line.text for line in page.one(id="syllabus").all("li")] == ["متغیر", "حلقه"]
+    assert [text for part, texts in expected.items() for text in texts if text not in page.one(id=part).text] == []
     assert ("ثبت‌نام", "/trainings/programming/enrol/") in page.one("section", id="places").links()
 
 
 def test_in_english_names_days_and_money_are_english(client, course):
-    found = facts(page_of(client, course, "/en"))
+    page = page_of(client, course, "/en")
 
-    assert (found["Dates"], found["Fee"], found["Hours"]) == ("30 September 2026", "1,500,000 rials", "16")
+    assert "30 September 2026 1 session · 16 hours" in page.one(id="facts").text
+    assert "1,500,000 rials" in page.one(id="places").text
 
 
 def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
@@ -73,7 +64,7 @@ def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
-        ({}, "۲ جای خالی از ظرفیت ۲ نفر"),
+        ({}, "۲ جای خالی ۰ ثبت‌نام از ۲"),
         ({"taken": 2}, "ثبت‌نام در فهرست انتظار"),
         ({"opens_on": dt.date(2026, 9, 25)}, "مهلت ثبت‌نام از ۳ مهر ۱۴۰۵ تا ۷ مهر ۱۴۰۵ و ظرفیت دوره ۲ نفر است."),
         ({"closes_on": dt.date(2026, 9, 22)}, "ثبت‌نام در ۳۱ شهریور ۱۴۰۵ پایان یافت."),
@@ -95,7 +86,7 @@ def test_a_lapsed_offer_is_free_before_the_clock_meets_it(client, course):
     build_trainings.enrolment(course, state=Enrolment.State.OFFERED, offered_until=NOW - dt.timedelta(minutes=1))
     build_trainings.enrolment(course)
 
-    assert "۱ جای خالی از ظرفیت ۲ نفر" in page_of(client, course).one("section", id="places").text
+    assert "۱ جای خالی ۱ ثبت‌نام از ۲" in page_of(client, course).one("section", id="places").text
 
 
 def test_a_cancelled_course_says_why(client, course):

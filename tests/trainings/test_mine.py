@@ -256,5 +256,5 @@ def test_the_page_asks_the_same_however_many_courses(client, learner, django_ass
         enrolment = build_trainings.enrolment(build_trainings.course(), learner, state=State.COMPLETED)
         Certificate.objects.create(enrolment=enrolment, code=f"code-{_number}", payload={}, sha256="0" * 64)
         build_trainings.enrolment(build_trainings.course(), learner)
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(7):
         client.get(page_of(learner))

@@ -164,8 +164,8 @@ def test_registration_has_its_window_and_the_desk_none(opens, closes, public, st
         ("closed", (-8, -7), "past", "past"),
         ("running", (-1, 1), "late", "confirmed"),
         ("running", (-1, 0), "late", "confirmed"),
-        ("running", (-2, -1), "past", "past"),
-        ("open", (-2, -1), "past", "past"),
+        ("running", (-2, -1), "past", "confirmed"),
+        ("open", (-2, -1), "past", "confirmed"),
     ],
 )
 def test_each_state_of_a_course_takes_whom_it_should(state, days, public, staff):

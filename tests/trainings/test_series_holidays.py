@@ -66,3 +66,13 @@ def test_the_form_of_a_course_warns_of_the_days_that_were_typed(client, facilita
     row.refresh_from_db()
     assert row.day == to_gregorian(1406, 1, 1)
     assert "تعطیل رسمی: ۱ فروردین ۱۴۰۶: جشن نوروز" in [str(text) for text in saved.context["messages"]]
+
+
+def test_preview_points_out_holidays(client, facilitator):
+    client.force_login(facilitator)
+    query = "weekdays=0&first_on=2027-03-21&count=1&starts_at=9:00&ends_at=11:00&skips_holidays=on"
+
+    preview = client.get(f"/en/admin/trainings/course/pattern/?{query}").text
+
+    assert "<s>22 Mar</s>" in preview
+    assert "29 Mar" in preview

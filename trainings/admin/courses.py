@@ -66,6 +66,7 @@ class CourseAdmin(
     inlines = [SessionInline]
     working_days = ("day", "closes_on")
     list_display = ["shown_title", "state", "shown_day", "shown_places", "shown_waiting", "provider", "is_sample"]
+    list_display_links = None
     list_filter = ["state", "kind", "provider", jalali_year_filter("starts_on"), WaitsFilter]
     list_select_related = ["provider"]
     list_per_page = 30
@@ -219,7 +220,10 @@ class CourseAdmin(
             context |= {"clashes": clashes(course) if course.is_open else []}
         return super().render_change_form(request, context, *args, **kwargs)
 
-    shown_title = column(_("course"), "", isolated, order="sort_text")
+    @admin.display(description=_("course"), ordering="sort_text")
+    def shown_title(self, course):
+        address = reverse("admin:trainings_course_desk", args=[course.pk])
+        return format_html('<a href="{}">{}</a>', address, isolated(course))
 
     shown_day = column(_("first day"), "starts_on", format_day)
 

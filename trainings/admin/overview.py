@@ -19,7 +19,7 @@ from trainings.services.courses import clashes
 
 State = Course.State
 STAGES = [State.DRAFT, State.OPEN, State.RUNNING, State.CLOSED]
-CORRECT = ["trainings.record_attendance", "trainings.issue_certificate", "trainings.revoke_certificate"]
+CORRECT = ["trainings.record_attendance", "trainings.issue_certificate"]
 MILLION = Decimal(1_000_000)
 
 

@@ -63,6 +63,8 @@ def _update_certificate(enrolment: Enrolment, *, was_completed: bool, by: User) 
     """A certificate states the sessions attended, so it is replaced. One that staff revoked stays revoked."""
     issued = Certificate.objects.filter(enrolment__course=enrolment.course)
     if valid := issued.valid().filter(enrolment=enrolment).first():
+        if not by.has_perm("trainings.revoke_certificate"):
+            raise ValidationError(_("This correction revokes a certificate. Ask someone who may revoke certificates."))
         with translation.override(enrolment.learner.language):  # this reason is public, unlike the one staff gave
             revoke_certificate(certificate=valid, by=by, why=_("The attendance record was corrected."))
     if enrolment.state == Enrolment.State.COMPLETED and (valid or (not was_completed and issued.exists())):

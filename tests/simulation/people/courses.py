@@ -160,7 +160,7 @@ class CourseActions:
         rows = Enrolment.objects.taught().order_by("course__slug", "number")
         row = self.pick([row for row in rows if not row.learner.is_removed])
         attended = set() if row.state == Enrolment.State.COMPLETED else {row.course.sessions.get().pk}
-        fixed = results.correct_result(enrolment=row, attended=attended, why="Paper sheet", by=self.facilitator.user)
+        fixed = results.correct_result(enrolment=row, attended=attended, why="Paper sheet", by=self.secretary.user)
         assert (fixed.state == Enrolment.State.COMPLETED) == bool(attended)
         assert attended or not row.certificates.valid().exists()
         assert fixed.ended_at == row.ended_at
