@@ -6,6 +6,7 @@ import re
 from django.core.management import call_command
 from django.db.models import F
 from django.test import Client
+from django.urls import reverse
 
 from post.models import Message
 from tests import build
@@ -38,8 +39,7 @@ def announce(organiser):
 
 
 def send_staff(firm):
-    firm.page.locator("main a[href*='/desk/'][href*='/trainings/']").first.click()
-    firm.page.locator("main a[href*='/trainings/course-']").last.click()
+    firm.page.locator("main a[href*='/desk/'][href*='/trainings/course-']").first.click()
     for name, text in {"1-full_name": "Sara Karimi", "1-contact": SARA, "2-full_name": "Ali Bavi"}.items():
         firm.write(f"#id_row-{name}", text)
     for button in ("Enrol", "Give up the place", "Undo the withdrawal"):
@@ -73,7 +73,7 @@ def test_from_announcement_to_corrected_certificate(visit, facilitator, firm_a, 
     announce(organiser)
     assert organiser.count == 15
 
-    send_staff(arrive(f"/en/members/desk/{member.tracking_code}/", firm_a))
+    send_staff(arrive("/en" + reverse("accounts:home"), firm_a))
     learner = arrive(link_to(SARA, "/trainings/invited/"), width=360)
     learner.press("", within="main form")
     organiser.press("Attendance")

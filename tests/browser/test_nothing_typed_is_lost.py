@@ -93,7 +93,7 @@ def test_a_form_of_the_desk(signed_in):
         page.fill(f"[name={name}]", text)
     lose_the_session(browser)
     page.evaluate("document.querySelector('#content-main form').noValidate = true")
-    page.locator("input[name=_continue]").click()
+    page.locator("[name=_save]").click()
     sign_in_again()
 
     send_again(page)
