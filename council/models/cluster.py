@@ -35,7 +35,9 @@ class Cluster(models.Model):
         _("first programme year"), validators=[MinValueValidator(MIN_YEAR), MaxValueValidator(MAX_YEAR)]
     )
     years = models.PositiveSmallIntegerField(_("number of programme years"), default=3)  # in force, whoever reported
-    stage = models.CharField(_("programme at setup"), max_length=11, choices=Stage.choices, blank=True, db_default="")
+    stage = models.CharField(
+        _("programme at setup"), max_length=11, choices=Stage.choices, blank=True, default="", db_default=""
+    )
     set_up_on = models.DateField(_("portal set up on"), null=True, default=today, editable=False)
     reported_years = models.PositiveSmallIntegerField(_("programme years, as reported"), null=True, blank=True)
     reported_section_count = models.PositiveSmallIntegerField(_("sectors, as reported"), null=True, blank=True)
