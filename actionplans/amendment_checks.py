@@ -51,7 +51,10 @@ def readings_to_return() -> Iterator[Finding]:
 
 
 def differing_links() -> Iterator[Finding]:
-    text = _("“%(later)s” shares a chart with “%(earlier)s” of %(year)s. Unlink them if they measure different things.")
+    text = _(
+        "“%(later)s” is linked to “%(earlier)s” of %(year)s. If you confirm the link or mark it as reviewed, "
+        "they share a chart. Unlink them if they measure different things."
+    )
     for key, (earlier, row) in differing(Indicator.objects.current()).items():
         problem = text % {"later": label(row), "earlier": label(earlier), "year": localised(earlier.plan.year.year)}
         url = reverse("admin:actionplans_predecessor", args=[row.plan_id])

@@ -1,7 +1,7 @@
-"""The links between one year's indicator and the next. ``copied_from`` alone says that two are the same."""
+"""The links between one year's indicator and the next. ``copied_from`` says that two are the same."""
 
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
 from django.db.models import Q, QuerySet
@@ -15,22 +15,39 @@ from persian.text import search_key
 CHECK = "plans.differing_links"
 
 
-def reads_alike(one: Indicator, other: Indicator) -> bool:
+def reads_alike(one: Indicator, other: Indicator, fields: tuple[str, ...] = MEANING) -> bool:
     """Whether title and unit differ by no more than a typo or a missing translation."""
-    pairs = [(getattr(one, name), getattr(other, name)) for name in MEANING]
+    pairs = [(getattr(one, name), getattr(other, name)) for name in fields]
     return all(search_key(was) == search_key(now) or is_typo(was, now) for was, now in pairs if was and now)
 
 
-def differing(rows: QuerySet[Indicator]) -> dict[str, tuple[Indicator, Indicator]]:
-    """(predecessor, indicator) of the rows that are worded differently, by their key in “Records to review”.
+def link_key(earlier: Indicator, row: Indicator) -> str:
+    """The link's key in “Records to review”. It covers the units, because an import can change those without asking."""
+    units = zlib.crc32(f"{earlier.unit}/{row.unit}".encode())
+    return f"{earlier.pk}/{row.pk}/{units}"
 
-    The key covers the units, because an import can change those without asking.
-    """
+
+def unconfirmed(keys: set[str]) -> set[str]:
+    confirmed = AcknowledgedFinding.objects.filter(check_name=CHECK, finding_key__in=keys)
+    return keys - set(confirmed.values_list("finding_key", flat=True))
+
+
+def unconfirmed_unit_changes(rows: Mapping[int | None, Indicator]) -> set[int]:
+    """The ids of the rows whose predecessor has another unit, and of which nobody has said that they are the same."""
+    changed = {
+        link_key(earlier, row): row.pk
+        for row in rows.values()
+        if (earlier := rows.get(row.copied_from_id)) and not reads_alike(earlier, row, ("unit",))
+    }
+    return {changed[key] for key in unconfirmed(set(changed))}
+
+
+def differing(rows: QuerySet[Indicator]) -> dict[str, tuple[Indicator, Indicator]]:
+    """(predecessor, indicator) of the rows that are worded differently, by ``link_key``."""
     found = {}
     for row in rows.exclude(copied_from=None).select_related("plan__year", "copied_from__plan__year"):
         if (earlier := row.copied_from) and not reads_alike(earlier, row):
-            units = zlib.crc32(f"{earlier.unit}/{row.unit}".encode())
-            found[f"{earlier.pk}/{row.pk}/{units}"] = earlier, row
+            found[link_key(earlier, row)] = earlier, row
     return found
 
 
@@ -45,8 +62,7 @@ def keeping_links(indicators: list[Indicator]) -> Iterator[None]:
     """The block only rewords these indicators. A link that was in doubt before stays in doubt."""
     linked = Indicator.objects.filter(Q(pk__in=[row.pk for row in indicators]) | Q(copied_from__in=indicators))
     before = differing(linked)
-    confirmed = AcknowledgedFinding.objects.filter(check_name=CHECK, finding_key__in=before)
-    doubtful = before.keys() - set(confirmed.values_list("finding_key", flat=True))
+    doubtful = unconfirmed(set(before))
     yield
     confirm_links(linked.exclude(pk__in=[before[key][1].pk for key in doubtful]))
 

@@ -52,7 +52,9 @@ def is_not_invited_again(message: Message) -> bool:
 
 
 def is_still_their_address(message: Message) -> bool:
-    seats = Seat.objects.filter(pk__in=facts_of(message)["seats"]).select_related("user").order_by("pk")
+    """Minutes that list action items are only for somebody who still holds a seat."""
+    seats = Seat.objects.in_force(today()) if facts_of(message).get("has_tasks") else Seat.objects.all()
+    seats = seats.filter(pk__in=facts_of(message)["seats"]).select_related("user").order_by("pk")
     return any(guest.address == message.to for guest in people_on(seats))
 
 

@@ -10,6 +10,7 @@ from django.db.models import Sum
 
 from actionplans import arithmetic
 from actionplans.facts_read import put_together, read_baselines, read_entries
+from actionplans.indicator_links import unconfirmed_unit_changes
 from actionplans.models import ActionPlan, BaselineTarget, Indicator, Payment, Verification
 from persian.jalali import today
 
@@ -47,11 +48,14 @@ class OtherYears:
 
     years: list[PlanYear] = field(default_factory=list)
     indicators: dict[int, Indicator] = field(default_factory=dict)
+    unconfirmed: set[int] = field(default_factory=set)  # indicators whose link to another unit awaits review
 
     def series(self, indicator: Indicator) -> tuple[set[int], bool]:
-        """The ids of the indicators on one chart, and whether one of them replaced another indicator."""
-        found = lineage(indicator.pk, [(row.pk, row.copied_from_id) for row in self.indicators.values()])
-        return found, any(self.indicators.get(pk, indicator).replaces_id for pk in found)
+        """The ids of the indicators on one chart, and whether other years were measured differently."""
+        links = [(row.pk, row.copied_from_id) for row in self.indicators.values()]
+        found = lineage(indicator.pk, [(pk, source) for pk, source in links if pk not in self.unconfirmed])
+        is_replacement = any(self.indicators.get(pk, indicator).replaces_id for pk in found)
+        return found, is_replacement or found != lineage(indicator.pk, links)
 
 
 def lineage(start: int, links: Iterable[tuple[int, int | None]]) -> set[int]:
@@ -68,7 +72,7 @@ def lineage(start: int, links: Iterable[tuple[int, int | None]]) -> set[int]:
 
 
 def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
-    """The approved ones as of ``until``, the same for every reader. At most eight queries."""
+    """The approved ones as of ``until``, the same for every reader. At most nine queries."""
     copies = ActionPlan.objects.exclude(copied_from=None).order_by("-year__year", "-number")
     ids = lineage(plan.pk, copies.values_list("pk", "copied_from"))
     others = ActionPlan.objects.approved().filter(pk__in=ids - {plan.pk}).select_related("year")
@@ -80,7 +84,7 @@ def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
     payments = Payment.objects.filter(funding__plan__in=list(years), reversal=None, paid_on__lte=until)
     for pk, paid in payments.order_by().values_list("funding__plan").annotate(Sum("amount")):
         years[pk].paid = int(paid)
-    return OtherYears(list(years.values()), indicators)
+    return OtherYears(list(years.values()), indicators, unconfirmed_unit_changes(indicators))
 
 
 def with_figures(plans: list[ActionPlan], until: dt.date) -> dict[int, PlanYear]:

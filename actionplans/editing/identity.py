@@ -24,7 +24,7 @@ def reworded(workspace: Workspace, routes: Routes) -> dict[str, list[Change]]:
     if workspace.mode == Mode.DRAFT:
         changes = [one for one in routes.at_once if changes_wording(one) and not is_typo(one.before, one.after)]
         rows = workspace.plan.indicators.filter(Q(copied_from__isnull=False) | Q(copies__isnull=False) | ~Q(measure=""))
-        numbers = rows.values_list("number", flat=True)
+        numbers = set(rows.values_list("number", flat=True))
         changes = [one for one in changes if id_of(one.key) in numbers]
     found = defaultdict(list)
     for change in changes:

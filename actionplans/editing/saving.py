@@ -32,6 +32,7 @@ from actionplans.snapshots import (
     Change,
     Row,
     attributes,
+    changes_wording,
     id_of,
     kind_of,
 )
@@ -73,8 +74,9 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: User, review: ReviewF
         write_at_once(plan, routes, by)
     if approval and routes.adds_pledges:
         services.propose_budgets(decision=approval, plans=[plan], by=by)
-    for key, values in by_row(routes.corrections).items():
-        correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
+    with keeping_links(reworded_rows(plan, routes.corrections)):
+        for key, values in by_row(routes.corrections).items():
+            correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
     if decision is None or review is None:
         return None
     send_to_council(plan, decision, routes.payload, answers.get("council_reason", ""), by)
@@ -118,13 +120,17 @@ def stored_row(plan: ActionPlan, key: str) -> Any:
     return rows.get(pk=id_of(key)) if kind == BUDGET else rows.get(number=id_of(key))
 
 
+def reworded_rows(plan: ActionPlan, changes: list[Change]) -> list[Any]:
+    return [stored_row(plan, key) for key in by_row(list(filter(changes_wording, changes)))]
+
+
 def write_at_once(plan: ActionPlan, routes: Routes, by: User) -> None:
     """The answers about a draft's indicators apply now; those about an approved plan wait for the council."""
     answers = {stored_row(plan, key): is_same for key, is_same in routes.answers.items() if plan.is_draft}
     for indicator, is_same in answers.items():
         if not is_same:
             cut_links(indicator)
-    with keeping_links(list(answers)):
+    with keeping_links(reworded_rows(plan, routes.at_once)):
         write_changes(plan, routes.at_once, by)
 
 

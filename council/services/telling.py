@@ -35,10 +35,10 @@ def tell_minutes(meeting: Meeting) -> None:
 
 
 def is_theirs(task: ActionItem, guest: Guest) -> bool:
-    """Whether they own it by their seat, or currently represent the institution that does."""
-    standing = [seat for seat in guest.seats if seat.alternate_for_id is None and seat.is_in_force(today())]
-    institutions = {seat.institution_id for seat in standing if seat.institution_id}
-    return task.seat_id in {seat.pk for seat in guest.seats} or task.institution_id in institutions
+    """Whether they still hold the seat, or represent the institution, that owns it. Its text may be confidential."""
+    held = [seat for seat in guest.seats if seat.is_in_force(today())]
+    institutions = {seat.institution_id for seat in held if seat.institution_id and seat.alternate_for_id is None}
+    return task.seat_id in {seat.pk for seat in held} or task.institution_id in institutions
 
 
 def tell(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: list[ActionItem]) -> None:
@@ -68,7 +68,7 @@ def compose(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: li
             key=f"minutes/{meeting.pk}/{guest.seats[0].pk}",
             kind=MINUTES,
             about=meeting,
-            facts={"seats": [seat.pk for seat in guest.seats]},
+            facts={"seats": [seat.pk for seat in guest.seats], "has_tasks": bool(tasks)},
             owner=guest.account,
         )
         return made

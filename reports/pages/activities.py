@@ -41,7 +41,7 @@ def activity_words(row: Block, *, final: bool) -> Block:
     names = {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
     return {
         "word": status_word(row["status"], final=final) if row["status"] else "",
-        "points": _("%(share)s of %(weight)s") % {"share": row["verified"]["share"], "weight": row["weight"]},
+        "points": _("%(share)s of %(weight)s") % {"share": row["earned"], "weight": row["weight"]},
         "caption": " · ".join(filter(None, [_("weight %(weight)s · %(dates)s") % row, row["compared"]])),
         "lines": [(name, row["percents"][kind], row["entries"].get(kind), row[kind]) for kind, name in names.items()],
     }

@@ -12,6 +12,8 @@ from reports.pages.words import Words, sentence
 from reports.pages.year import decisions, plans_summary, year_frame
 from reports.pages.year_notices import notices_of
 
+MAX_PLANS = 10
+
 
 def home_context(rows):
     """The context of ``reports/home.html``. No query."""
@@ -43,7 +45,10 @@ def current_year(rows, words):
     """What the home page shows of the year: its verdict, its plans with the furthest first, its latest decision."""
     frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
     decision = next(iter(decisions(rows, words)), None)
-    plans = sorted(rows.progress.plans, key=lambda row: -row.figures.verified if row.figures else 1)
+    # Chosen by weight: cutting the sorted list would hide exactly the plans that are late.
+    largest = sorted(rows.progress.plans, key=lambda row: -row.figures.weight if row.figures else 1)
+    shown = largest[:MAX_PLANS] if len(largest) > MAX_PLANS else rows.progress.plans
+    plans = sorted(shown, key=lambda row: -row.figures.verified if row.figures else 1)
     new = next((year for year in rows.years if year.year > rows.year.year and year.approved_on), None)
     return frame | {
         "sample": frame["sample_plans"] or rows.year.is_sample or (decision and decision["is_sample"]),
@@ -51,6 +56,7 @@ def current_year(rows, words):
         "new_year": new and {"name": words.year_name(new.year), "url": Addresses(new, None).path},
         "decision": decision,
         "plans": [plan_row(row, addresses, words) for row in plans],
+        "plans_total": words.figure(len(largest)) if len(largest) > MAX_PLANS else "",
         "standing": plans_summary(rows, words) if "hero" in frame else "",
     }
 

@@ -96,7 +96,7 @@ def ranked(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
     if progress.figures.has_roll_up and in_force:
         totals = {kind: getattr(progress.figures, kind) for kind in sums.KINDS}
         table = sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words)
-        shares = {row["number"]: row["verified"]["share"] for row in table["rows"]}
+        shares = {row["number"]: row["earned"] for row in table["rows"]}
     plans = [
         plan_row(row, addresses, words)
         | reasons(row, rows.obstacles.get(row.plan.pk), addresses, words)

@@ -145,4 +145,4 @@ def test_a_year_without_a_verification_says_so(client, facilitator):
 
     assert said() == ({True}, {"—"})
     build.verification(entry, percent=Decimal(0))
-    assert said() == ({False}, {"0.0"})
+    assert said() == ({False}, {"0.0", "—"})  # the months without a report stay unknown

@@ -5,7 +5,9 @@ import datetime as dt
 import pytest
 
 from council import services
+from council.models import Seat
 from persian.jalali import today
+from post.kinds import still_applies
 from post.models import Message
 from tests import build
 
@@ -85,3 +87,22 @@ def test_samples_and_minutes_of_long_ago_tell_nobody(meeting, staff, change):
     publish(meeting, staff)
 
     assert letters() == {}
+
+
+def test_former_member_gets_no_action_items(meeting, staff):
+    Seat.objects.filter(email="zahra@example.org").update(valid_to=today() - dt.timedelta(days=1))
+
+    publish(meeting, staff)
+
+    message = letters()["zahra@example.org"]
+    assert "فهرست شرکت‌ها" not in message.body
+    assert still_applies(message)
+
+
+def test_queued_action_items_lapse_with_the_seat(meeting, staff):
+    publish(meeting, staff)
+
+    Seat.objects.filter(email="zahra@example.org").update(valid_to=today() - dt.timedelta(days=1))
+
+    assert not still_applies(letters()["zahra@example.org"])
+    assert still_applies(letters()["ali@example.org"])

@@ -93,7 +93,7 @@ def test_the_sample_reaches_today_and_nothing_lies_in_the_future(path, today, ye
 
 
 def test_records_carry_the_day_on_which_things_happened(path):
-    with on(1404, 3, 1):
+    with on(1404, 3, 5):
         run(path, "--live")
 
     entry = ProgressEntry.objects.filter(activity__plan__year__year=1404).earliest("pk")
@@ -107,8 +107,8 @@ def test_records_carry_the_day_on_which_things_happened(path):
     assert [to_jalali(timezone.localdate(moment)) for moment in moments] == [
         (1403, 11, 20),
         (1404, 1, 18),
-        (1404, 2, 1),
-        (1404, 2, 4),
+        (1404, 3, 1),
+        (1404, 3, 4),
     ]
 
 

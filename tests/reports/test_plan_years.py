@@ -13,6 +13,7 @@ from actionplans import stale_indicators
 from actionplans.models import ActionPlan, Indicator, PaymentReversal
 from actionplans.services.predecessors import set_predecessor
 from tests import build
+from tests.forms import submit_form
 from tests.market.build_findings import give_back
 from tests.reports.shown import section, sections, shown, texts
 
@@ -69,8 +70,19 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
     assert table(page(client, 1404, "?as_of=1404-02-01")) == [["2024/25", "17", "20"], ["2025/26", "—", "20"]]
 
 
-def test_chart_follows_the_link(client):
-    plan_of(1404, plan_of(1403, value=17), value=2, unit="کارآموز")
+def test_unconfirmed_unit_starts_a_new_chart(client):
+    second = plan_of(1404, plan_of(1403, value=17), value=2, unit="بنگاه")
+    plan_of(1405, second, value=3, unit="بنگاه")
+
+    assert table(page(client, 1403)) == [["2024/25", "17", "20"]]
+    assert table(page(client, 1405)) == [["2025/26", "2", "20"], ["2026/27", "3", "20"]]
+    assert "Not measured" not in section(page(client, 1405), "indicators").text
+
+
+def test_chart_follows_a_confirmed_link(client, facilitator):
+    plan = plan_of(1404, plan_of(1403, value=17), value=2, unit="کارآموز")
+    client.force_login(facilitator)
+    submit_form(client, reverse("admin:actionplans_predecessor", args=[plan.pk]), {"earlier": plan.copied_from_id})
 
     response = page(client, 1404)
 

@@ -175,3 +175,27 @@ def test_progress_page_asks_for_started_work(client, facilitator):
     page = submit_form(client, url, {f"a{first.pk}-percent": "65"})
     assert "Not yet reported for this month: <bdi>Survey</bdi>." in page.source
     assert page.source.count("data-needed") == 1
+
+
+@time_machine.travel(CURRENT)
+def test_home_lists_the_largest_plans(client):
+    for number, (weight, verified) in enumerate([(5, 50)] * 11 + [(45, 1)], start=1):
+        plan = build.plan(number, weight=weight)
+        build.activity(plan, as_of=HALF_YEAR, verified=verified)
+        build.approve(plan)
+
+    page = client.get("/en/")
+
+    assert [int(row["number"]) for row in page.context["current"]["plans"]] == [*range(1, 10), 12]
+    assert "View all 12" in page.text
+
+
+@time_machine.travel(CURRENT)
+def test_points_have_the_decimals_of_their_weights(client):
+    plan = build.plan(weight=Decimal("2.63"))
+    for weight, verified in (("16.67", 100), ("83.33", 40)):
+        build.activity(plan, weight=Decimal(weight), as_of=HALF_YEAR, verified=verified)
+    build.approve(plan)
+
+    assert "16.67 of 16.67" in text(client, PLAN)
+    assert "1.32 of 2.63" in text(client, YEAR)

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from actionplans import measures
+from actionplans.indicator_links import confirm_links
 from actionplans.models import Indicator, PlanProposal
 from actionplans.services.opening import take_along
 from council import subjects
@@ -65,6 +66,26 @@ def test_reworded_draft_keeps_its_link(editor, copy, indicator):
 
 def test_typo_is_not_asked_about(editor, copy):
     assert edit(editor, copy, indicators__0__unit_en="peoples").status_code == 302
+    assert open_findings(CHECK) == []
+
+
+def test_typo_in_draft_keeps_link_confirmed(editor, copy):
+    answer(editor, edit(editor, copy, indicators__0__unit="کارآموذ"), "same")
+
+    edit(editor, copy, indicators__0__unit="کارآموز")
+
+    assert stored(copy, "unit") == ("کارآموز",)
+    assert open_findings(CHECK) == []
+
+
+def test_correction_keeps_link_confirmed(editor, plan, copy):
+    plan.indicators.update(unit="کارآموذ")
+    confirm_links(copy.indicators.all())
+
+    review = edit(editor, plan, indicators__0__unit="کارآموز")
+    submit(editor, review, step="save", review__correction_reason="Misspelt")
+
+    assert stored(plan, "unit") == ("کارآموز",)
     assert open_findings(CHECK) == []
 
 
