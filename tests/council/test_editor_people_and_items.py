@@ -263,6 +263,18 @@ def test_an_action_item_is_written_under_its_item_and_numbered_in_the_meeting(de
     ]
 
 
+@pytest.mark.parametrize("owner", ["seat", "institution"])
+def test_departed_owner_does_not_block_saving(desk, owner):
+    meeting = build.meeting()
+    seat = build.seat("نایل", institution=build.institution(), valid_to=meeting.held_on - dt.timedelta(days=1))
+    owners = {"seat": seat} if owner == "seat" else {"institution": seat.institution}
+    action = build.action_item(meeting, agenda_item=build.agenda_item(meeting), **owners)
+
+    post(desk, meeting, **{f"act-{action.pk}-text": "گزارش"})
+
+    assert ActionItem.objects.get(**owners).text == "گزارش"
+
+
 def test_an_action_item_without_an_owner_is_refused_at_the_box(desk):
     meeting = build.meeting()
     item = build.agenda_item(meeting)

@@ -4,6 +4,7 @@ import pytest
 from django.utils import translation
 
 from council.loading import DataFileError
+from council.models import ProgramYear
 from reports.loading import load_cluster
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, replace
@@ -20,6 +21,7 @@ SAMPLES = [
     ("sample = true\n", "", ["sample: This key is missing."]),
     ("year = 1403\n", "", ["year: This key is missing."]),
     ("year = 1403\n", "year = 1420\n", ["year: 1420 is not one of this cluster’s programme years."]),
+    ("visits =", "verification_interval = 4\nvisits =", ["verification_interval: Expected 1, 2 or 3 months."]),
     ('lead = "tvto"', 'lead = "nobody"', ["plan[1].lead: There is no institution with the key “nobody”."]),
     ('"70.00"', '"69.99"', ["plan[0].activity: The activity weights for 1. برنامه یک add up to 99.99. They must"]),
     ("weight = 60", "weight = 59.5", [f"plan: From 9 June 2024, the {SUMS}"]),
@@ -76,3 +78,11 @@ def test_a_bad_sample_is_refused_whole(settings, tmp_path, before, old, new, lin
     assert len(told) == len(lines)
     assert all(line.startswith(f"sample-1403.toml, {wanted}") for line, wanted in zip(told, lines, strict=True)), told
     assert rows() == before
+
+
+def test_valid_interval_is_loaded(settings, tmp_path):
+    settings.DEMO = True
+
+    load_cluster(build_files.folder(tmp_path, sample=f"verification_interval = 3{SMALL_SAMPLE}"), with_sample=True)
+
+    assert ProgramYear.objects.get(year=1403).verification_interval == 3

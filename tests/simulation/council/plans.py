@@ -13,7 +13,6 @@ from editions.todo import tasks_of
 from filing import corrections
 from tests import build
 from tests.actionplans.editing import changed
-from tests.forms import submit_form
 from tests.simulation.council.decisions import split_weight
 from tests.simulation.council.records import admin_url, editor_lines
 from tests.simulation.machine import action
@@ -132,7 +131,7 @@ class PlanActions:
     def change_verification_interval(self):
         year, months = self.year(ProgramYear.objects.filter(state="running")), self.pick([1, 2, 3])
         url = admin_url("council_programyear_change", year.pk)
-        submit_form(self.browser(self.staff).client, url, {"verification_interval": str(months)})
+        self.submit(url, "verification_interval", {"verification_interval": str(months)}, self.staff)
         assert ProgramYear.objects.get(pk=year.pk).verification_interval == months
 
     @action(weight=1.2)
