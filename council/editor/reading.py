@@ -83,9 +83,10 @@ def rule_of(meeting):
     return facts and CouncilRule(**{name: CouncilRule._meta.get_field(name).to_python(facts[name]) for name in facts})
 
 
-def owners_of(seats):
+def owners_of(seats, actions=()):
     """Who may own an action item: (value in the form, seat, institution); institutions after the people, each once."""
-    institutions = {seat.institution.pk: seat.institution for seat in seats if seat.institution}
+    institutions = {row.institution.pk: row.institution for row in [*seats, *actions] if row.institution}
+    seats = dict.fromkeys([*seats, *(row.seat for row in actions if row.seat)])  # an owner may have left since
     people = [(f"s{seat.pk}", seat, None) for seat in seats]
     return people + [(f"i{key}", None, institution) for key, institution in institutions.items()]
 
@@ -142,6 +143,7 @@ class Reader:
         quorum = self.quorum(rule, seats, attendances)
         lines = self.seat_lines(seats, attendances, quorum)
         guests = [row for row in attendances if row.seat_id is None]
+        actions = self.read_actions()
         board = Board(
             meeting=meeting,
             rule=rule,
@@ -152,7 +154,7 @@ class Reader:
             online=self.guests("guests-online", guests, is_online=True),
             items=[],
             earlier=[],
-            owners=owners_of(seats),
+            owners=owners_of(seats, [row for row in actions if row.meeting_id == meeting.pk]),
             quorum=quorum,
             vacant=vacant_seats(meeting.held_on, all_seats),
             new_item={},
@@ -160,7 +162,6 @@ class Reader:
             closing=seldom.meeting_cells(self, seats),
         )
         self.owner_kind = kinds.Choice((value, owner_words(owner)) for value, owner in owner_values(board.owners))
-        actions = self.read_actions()
         board.items = self.item_lines(board, seats, actions, declared)
         board.earlier = [row for row in actions if row.meeting_id != meeting.pk]
         board.fill_loose({})

@@ -17,6 +17,7 @@ from persian.jalali import to_gregorian
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import board, errors, post, send, shown, text_of
+from tests.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 
@@ -270,7 +271,7 @@ def test_departed_owner_does_not_block_saving(desk, owner):
     owners = {"seat": seat} if owner == "seat" else {"institution": seat.institution}
     action = build.action_item(meeting, agenda_item=build.agenda_item(meeting), **owners)
 
-    post(desk, meeting, **{f"act-{action.pk}-text": "گزارش"})
+    submit_form(desk, board(meeting), {f"act-{action.pk}-text": "گزارش"}).accepted()
 
     assert ActionItem.objects.get(**owners).text == "گزارش"
 
