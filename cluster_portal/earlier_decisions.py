@@ -101,7 +101,7 @@ def record(request: HttpRequest, year: ProgramYear | None, paper: Paper) -> Http
         return redirect("admin:earlier_decision")
     earlier_approval.record_earlier_approval(year=year, paper=paper, by=user, seen=request.POST.get("seen", ""))
     messages.success(request, _("The decision was recorded and the plans are public. You can now enter progress."))
-    return redirect("admin:actionplans_year", year.year)
+    return redirect("admin:actionplans_progress_import", year.year)
 
 
 def change_release(request: HttpRequest) -> HttpResponse:

@@ -142,3 +142,4 @@ def test_checklist_leads_through_the_past(staff_client):
     assert staff_client.get(target("year")).context["subject"] == "1402"
     assert staff_client.get(target("handover")).context["subject"] == "handover"
     assert target("closed") == reverse("admin:actionplans_year_close", args=[1403])
+    assert target("report") == reverse("admin:actionplans_progress_import", args=[1403])
