@@ -80,6 +80,7 @@ def test_the_helping_target_names_every_other_one():
             "simulate",
             "coverage",
             "lint",
+            "lint-static",
             "messages",
             "snapshot",
             "lock",

@@ -16,7 +16,7 @@ from editions.document.results import stored_results
 from editions.interim.reading import state_document
 from editions.outputs.pdf import report_data, report_pdf
 from editions.outputs.reader import Reader
-from editions.outputs.report.findings import findings
+from editions.outputs.report.findings import findings, year_cards
 from editions.outputs.tables.summary import summary
 from editions.outputs.word import report_word
 from editions.public.facts import facts
@@ -151,8 +151,9 @@ def test_a_real_report_leaves_out_earlier_years_of_sample_data():
 @pytest.mark.parametrize(("earlier", "kind"), [(None, "words"), (20, "finding")])
 def test_a_chart_needs_two_years_with_data(earlier, kind):
     rows = [{"year": year, "total": None, "trained": count} for year, count in ((1402, earlier), (1403, 30))]
+    results = stored_results(rows)
 
-    assert [block["kind"] for block in findings(stored_results(rows))] == [kind]
+    assert [block["kind"] for block in findings(results, year_cards(results, as_released=False))] == [kind]
 
 
 @pytest.mark.django_db
