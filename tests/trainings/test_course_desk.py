@@ -2,6 +2,7 @@
 
 import datetime as dt
 import io
+import re
 
 import pytest
 from django.contrib.auth.models import Permission
@@ -38,7 +39,7 @@ def test_everybody_stands_in_their_group_in_the_order_of_their_numbers(client, f
         "waiting": [rows[0], rows[4]],
         "gone": [rows[3]],
     }
-    assert [row.place for row in groups["waiting"]] == [1, 2]
+    assert re.findall("نوبت (.)، از", client.get(f"/admin/trainings/course/{course.pk}/desk/").text) == ["۱", "۲"]
 
 
 def test_an_offer_whose_time_is_over_is_not_shown_as_open(client, facilitator):

@@ -4,6 +4,7 @@ import datetime as dt
 
 from django.db.models import F
 
+from filing.models import StateChange
 from tests.accounts.codes import code_sent_to
 from tests.simulation.browser import RefusedError
 from tests.simulation.machine import action
@@ -157,8 +158,10 @@ class CourseActions:
 
     @action(weight=3)
     def correct_course_result(self):
+        """There and back at most: a third correction would rightly repeat the first one's message."""
+        corrected = list(StateChange.objects.filter(why="Paper sheet").values_list("object_key", flat=True))
         rows = Enrolment.objects.taught().order_by("course__slug", "number")
-        row = self.pick([row for row in rows if not row.learner.is_removed])
+        row = self.pick([row for row in rows if not row.learner.is_removed and corrected.count(row.key) < 2])
         attended = set() if row.state == Enrolment.State.COMPLETED else {row.course.sessions.get().pk}
         fixed = results.correct_result(enrolment=row, attended=attended, why="Paper sheet", by=self.secretary.user)
         assert (fixed.state == Enrolment.State.COMPLETED) == bool(attended)
