@@ -92,9 +92,14 @@ def items_by_year(years, counts, *, title, url, hint="", urgent=False, kind=Kind
     ]
 
 
-def verification_items(years):
+def waiting_by_year():
+    """Reports and readings that await verification: the menu's badge and the page both count these."""
     entries = by_year(ProgressEntry.objects.waiting(), "activity__plan__year")
-    counts = entries + by_year(IndicatorReading.objects.waiting(), "indicator__plan__year")
+    return entries + by_year(IndicatorReading.objects.waiting(), "indicator__plan__year")
+
+
+def verification_items(years):
+    counts = waiting_by_year()
     return items_by_year(
         years,
         counts,

@@ -21,6 +21,7 @@ from actionplans.importing import views as importing
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from actionplans.planning import views as planning
 from actionplans.planning.beginnings import draft_links
+from actionplans.planning.year_page import old_sheet, year_page
 from actionplans.stale_indicators import stale_list
 from core.admin.admin import ListedAdmin, column
 from core.governance import gettext_lazy as _
@@ -56,13 +57,13 @@ class ActionPlanAdmin(ListedAdmin):
         path("<int:pk>/verified/", plan_verified, name="actionplans_plan_verified"),
         path("stale-indicators/", stale_list, name="actionplans_stale_indicators"),
         path("planning/", planning.planning, name="actionplans_planning"),
-        path("planning/<int:year>/", planning.year_sheet, name="actionplans_sheet"),
+        path("planning/<int:year>/", old_sheet, name="actionplans_sheet"),
         path("planning/<int:year>/begin/", planning.year_begin, name="actionplans_begin"),
         path("import/<int:year>/", importing.plans_import, name="actionplans_import"),
         path("blank/", importing.plans_blank, name="actionplans_blank"),
         path("propose/<int:year>/", planning.plans_propose, name="actionplans_propose"),
         path("weights/<int:year>/", pages.weights_propose, name="actionplans_weights"),
-        path("year/<int:year>/", pages.year_board, name="actionplans_year"),
+        path("year/<int:year>/", year_page, name="actionplans_year"),
         path("year/<int:year>/close/", closing.year_close, name="actionplans_year_close"),
         path("year/<int:year>/take-back/", pages.year_take_back, name="actionplans_year_take_back"),
         path("year/<int:year>/<slug:act>/", pages.year_act, name="actionplans_year_act"),

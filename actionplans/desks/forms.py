@@ -54,7 +54,7 @@ class SeenField(forms.IntegerField):
 class DayForm(forms.Form):
     """The day of the page: one for all rows."""
 
-    as_of = JalaliDateField(label=_("Progress date (for all rows)"))
+    as_of = JalaliDateField(label=_("Progress date"))
 
 
 def row_text(label, rows=1):
@@ -250,10 +250,7 @@ class DecisionForm(Refusable):
 
     decision = forms.ChoiceField(required=False, choices=[("", ""), (VERIFY, ""), (OTHER, ""), (RETURN, "")])
     figure = PercentField(label=_("Verified value (percent)"), required=False, widget=figure_box(20))
-    reason = row_text(_("Reason"), rows=2)
-    ready = forms.ChoiceField(
-        label=_("Standard reason"), required=False, choices=[("", _("select one, or type below")), *READY.items()]
-    )
+    reason = NormalisedCharField(label=_("Reason"), required=False, max_length=TEXT_LENGTH)
     hides_optional = True
     is_checked = False
 
@@ -266,8 +263,10 @@ class DecisionForm(Refusable):
     def clean(self):
         data = super().clean()
         decision = data.get("decision")
-        if decision == self.RETURN and data.get("ready") and not data.get("reason"):
-            data["reason"] = str(self.READY[data["ready"]])
+        if decision == self.VERIFY:  # text left in a hidden field is not published
+            data["reason"] = ""
+        if decision != self.OTHER:
+            self.errors.pop("figure", None)
         if decision == self.OTHER and "figure" not in self.errors and data.get("figure") is None:
             self.add_error("figure", _("Enter the verified value."))
         if decision == self.OTHER and "reason" not in self.errors and not data.get("reason"):

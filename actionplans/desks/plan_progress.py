@@ -68,7 +68,6 @@ class PlanDayForm(DayForm):
         self.plan, self.spans = plan, open_spans(plan)
         latest = self.spans[-1][1] if self.spans else default_day(plan.year)
         super().__init__(data if "as_of" in data else None)
-        self.fields["as_of"].label = _("Progress date")
         try:
             shown_on = dt.date.fromisoformat(data.get("shown_on", ""))
         except ValueError:
@@ -170,13 +169,17 @@ def save(request: HttpRequest, sent: Submission, sheet: Sheet) -> None:
         tell(request, sent.saved, sheet.as_of)
 
 
-def neighbours(plan: ActionPlan, sheet: Sheet) -> dict[str, Any]:
+def neighbours(plan: ActionPlan, sheet: Sheet, *, keeps_date: bool = False) -> dict[str, Any]:
     """The year's plans for the plan menu, and the nearest ones on either side that are not stopped."""
     lines = {block.plan: block.lines for block in sheet.blocks if not block.is_stopped}
     plans = sorted({*lines, *sheet.later, plan}, key=lambda one: one.number)
     place = plans.index(plan)
+    query = f"?as_of={format_day(sheet.as_of, 'iso')}" if keeps_date else ""
+    urls = [reverse(URL, args=[one.pk]) + (query if one in lines else "") for one in plans]
     return {
-        "plans": [(one, status_of(lines.get(one, []))) for one in plans],
+        "plans": [(one, status_of(lines.get(one, [])), url) for one, url in zip(plans, urls, strict=True)],
+        "previous_url": urls[place - 1],
+        "next_url": urls[(place + 1) % len(urls)],
         "previous": plans[place - 1] if place else None,
         "next": plans[place + 1] if place + 1 < len(plans) else None,
     }
@@ -215,13 +218,16 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
     finished = [line for line in lines if line.is_finished and not line.is_tried]
     block = next((block for block in sheet.blocks if block.plan == plan), None)
     failed = [*(form.line for form in sent.activities), *sent.readings] if sent.is_checked else []
+    in_rows = [report for form in rows for report in form.line.sent] if dates.spans else []
+    others = [report for report in sheet.sent if report.subject.plan_id == plan.pk and report not in in_rows]
     context = {
         "title": _("Record progress: %(plan)s") % {"plan": in_language(plan.title, plan.title_en)},
         "plan": plan,
         "sheet": sheet,
         "dates": dates,
         "date_field": (dates if dates.errors else DayForm(initial={"as_of": sheet.as_of}))["as_of"],
-        "has_form": bool(rows and dates.spans) or not sent.is_empty,
+        "has_form": bool((rows and dates.spans) or sent.activities or sent.readings),
+        "other_reports": others,
         "is_unsent": not sent.is_empty,
         "progress": block and progress_summary(block.progress),
         "open_lines": [line for line in lines if line not in finished],
@@ -229,7 +235,7 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
         "readings": readings,
         "failed": failed,
         "key": uuid.uuid4().hex,
-        "pager": neighbours(plan, sheet),
+        "pager": neighbours(plan, sheet, keeps_date=dates.is_valid()),
     }
     status = REFUSED if request.POST and (failed or dates.errors) else 200
     return render(request, "actionplans/plan_progress.html", admin.site.each_context(request) | context, status=status)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from actionplans import arithmetic
 from actionplans.desks.forms import BEHIND, DecisionForm
+from actionplans.desks.indicators import IndicatorLine
 from actionplans.facts_read import put_together, read_baselines, read_entries
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import (
@@ -22,8 +23,10 @@ from actionplans.models import (
 )
 from council.models.cluster import in_language
 from persian.jalali import today
+from persian.numbers import number
 
 JUMP = 10  # points
+GAIN = 5  # points by which a jump may outrun the plan without a flag
 
 
 class Item:
@@ -51,17 +54,8 @@ class Item:
         return []
 
     @property
-    def points(self):
-        return abs(self.jump)
-
-    @property
     def may_be_bulk(self):
-        return not self.is_own and not self.flags
-
-    @property
-    def other_errors(self):
-        """Refusals that name no box of the row."""
-        return [error for name in ("__all__", "decision", "ready") for error in self.form.errors.get(name, [])]
+        return self.is_percent and not self.is_own and not self.flags
 
     @property
     def problems(self):
@@ -73,6 +67,7 @@ class EntryItem(Item):
     kind = "e"
     is_percent = True
     is_imported = False
+    earlier_lead = 0  # points by which the last verified report was ahead of plan
 
     def __init__(self, row, plan, user, figures):
         super().__init__(row, plan, user)
@@ -84,33 +79,27 @@ class EntryItem(Item):
             self.planned, self.before = figures.planned, figures.verified
 
     @property
-    def is_within_plan(self):
-        return self.planned is not None and Fraction(self.figure) <= self.planned
+    def outruns_plan(self):
+        return self.planned is None or Fraction(self.figure) - self.planned - self.earlier_lead > GAIN
 
     @property
     def flags(self):
         found = []
         if not self.has_evidence:
-            found.append(_("no evidence; review individually"))
-        if self.jump > JUMP and not self.is_within_plan:
-            found.append(_("up by more than 10 points and ahead of plan; review individually"))
+            found.append(_("No evidence"))
+        if self.jump > JUMP and self.outruns_plan:
+            found.append(_("Up %(points)s points, ahead of plan") % {"points": number(self.jump)})
         if self.jump < 0:
-            found.append(_("lower than the verified value"))
+            found.append(_("Lower than verified"))
         if (
             self.planned is not None
             and self.planned - Fraction(self.figure) > BEHIND
             and not (self.row.corrective_action or self.is_imported or self.plan.year.end < today())
         ):
-            found.append(_("more than 10 points behind, with no corrective action"))
+            found.append(_("Behind plan, no corrective action"))
         if self.is_superseded:
-            found.append(_("a newer report is also awaiting verification"))
+            found.append(_("A newer report is waiting"))
         return found
-
-    @property
-    def bar(self):
-        """The three layers in percent, as ASCII for the drawing."""
-        layers = {"planned": self.planned, "reported": self.figure, "verified": self.before}
-        return {name: f"{float(value or 0):.1f}" for name, value in layers.items()}
 
 
 class ReadingItem(Item):
@@ -124,11 +113,15 @@ class ReadingItem(Item):
 
     @property
     def flags(self):
-        return (
-            [_("indicator; review individually")]
-            if self.has_evidence
-            else [_("indicator; review individually"), _("no evidence; review individually")]
-        )
+        return [] if self.has_evidence else [_("No evidence")]
+
+    @property
+    def shares(self):
+        """The last verified and the reported value, in percent of the way to the target."""
+        return [
+            IndicatorLine(self.row.indicator, last={"verdict": None, "value": value}).fill
+            for value in (self.before, self.figure)
+        ]
 
 
 class Queue:
@@ -163,7 +156,7 @@ class Queue:
         rows = list(
             ProgressEntry.objects.waiting()
             .filter(activity__plan__in=list(plans))
-            .annotate(before=verified_before())
+            .annotate(before=verified_before(), before_on=verified_before("as_of"))
             .select_related("activity", "recorded_by")
             .order_by("pk")
         )
@@ -174,7 +167,11 @@ class Queue:
         for row in rows:
             plan = plans[row.activity.plan_id]
             row.activity.plan = plan
-            item = EntryItem(row, plan, self.user, figures_on(by_plan[plan.number], row, facts.approved_on))
+            figures = figures_on(by_plan[plan.number], row, facts.approved_on)
+            item = EntryItem(row, plan, self.user, figures)
+            if item.before and row.before_on:
+                planned = arithmetic.activity_figures(by_plan[plan.number], figures.facts, row.before_on).planned
+                item.earlier_lead = max(Fraction(item.before) - planned, 0)
             item.is_superseded = newest[row.activity_id] != row.pk
             items.append(item)
         self._mark_evidence(items, "entry")
@@ -234,20 +231,15 @@ class Queue:
         """The rows for which something was decided. An own row too: the service refuses it aloud."""
         return [item for item in self.items if item.form.is_bound and item.form["decision"].value()]
 
-    def pick(self, prefixes):
-        """The ticked rows, decided as «verify what was reported»; a row that may not be ticked says why."""
-        chosen = [item for item in self.items if item.prefix in prefixes]
-        for item in chosen:
-            item.form = DecisionForm({f"{item.prefix}-decision": DecisionForm.VERIFY}, line=item)
-            if not item.may_be_bulk:
-                item.form.is_checked = True
-                item.form.full_clean()
-                item.form.add_error(None, _("This row must be reviewed individually, not in bulk."))
-        return chosen
+    def select_unflagged(self, prefixes):
+        """Choose Verify for those of the listed rows that have neither a decision nor a flag."""
+        for item in self.items:
+            if item.prefix in prefixes and item.may_be_bulk and not item.form["decision"].value():
+                item.form = DecisionForm({f"{item.prefix}-decision": DecisionForm.VERIFY}, line=item)
 
     def carried(self):
         """(name, value) of all that was decided or typed, for the review page to bring back."""
-        names = ("decision", "figure", "reason", "ready")
+        names = ("decision", "figure", "reason")
         forms = [item.form for item in self.items if item.form.is_bound]
         boxes = [(form.add_prefix(name), form[name].value() or "") for form in forms for name in names]
         return [("visit", str(self.visit.pk) if self.visit else ""), *boxes]
@@ -268,11 +260,11 @@ def with_size(evidence):
     return evidence.select_related("file").annotate(kilobytes=Greatest(F("file__size") / 1024, 1))
 
 
-def verified_before():
-    """For a query of entries: the key of the activity's verified entry that counts on the day of each."""
+def verified_before(column="pk"):
+    """For a query of entries: a column of the activity's verified entry that counts on the day of each."""
     day = Least(OuterRef("as_of"), Coalesce(OuterRef("activity__plan__stopped_on"), OuterRef("as_of")))
     verified = ProgressEntry.objects.verified().filter(activity=OuterRef("activity"), as_of__lte=day)
-    return Subquery(verified.order_by("-as_of", "-pk").values("pk")[:1])
+    return Subquery(verified.order_by("-as_of", "-pk").values(column)[:1])
 
 
 def figures_on(plan, row, approved_on):

@@ -15,9 +15,7 @@ from council.models import ProgramYear
 from council.models.cluster import in_language
 from persian.jalali import format_day, month_bounds, month_ends, month_name, to_jalali, today
 
-SHOW = {"all", "missing", "returned", "current", "sent"}
 QUIET_DAYS = 60
-MOST_ROWS = 300  # on one page; beyond that it shows one plan at a time
 VERDICT_COLUMNS = [("verdict", "verdict"), ("why", "reason"), ("seen_at", "at")]
 ENTRY_COLUMNS = ["pk", "as_of", "percent", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
 NOTHING = {"latest": None, "newest": None, "counting": None}
@@ -154,7 +152,6 @@ class Block:
 
     progress: PlanProgress
     lines: list[Line]
-    stopped_by: str = ""
 
     @property
     def plan(self):
@@ -168,34 +165,22 @@ class Block:
     def is_stopped(self):
         return self.figures.status == Status.STOPPED
 
-    @property
-    def bar(self):
-        """The three layers in percent, as ASCII for the drawing."""
-        planned = "expected" if self.figures.has_verification else "planned"
-        layers = {"planned": planned, "reported": "reported", "verified": "verified"}
-        return {layer: f"{float(getattr(self.figures, name)):.1f}" for layer, name in layers.items()}
-
 
 class Sheet:
-    """A year on one day. ``lines()`` gives every open row, ``shown()`` the plans after the filter. Seven queries.
+    """A year on one day. ``lines()`` gives every open row. Six queries.
 
-    ``sent``: what lead institutions sent, each also in its row; ``stray``: those without an open row here.
-
-    Of a year with more than ``MOST_ROWS`` activities only one plan is shown, ``part``: a browser may send 4,000 boxes.
+    ``sent``: what lead institutions sent, each also in its row if that is open.
     """
 
-    def __init__(self, year, as_of, *, user, show="all", part=""):
+    def __init__(self, year, as_of, *, user):
         self.year, self.as_of, self.user = year, as_of, user
         self.is_closed = year.state == ProgramYear.State.CLOSED  # only returned reports are corrected then
-        self.show = "returned" if self.is_closed else show if show in SHOW else "all"
         self.later = []  # approved plans that are not yet in force on the day
         self.blocks = list(self._read())
-        self.sent, self.stray, rows = sent_in(year), [], {line.pk: line for line in self.lines()}
+        self.sent, rows = sent_in(year), {line.pk: line for line in self.lines()}
         for report in self.sent:
-            (rows[report.activity_id].sent if report.activity_id in rows else self.stray).append(report)
-        numbers = [str(block.plan.number) for block in self.blocks]
-        is_parted = sum(len(block.lines) for block in self.blocks) > MOST_ROWS
-        self.part = (part if part in numbers else numbers[0]) if is_parted else ""
+            if report.activity_id in rows:
+                rows[report.activity_id].sent.append(report)
 
     @property
     def has_sample(self):
@@ -205,30 +190,7 @@ class Sheet:
         open_ones = [line for block in self.blocks if not block.is_stopped for line in block.lines]
         return [line for line in open_ones if line.returned] if self.is_closed else open_ones
 
-    def shown(self):
-        """The blocks after the filter. A row that somebody filled is always shown."""
-        for block in self.blocks:
-            is_here = self.part in ("", str(block.plan.number))
-            is_here = is_here and not (block.is_stopped and self.show == "returned")  # nothing can be corrected
-            lines = [line for line in block.lines if line.is_tried or (is_here and self._is_wanted(line))]
-            if lines:
-                yield block, lines
-
-    def _is_wanted(self, line):
-        if self.show == "missing":
-            return not line.has_entry_this_month and not line.is_done
-        if self.show == "returned":
-            return line.returned is not None
-        if self.show == "sent":
-            return bool(line.sent)
-        if self.show == "current":
-            return not line.rests
-        return True
-
     def _read(self):
-        stopped = dict(
-            self.year.plans.filter(stopped_by__isnull=False).values_list("number", "stopped_by__number").order_by()
-        )
         entries = self._entries()
         for progress in year_progress(self.year, user=self.user, day=self.as_of).plans:
             if progress.figures is None:
@@ -239,7 +201,7 @@ class Sheet:
                 self._line(progress.plan, figures, entries.get(figures.facts.activity, NOTHING))
                 for figures in progress.figures.activities
             ]
-            yield Block(progress, lines, stopped_by=stopped.get(progress.plan.number, ""))
+            yield Block(progress, lines)
 
     def _entries(self):
         """By activity the key of its latest entry, the last one entered for a day up to this, and the one that counts.
@@ -267,7 +229,7 @@ class Sheet:
         newest = Verification.objects.filter(entry=OuterRef("pk")).order_by("-pk")
         verdict = {name: Subquery(newest.values(column)[:1]) for name, column in VERDICT_COLUMNS}
         rows = ProgressEntry.objects.filter(pk__in=keys).annotate(files=Count("evidence"), **verdict).order_by()
-        return {row["pk"]: row for row in rows.values(*ENTRY_COLUMNS, "files", *verdict)}
+        return {row["pk"]: row for row in rows.values(*ENTRY_COLUMNS, "recorded_at", "files", *verdict)}
 
     def _line(self, plan, figures, entries):
         line = Line(plan=plan, figures=figures, seen=entries["latest"] or 0, entry=entries["counting"])

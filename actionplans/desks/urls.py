@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from actionplans.desks import history, live, locks, plan_progress, progress, verify, visits
+from actionplans.desks import history, live, locks, plan_progress, progress_list, verify, visits
 from actionplans.importing.progress.review import import_review
 from actionplans.importing.progress.views import progress_blank, progress_import
 
@@ -10,7 +10,7 @@ from actionplans.importing.progress.views import progress_blank, progress_import
 def desk_urls(site):
     """The desks' addresses, each behind the site's own door (signed in, with a desk)."""
     return [
-        path("actionplans/progress/", site.admin_view(progress.progress_desk), name="actionplans_progress_desk"),
+        path("actionplans/progress/", site.admin_view(progress_list.progress_list), name="actionplans_progress_desk"),
         path(
             "actionplans/progress/<int:object_id>/",
             site.admin_view(plan_progress.record_plan_progress),

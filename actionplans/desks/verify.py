@@ -5,29 +5,33 @@ import uuid
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.core.paginator import Paginator
 from django.db import transaction
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.http import urlencode
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext_lazy
 
 from actionplans import services
 from actionplans.desks.forms import DecisionForm
-from actionplans.desks.progress import chosen_year, frame
+from actionplans.desks.progress import chosen_year
 from actionplans.desks.queue import Queue, decided_meanwhile
+from actionplans.desks.queue_pages import by_plan, page_of
 from actionplans.models import IndicatorReading, ProgressEntry
-from actionplans.queues import oldest_waiting
+from actionplans.queues import oldest_waiting, waiting_by_year
 from actionplans.services.progress import hold_year
-from core.admin.pages import for_who_may
+from core.admin.pages import for_who_may, framed
+from council.models import ProgramYear
 from filing.idempotency import claim
+from persian.jalali import today
 from persian.numbers import number
 
 TITLE = pgettext_lazy("actionplans", "Verification")
 URL = "admin:actionplans_verify_desk"
-PER_PAGE = 40
 DECISION = re.compile(r"([er])(\d{1,18})-decision")
+frame = framed(ProgressEntry)
 
 
 class NothingWritten(Exception):  # noqa: N818  (carries a rollback, not a fault)
@@ -36,10 +40,10 @@ class NothingWritten(Exception):  # noqa: N818  (carries a rollback, not a fault
 
 @for_who_may("actionplans.verify_progress")
 def verify_desk(request):
-    """GET lists what waits; POST ``review`` and ``bulk`` list what would become public, ``confirm`` writes it."""
+    """GET lists what waits; POST ``review`` lists what would become public, ``confirm`` writes it."""
     year = chosen_year(request, default=oldest_waiting)
     if year is None:
-        return render(request, "actionplans/verify_desk.html", frame(request, title=TITLE, year=None))
+        return render(request, "actionplans/verification/page.html", frame(request, title=TITLE, year=None))
     queue = Queue(year, user=request.user)
     if request.method != "POST":
         queue.choose_visit(request.GET.get("visit"))
@@ -48,18 +52,18 @@ def verify_desk(request):
     act = request.POST.get("act")
     if act == "confirm":
         return confirm(request, queue)
-    if act in {"review", "bulk"}:
-        return review(request, queue, is_bulk=act == "bulk")
+    if act == "review":
+        return review(request, queue)
+    if act == "select":
+        queue.select_unflagged(request.POST.getlist("listed"))
     return listing(request, queue)
 
 
-def review(request, queue, *, is_bulk):
+def review(request, queue):
     """The page in between: what will be public from the moment it is confirmed. Writes nothing."""
-    chosen = queue.pick(request.POST.getlist("pick")) if is_bulk else queue.decided()
-    gone = [] if is_bulk else gone_meanwhile(request.POST, queue)
+    chosen, gone = queue.decided(), gone_meanwhile(request.POST, queue)
     if not chosen and not gone:
-        text = _("No rows are selected.") if is_bulk else _("No decisions made yet.")
-        return listing(request, queue, problem=text)
+        return listing(request, queue, problem=_("No decisions made yet."))
     if gone or not all_valid(chosen) or not queue.fits_visit(chosen):
         return listing(request, queue, failed=[item for item in chosen if item.form.errors], gone=gone)
     context = frame(
@@ -70,7 +74,7 @@ def review(request, queue, *, is_bulk):
         key=uuid.uuid4().hex,
         verified=[item for item in chosen if item.form.cleaned_data["decision"] != DecisionForm.RETURN],
         returned=[item for item in chosen if item.form.cleaned_data["decision"] == DecisionForm.RETURN],
-        carried=queue.carried(),
+        carried=[*queue.carried(), *((name, request.POST.get(name, "")) for name in ("plan", "page"))],
     )
     return render(request, "actionplans/verify_review.html", context)
 
@@ -153,21 +157,40 @@ def gone_meanwhile(data, queue):
 def tell(request, chosen):
     count = len(chosen)
     text = ngettext("%(count)s decision was recorded.", "%(count)s decisions were recorded.", count)
-    messages.success(request, text % {"count": number(count)})
+    plan = chosen[0].plan
+    if all(item.plan == plan for item in chosen):
+        url = reverse("reports:plan_detail", args=[plan.year.year, plan.number])
+    else:
+        url = reverse("reports:year_detail", args=[plan.year.year])
+    messages.success(request, with_public_link(text % {"count": number(count)}, url))
+
+
+def with_public_link(text, url):
+    return format_html('{} <a href="{}">{}</a>', text, url, _("View the public page"))
 
 
 def listing(request, queue, *, problem="", failed=(), gone=()):
     """The list. Items in error come first to the eye: they are named on top, with links."""
     plan = request.POST.get("plan") or request.GET.get("plan") or ""
     items = [item for item in queue.items if str(item.plan.number) == plan or not plan or item.form.is_bound]
-    pages = Paginator(items, PER_PAGE)
-    shown = pages.get_page(request.POST.get("page") or request.GET.get("page"))
-    queue.read_evidence(shown.object_list)
+    page, shown = page_of(items, request.POST.get("page") or request.GET.get("page"))
+    queue.read_evidence(shown)
+    counts, decided = waiting_by_year(), queue.decided()
+    years = ProgramYear.objects.exclude(state=ProgramYear.State.PLANNING).order_by("-year")
     context = frame(
         request,
         title=TITLE,
         year=queue.year,
         plans=queue.plans,
+        years=[(year, counts[year.pk]) for year in years],
+        all_years=counts.total(),
+        plan_count=len({item.plan.pk for item in queue.items}),
+        waited=(today() - localdate(queue.items[0].row.recorded_at)).days if queue.items else 0,
+        groups=by_plan(shown),
+        page=page,
+        query=urlencode({"year": queue.year.year, "plan": plan, "visit": queue.visit.pk if queue.visit else ""}),
+        decided=len(decided),
+        decidable=sum(not item.is_own for item in shown),
         sample=queue.year.is_sample or any(plan.is_sample for plan in queue.plans),
         plan=plan,
         visits=queue.visits,
@@ -175,10 +198,10 @@ def listing(request, queue, *, problem="", failed=(), gone=()):
         items=shown,
         imports=queue.imports,
         total=len(queue.items),
-        bulk_count=sum(item.may_be_bulk for item in shown),
+        unflagged=sum(item.may_be_bulk and item not in decided for item in shown),
         problem=problem,
         failed=failed,
         gone=gone,
         words=DecisionForm.READY,
     )
-    return render(request, "actionplans/verify_desk.html", context)
+    return render(request, "actionplans/verification/page.html", context)

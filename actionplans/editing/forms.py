@@ -114,6 +114,8 @@ class RowForm(forms.Form):
             measure.choices = measures.offered(row["measure"])
         if "start" in self.fields:
             self.fields["start"].required = False
+        if self.has_defaults:
+            self.fields["finish"].required = self.fields["weight"].required = False
         if kind != PLAN and can_add_rows(kind, mode) and row.get(STATUS) not in (APPROVED, LOCKED):
             self.fields[DELETE] = forms.BooleanField(label=_("Remove"), required=False, initial=row.get(REMOVED))
         if mode == Mode.AMEND and row.get(STATUS) == OPEN:
@@ -133,6 +135,11 @@ class RowForm(forms.Form):
         self.about = str(stored % {"number": self.number} if number else new)
         for field in self.fields.values():
             field.widget.attrs["aria-label"] = f"{field.label}: {self.about}"
+
+    @property
+    def has_defaults(self) -> bool:
+        """A draft's activity needs only a title: it runs all year, and scaling gives it a weight."""
+        return self.mode == Mode.DRAFT and "start" in self.fields
 
     @property
     def is_removed(self) -> bool:
@@ -173,6 +180,11 @@ class RowForm(forms.Form):
         if self.is_removed:
             self.errors.clear()
             return cleaned
+        if self.has_defaults:
+            defaults: dict[str, Any] = {"weight": Decimal(0), "finish": self.year.end}
+            if cleaned.get("profile") != Activity.Profile.MILESTONE:
+                defaults["start"] = self.year.start
+            cleaned |= {name: value for name, value in defaults.items() if cleaned.get(name, value) is None}
         if "start" in self.fields:
             self.check_dates(cleaned)
         if self.mode in (Mode.DETAILS, Mode.CORRECTIONS):
@@ -202,7 +214,8 @@ class RowForm(forms.Form):
         """The row with what was typed. Untouched text stays exactly as it is stored."""
         if self.is_removed:
             return self.row | {REMOVED: True}
-        names = [name for name in self.cleaned_data if name in self.changed_data or name == "start"]
+        derived = ("start", "finish", "weight") if self.has_defaults else ("start",)
+        names = [name for name in self.cleaned_data if name in self.changed_data or name in derived]
         row = self.row | {name: plain(self.cleaned_data[name]) for name in names if name != DELETE}
         return row | ({REMOVED: False} if row.get(REMOVED) else {})
 

@@ -76,7 +76,7 @@ def plan_add(request: HttpRequest) -> HttpResponse:
         with refusal_in(editor.form):
             key = add_once(request, editor)
             messages.success(request, _("The plan was saved as a draft."))
-            return redirect(PLAN_PAGE, key)
+            return back_to_planning(request, editor.form.year) or redirect(PLAN_PAGE, key)
     return edit_page(request, workspace, editor)
 
 
@@ -156,7 +156,7 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
         return review(request, workspace, routes, changes_meaning=changes_meaning)
     save_edit(workspace=workspace, routes=routes, by=signed_in_user(request))
     messages.success(request, _("The plan was saved."))
-    return offer_pledges(request, plan, routes) or redirect(PLAN_PAGE, plan.pk)
+    return offer_pledges(request, plan, routes) or back_to_planning(request, plan.year) or redirect(PLAN_PAGE, plan.pk)
 
 
 def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, changes_meaning: bool) -> HttpResponse:
@@ -249,6 +249,10 @@ def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Deci
     if decision and str(decision.pk) == request.GET.get("decision"):
         return back_to_proposal(decision)
     return offer_pledges(request, plan, routes) or redirect("admin:actionplans_actionplan_history", plan.pk)
+
+
+def back_to_planning(request: HttpRequest, year: ProgramYear) -> HttpResponse | None:
+    return redirect("admin:actionplans_year", year.year) if "planning" in request.GET else None
 
 
 def offer_pledges(request: HttpRequest, plan: ActionPlan, routes: Routes) -> HttpResponse | None:

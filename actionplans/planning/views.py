@@ -3,31 +3,23 @@
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
 from django.utils.translation import ngettext
 
 from accounts.current_user import signed_in_user
 from actionplans.models import ActionPlan, Funding
-from actionplans.planning.asking import open_points
 from actionplans.planning.beginning import begin, offered
-from actionplans.planning.lines import Sheet
 from actionplans.planning.proposing import ProposalForm, back_to_meeting
-from actionplans.planning.years import default_year, page_of, year_switch, years_to_open
+from actionplans.planning.years import default_year, year_switch, years_to_open
 from actionplans.services.earlier_approval import may_record_for
 from actionplans.services.opening import open_year
-from actionplans.services.weights import spread_weights
-from actionplans.shares import FULL, sum_of
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from core.governance import gettext as _
 from council.models import Cluster, ProgramYear
 from council.proposal_links import asked_proposal
-from filing.versions import TRIES, RowChanged
 from persian.digits import localised, sent_number
-from persian.numbers import number
 
 frame = framed(ActionPlan)
 
@@ -47,7 +39,7 @@ def planning(request: HttpRequest) -> HttpResponse:
     asked = sent_number(request.GET.get("year", "")[:4])
     year = ProgramYear.objects.filter(year=asked).first() if asked else default_year()
     if year is not None and "open" not in request.GET:
-        return redirect(page_of(year))
+        return redirect("admin:actionplans_year", year.year)
     cluster = Cluster.objects.first()
     context = frame(
         request,
@@ -73,80 +65,11 @@ def year_begin(request: HttpRequest, year: int) -> HttpResponse:
                 messages.success(request, text % {"count": localised(made)})
             else:
                 messages.info(request, _("The year already has these plans. Nothing was copied again."))
-            return redirect("admin:actionplans_sheet", year)
+            return redirect("admin:actionplans_year", year)
         return redirect("admin:actionplans_begin", year)
     context = frame(request, title=_("Choose a starting point for the year"), year=of_year, **offered(request, of_year))
     context["year_switch"] = year_switch(signed_in_user(request), of_year)
     return render(request, "admin/actionplans/begin_year.html", context)
-
-
-@for_who_may("actionplans.change_actionplan")
-def year_sheet(request: HttpRequest, year: int) -> HttpResponse:
-    """All draft plans of the year with their activities, weights and days on one page."""
-    of_year = get_object_or_404(ProgramYear, year=year)
-    sheet = Sheet(of_year)
-    problems: list[str] = []
-    if request.method == "POST":
-        sheet, problems = saved(request, of_year)
-        if not problems and not sheet.errors:
-            return redirect(next_page(request, of_year))
-    drafts = [lines.plan for lines in sheet.plans]
-    context = frame(
-        request,
-        title=_("All plans on one page"),
-        year=of_year,
-        sheet=sheet,
-        year_switch=year_switch(signed_in_user(request), of_year),
-        problems=problems,
-        asks=open_points(of_year, drafts) if drafts and request.method != "POST" else [],
-        may_record_earlier=bool(drafts) and may_record_for(of_year, signed_in_user(request)),
-        may_propose=request.user.has_perm("actionplans.propose_plan"),
-    )
-    return render(request, "admin/actionplans/sheet.html", context, status=REFUSED if request.method == "POST" else 200)
-
-
-def saved(request: HttpRequest, year: ProgramYear) -> tuple[Sheet, list[str]]:
-    """Save the posted forms if valid. After a concurrent edit, the other user's values are shown."""
-    for _try in range(TRIES):
-        sheet = Sheet(year, request.POST)
-        if not sheet.is_valid():
-            return sheet, []
-        try:
-            sheet.save(signed_in_user(request))
-        except RowChanged:
-            continue
-        except ValidationError as refusal:
-            return sheet, refusal.messages
-        return sheet, []
-    return sheet, [_("Someone else is editing these plans right now. Submit the page again.")]
-
-
-def next_page(request: HttpRequest, year: ProgramYear) -> str:
-    """Perform the clicked action after saving, and return the redirect URL."""
-    act = request.POST.get("act")
-    if act == "spread":
-        scale_weights(request, year)
-    elif act == "propose":
-        return reverse("admin:actionplans_propose", args=[year.year]) + "?all=1"
-    else:
-        messages.success(request, _("Saved."))
-    return reverse("admin:actionplans_sheet", args=[year.year])
-
-
-def scale_weights(request: HttpRequest, year: ProgramYear) -> None:
-    changed, total = spread_weights(year=year), sum_of(year.plans.values_list("weight", flat=True))
-    if total == FULL and changed:
-        messages.success(request, _("Saved. The weights were scaled proportionally to add up to 100."))
-    else:
-        messages.info(
-            request, _("Saved. Activity weights were scaled.") if changed else _("Saved. No weight was scaled.")
-        )
-    if total > FULL:
-        text = _(
-            "The plan weights still total %(sum)s, because approved weights change only by a decision. Rebalance "
-            "them when you propose the new plans."
-        )
-        messages.warning(request, text % {"sum": number(total)})
 
 
 @for_who_may("actionplans.propose_plan")

@@ -37,17 +37,6 @@ def default_year() -> ProgramYear | None:
     return min(candidates, key=lambda year: (abs(year.year - current), -year.year), default=None)
 
 
-def page_of(year: ProgramYear) -> str:
-    """Where the work on a year goes on: its starting point, its drafts, or its overview."""
-    if year.state != State.PLANNING:
-        name = "admin:actionplans_year"
-    elif not year.plans.exists():
-        name = "admin:actionplans_begin"
-    else:
-        name = "admin:actionplans_sheet" if year.plans.proposable().exists() else "admin:actionplans_year"
-    return reverse(name, args=[year.year])
-
-
 def planning_url(year: int) -> str:
     """Leads to the year's page, or offers to open the year."""
     return f"{reverse('admin:actionplans_planning')}?year={year}"

@@ -3,7 +3,7 @@
 (() => {
   const form = document.getElementById("desk");
   if (!form) return;
-  const ROW = "tr[id], .report[id]";
+  const ROW = ".report[id]";
   const persian = document.documentElement.lang === "fa";
   const digits = text => persian ? String(text).replace(/\d/g, digit => "۰۱۲۳۴۵۶۷۸۹"[digit]) : String(text);
   const figure = text => {
@@ -32,29 +32,14 @@
   });
 
   if (form.dataset.desk === "progress") progress();
-  if (form.dataset.desk === "verify") verify();
 
   function progress() {
     const boxes = [...form.querySelectorAll("input.num")];
     const tally = document.getElementById("tally");
     if (!tally) return;  /* no row fits the choice */
 
-    /* Opens what a figure asks for; what only the first digit of a figure asked for is put away again. */
-    const look = (box, typed) => {
-      const row = box.closest(ROW), value = figure(box.value);
-      const why = row.querySelector("details.why"), fall = row.querySelector(".fall");
-      if (!why) { row.dispatchEvent(new CustomEvent("figure", {bubbles: true, detail: value})); return; } /* plan-progress.js */
-      const reported = row.dataset.reported === "" ? null : Number(row.dataset.reported);
-      if (value !== null && Number(row.dataset.planned) - value > 10) {
-        if (!why.open) why.dataset.asked = "";
-        why.open = true;
-      } else if (typed && "asked" in why.dataset) {
-        delete why.dataset.asked;
-        why.open = false;
-      }
-      if (value !== null && reported !== null && value < reported) fall.hidden = false;
-      else if (typed && !fall.querySelector("textarea").value) fall.hidden = true;
-    };
+    /* plan-progress.js opens what a figure asks for. */
+    const look = box => box.closest(ROW).dispatchEvent(new CustomEvent("figure", {bubbles: true, detail: figure(box.value)}));
     const count = () => {
       const rows = boxes.filter(box => box.value.trim() || box.closest(ROW).querySelector("[name$=-same]:checked")).length;
       tally.textContent = rows ? tally.dataset.typed.replace("{n}", digits(rows)) : tally.dataset.none;
@@ -80,7 +65,7 @@
       else if (same && (event.key === "=" || event.code === "Equal")) {
         box.value = "";
         same.checked = !same.checked;
-        look(box, false);
+        look(box);
         count();
         if (same.checked) go(box, 1);
       } else return;
@@ -92,57 +77,22 @@
       event.preventDefault();
       const row = event.target.closest?.(ROW);
       if (row) go(row.querySelector("input.num"), 1);
-      else (form.querySelector("tr:not(.off) input.num") ?? boxes[0])?.focus();
+      else boxes[0]?.focus();
     });
     form.addEventListener("input", event => {
       const box = event.target;
       if (boxes.includes(box)) {
         const same = box.closest(ROW).querySelector("[name$=-same]");
         if (same && box.value.trim()) same.checked = false;
-        look(box, true);
+        look(box);
       } else if (box.matches("[name$=-same]")) {
         const value = box.closest(ROW).querySelector("input.num");
         if (box.checked) value.value = "";
-        look(value, false);
+        look(value);
       }
       count();
     });
-    boxes.forEach(box => look(box, false));
+    boxes.forEach(box => look(box));
     count();
-  }
-
-  function verify() {
-    const entries = [...form.querySelectorAll(".entry")];
-    const here = () => entries.indexOf(document.activeElement?.closest(".entry"));
-    const go = index => {
-      const entry = entries[Math.max(0, Math.min(entries.length - 1, index))];
-      entry?.focus();
-      entry?.scrollIntoView({block: "nearest"});
-    };
-    document.addEventListener("keydown", event => {
-      if ((event.ctrlKey || event.metaKey) && event.code === "KeyS") {
-        event.preventDefault();
-        form.querySelector(".sticky-end .primary").click();
-        return;
-      }
-      if (event.ctrlKey || event.altKey || event.metaKey || typing(event.target)) return;
-      const index = here(), entry = entries[index];
-      const choice = {Digit1: "v", Digit2: "o", Digit3: "r", Numpad1: "v", Numpad2: "o", Numpad3: "r"}[event.code];
-      if (event.code === "KeyJ") go(index + 1);
-      else if (event.code === "KeyK") go(index < 0 ? 0 : index - 1);
-      else if (!entry) return;
-      else if (choice) {
-        const radio = entry.querySelector(`input[type=radio][value=${choice}]`);
-        if (!radio) return;
-        radio.checked = true;
-        radio.dispatchEvent(new Event("input", {bubbles: true}));
-        if (choice !== "v") entry.querySelector(choice === "o" ? "input.num" : "textarea")?.focus();
-      } else if (event.code === "Space" && event.target === entry) {
-        const pick = entry.querySelector("input[name=pick]");
-        if (pick) pick.checked = !pick.checked;
-      } else if (event.code === "KeyO") entry.querySelector(".files a")?.click();
-      else return;
-      event.preventDefault();
-    });
   }
 })();

@@ -6,7 +6,7 @@ from decimal import Decimal
 from django.urls import reverse
 from django.utils.translation import override
 
-from actionplans.models import Evidence
+from actionplans.models import ActionPlan, Evidence
 from filing.models import StoredFile
 from tests import build
 
@@ -33,11 +33,18 @@ def row(activity, percent="", seen=0, **boxes):
 
 
 def save(client, *rows, as_of="1403/06/31", key="one", act="save", language="fa", **more):
-    """Press «record» on the progress desk."""
-    data = {"act": act, "key": key, "year": "1403", "as_of": as_of, "show": "all"} | more
+    """Send the progress page of the rows' plan."""
+    data = {"act": act, "key": key, "as_of": as_of} | more
     for one in rows:
         data |= one
-    return client.post(address(PROGRESS, language), data)
+    ids = [name[1:].removesuffix("-percent") for name in data if name.endswith("-percent")]
+    return client.post(plan_url(ActionPlan.objects.filter(activities__in=ids).first(), language), data)
+
+
+def plan_url(plan=None, language="fa"):
+    """The progress page of this plan, or of the first one."""
+    with override(language):
+        return reverse("admin:actionplans_actionplan_progress", args=[(plan or ActionPlan.objects.earliest("pk")).pk])
 
 
 def address(name, language="fa"):
@@ -57,7 +64,7 @@ def problems(response):
 
 def line_of(response, activity):
     """The activity's row as the page shows it."""
-    lines = [line for _block, lines in response.context["blocks"] for line in lines]
+    lines = [*response.context["open_lines"], *response.context["finished"]]
     return next(line for line in lines if line.pk == activity.pk)
 
 

@@ -166,7 +166,8 @@ def test_a_returned_report_is_corrected_after_the_closing_and_no_other_is_writte
     client.force_login(facilitator)
     first, third = plan.activities.get(number=1), plan.activities.get(number=3)
 
-    save(client, row(first, "5"), row(third, "70", seen=third.entries.get().pk))
+    save(client, row(first, "5"))
+    save(client, row(third, "70", seen=third.entries.get().pk))
 
     assert (entries(first), entries(third)) == ([], [Decimal(60), Decimal(70)])
     [message] = refusal_messages(
@@ -181,7 +182,7 @@ def test_a_plan_of_a_closed_year_reads_closed_at_its_percent(client, facilitator
 
     page = client.get("/en/admin/actionplans/actionplan/year/1403/")
 
-    assert [one.shown_state for one in page.context["plans"]] == ["closed at 25.0%"]
+    assert [one.state for one in page.context["rows"]] == ["closed at 25.0%"]
 
 
 def test_money_that_nobody_will_pay_leaves_the_desk_with_a_reason(client, facilitator, plan):
@@ -260,7 +261,7 @@ def test_two_running_years_stand_side_by_side_on_the_first_page_and_on_both_desk
     assert desk.context["year"].year == 1403  # what has waited longest
     assert sheet.context["year"].year == 1404
     for page in (desk, sheet):
-        assert [choice.year.year for choice in page.context["years"]] == [1404, 1403]
+        assert 'href="?year=1404' in page.text
         assert 'href="?year=1403"' in page.content.decode()
 
 

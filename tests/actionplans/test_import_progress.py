@@ -300,7 +300,7 @@ def test_verification_prevents_undo(clerk, batch, survey, supervisor):
 
 def test_ended_year_needs_no_obstacle(clerk, survey):
     field = f"a{survey.pk}-percent"
-    page = clerk.open(reverse("admin:actionplans_progress_desk"))
+    page = clerk.open(reverse("admin:actionplans_actionplan_progress", args=[survey.plan_id]))
     assert "Both are required" not in page.text
     page.form(field).submit({field: 5, "act": "save"})
     assert reported() == [("1/1", 5)]

@@ -19,7 +19,8 @@ from filing.models import StateChange, StoredFile
 from post.models import Message
 from tests import build
 from tests.actionplans import build_plans
-from tests.actionplans.build_desk import PDF, PROGRESS, entries, problems, row, save
+from tests.actionplans.build_desk import PDF, entries, plan_url, problems, row, save
+from tests.forms import submit_form
 from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
@@ -60,7 +61,7 @@ def sent(activity, by, text="دو دوره برگزار شد", percent=45, **mor
 
 def desk(client, by, **query):
     client.force_login(by)
-    return client.get(reverse(PROGRESS), query)
+    return client.get(plan_url(), query)
 
 
 def test_word_of_the_lead_reaches_the_report_with_its_file_and_counts_only_then(client, plan, agent, facilitator):
@@ -76,12 +77,12 @@ def test_word_of_the_lead_reaches_the_report_with_its_file_and_counts_only_then(
     assert item.count == 1
 
     client.force_login(facilitator)
-    assert "دو دوره برگزار شد" in client.get(item.url).content.decode()
+    assert "دو دوره برگزار شد" in client.get(client.get(item.url).context["first"].url).content.decode()
     shown = save(client, row(first), row(second, "45"), act="", take=report.pk)
-    form = next(line.form for _block, lines in shown.context["blocks"] for line in lines if line.pk == first.pk)
+    form = next(line.form for line in shown.context["open_lines"] if line.pk == first.pk)
     assert (form["percent"].value(), form["narrative"].value()) == ("۴۵", "دو دوره برگزار شد")
     assert not ProgressEntry.objects.exists()
-    [(token, _file)] = next(x.kept for _b, lines in shown.context["blocks"] for x in lines if x.pk == first.pk)
+    [(token, _file)] = next(x.form.attached for x in shown.context["open_lines"] if x.pk == first.pk)
 
     taken = row(first, "۴۵", narrative="دو دوره برگزار شد", taken=[report.pk], kept=[token])
     assert save(client, taken, row(second, "45")).status_code == 302
@@ -116,7 +117,7 @@ def test_a_figure_that_was_typed_stays_when_a_report_is_taken_over(client, plan,
 
     shown = save(client, row(activity, "50", narrative="بازدید شد"), act="", take=report.pk)
 
-    form = shown.context["blocks"][0][1][0].form
+    form = shown.context["open_lines"][0].form
     assert (form["percent"].value(), form["narrative"].value()) == ("50", "بازدید شد\nدو دوره برگزار شد")
     assert form.taken == [report]
 
@@ -126,7 +127,7 @@ def test_who_is_passed_over_reads_why_in_one_letter_and_typed_rows_stay(client, 
     report = sent(first, agent)
     client.force_login(facilitator)
     empty = save(client, row(second, "45"), act="", **{"pass": report.pk})
-    assert [form.errors.get("answer") for form in empty.context["unsent"]] == [
+    assert [one.form.errors.get("answer") for one in empty.context["sheet"].sent] == [
         ["دلیل را در پاسخ به فرستنده توضیح دهید."]
     ]
 
@@ -135,7 +136,7 @@ def test_who_is_passed_over_reads_why_in_one_letter_and_typed_rows_stay(client, 
 
     report.refresh_from_db()
     assert (report.state, report.answer, report.answered_by) == ("passed", "فهرست حضور پیوست نیست.", facilitator)
-    assert shown.context["blocks"][0][1][1].form["percent"].value() == "45"
+    assert shown.context["open_lines"][1].form["percent"].value() == "45"
     assert not ProgressEntry.objects.exists()
     letter = Message.objects.get(to="mina@example.org")
     assert "فهرست حضور پیوست نیست." in letter.body
@@ -203,7 +204,7 @@ def test_nothing_typed_is_lost_when_a_row_is_refused(client, plan, agent):
     [form] = answer.context["refused"]
     assert (form["text"].value(), form["percent"].value(), list(form.errors)) == ("کار پیش رفت", "۱۲۰", ["percent"])
     [line] = [x for led in answer.context["plans"] for x in led.lines() if x.pk == first.pk]
-    [(token, _file)] = line.kept
+    [(token, _file)] = line.form.attached
     client.post(OWN, {"key": "2"} | typed(first, "کار پیش رفت", "20", kept=token))
     assert first.lead_reports.get().file.name == "حضور.pdf"
 
@@ -225,13 +226,13 @@ def test_the_same_page_sent_twice_sends_once_and_can_be_taken_back(client, plan,
 def test_the_page_asks_the_same_number_of_questions_whatever_it_shows(client, plan, agent, django_assert_num_queries):
     client.force_login(agent)
     client.get(OWN)
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(15):
         client.get(OWN)
     for activity in plan.activities.all():
         for _report in range(3):
             sent(activity, agent)
             send_lead_value(indicator=build.indicator(plan), value=Decimal(3), by=agent)
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(15):
         client.get(OWN)
 
 
@@ -282,7 +283,7 @@ def test_an_indicator_value_becomes_a_reading_only_when_accepted(client, plan, a
     [item] = [one for one in queues.waiting_items(facilitator) if "show=sent" in one.url]
     client.force_login(facilitator)
     url, form = accept(client, report)
-    assert f"{url}#{prefix}" in client.get(item.url).text
+    assert client.get(item.url).context["first"].url.startswith(url)
     assert not IndicatorReading.objects.exists()
 
     assert [client.post(url, form).status_code for _press in range(2)] == [302, 302]
@@ -344,3 +345,13 @@ def test_an_unanswered_value_ends_with_its_year_and_goes_with_its_plan(plan, age
     remove_progress([plan])
 
     assert not LeadReport.objects.exists()
+
+
+def test_report_without_an_open_row_can_be_dismissed(client, plan, agent, facilitator):
+    report = sent(plan.activities.first(), agent)
+    type(plan.year).objects.update(state="closed")
+    client.force_login(facilitator)
+    url = client.get(reverse("admin:actionplans_progress_desk"), {"year": 1403}).context["first"].url
+    submit_form(client, url, {f"s{report.pk}-answer": "Too late"}, button="pass")
+    report.refresh_from_db()
+    assert report.state == "passed"

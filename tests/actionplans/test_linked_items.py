@@ -97,28 +97,24 @@ def test_a_pledge_cannot_be_raised_during_a_ballot(admin, draft, staff):
 
 
 def test_a_plan_cannot_be_edited_in_any_form_during_a_ballot(admin, draft, staff, case):
-    decision, activity = by_mail(), draft.activities.get()
+    decision = by_mail()
     services.propose_plans(decision=decision, plans=[draft], by=staff)
-    sheet_url = reverse("admin:actionplans_sheet", args=[1403])
+    sheet_url = reverse("admin:actionplans_year", args=[1403])
     edit_url = reverse("admin:actionplans_edit", args=[draft.pk])
-    form, sheet = form_with(admin.get(edit_url), "title"), form_with(admin.get(sheet_url), f"p{draft.pk}-title")
+    form, sheet = form_with(admin.get(edit_url), "title"), form_with(admin.get(sheet_url), f"p{draft.pk}-weight")
     send(decision, staff)
     shown = subjects.snapshot(decision)
-    line = f"a{draft.pk}-{activity.pk}"
     edits = [
         (edit_url, form, {"title": "Other"}),
         (edit_url, form, {"indicators-0-target": "5"}),
         (edit_url, form, {"activities-0-DELETE": "on"}),
         (sheet_url, sheet, {f"p{draft.pk}-weight": "7"}),
-        (sheet_url, sheet, {f"{line}-title": "Other"}),
-        (sheet_url, sheet, {f"{line}-remove": "on"}),
-        (sheet_url, sheet, {f"a{draft.pk}-n0-title": "One more"}),
     ]
     for url, opened, typed in edits:
         with case(typed=typed):
             assert LOCKED in admin.post(url, opened | typed).text
             assert subjects.snapshot(decision) == shown
-    assert admin.get(sheet_url).context["sheet"].locked == [draft]
+    assert "Locked by a vote" in admin.get(sheet_url).text
     assert admin.get(edit_url).url == page_of(draft)
 
 
@@ -127,19 +123,19 @@ def test_spreading_the_weights_leaves_a_plan_under_ballot_alone(admin, staff):
     voted_on, other = build_plans.draft(year, "30"), build_plans.draft(year, "30")
     services.propose_plans(decision=decision, plans=[voted_on], by=staff)
     send(decision, staff)
-    url = reverse("admin:actionplans_sheet", args=[1403])
+    url = reverse("admin:actionplans_year", args=[1403])
 
-    admin.post(url, form_with(admin.get(url), f"p{other.pk}-title") | {"act": "spread"})
+    admin.post(url, form_with(admin.get(url), f"p{other.pk}-weight") | {"act": "spread"})
 
     assert list(year.plans.order_by("number").values_list("weight", flat=True)) == [30, 70]
 
 
 def test_a_draft_is_not_removed_while_its_pledge_is_under_ballot(admin, draft, staff):
-    decision, url = by_mail(), reverse("admin:actionplans_sheet", args=[1403])
+    decision, url = by_mail(), reverse("admin:actionplans_year", args=[1403])
     services.propose_funding(funding=build.funding(draft), decision=decision, by=staff)
     send(decision, staff)
 
-    page = admin.post(url, form_with(admin.get(url), f"p{draft.pk}-title") | {f"p{draft.pk}-remove": "on"})
+    page = admin.post(url, {"remove": draft.pk}, follow=True)
 
     assert LOCKED in page.text
     assert decision.fundings.count() == 1
@@ -182,7 +178,7 @@ def test_what_was_proposed_to_a_cancelled_meeting_can_be_put_to_another(admin, d
     plans_url = reverse("admin:actionplans_propose", args=[1403])
     money_url = reverse("admin:actionplans_funding_propose", args=[later.pk])
     assert f"{plans_url}?plan={draft.pk}" in admin.get(page_of(draft)).text
-    assert plans_url in admin.get(reverse("admin:actionplans_year", args=[1403])).text
+    assert "Propose to the council" in admin.get(reverse("admin:actionplans_year", args=[1403])).text
     assert f"{money_url}?funding={stranded.pk}" in admin.get(page_of(stranded)).text
     move_url = reverse("admin:council_agendaitem_move", args=[draft.proposals.get().decision.agenda_item_id])
     assert [move_url in admin.get(page_of(row)).text for row in (draft, stranded)] == [True, True]

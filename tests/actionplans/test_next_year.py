@@ -114,7 +114,7 @@ def test_a_target_that_is_already_reached_is_flagged_before_the_plan_is_proposed
     build.indicator(old, baseline_value=14, target=7, direction="down")
     warning = f"{old}: “1. Firms” starts at 203, so its target of 200 is already reached."
 
-    assert copy(admin).context["asks"] == [warning]
+    assert "A target is already reached" in copy(admin).text
     data = {"decision": build_plans.proposed_decision(old.year).pk, "plans": [year.plans.get().pk]}
     assert admin.post(reverse("admin:actionplans_propose", args=[1404]), data).context["form"].asks == [warning]
     assert year.plans.get().state == "draft"

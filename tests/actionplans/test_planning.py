@@ -11,10 +11,9 @@ from actionplans.planning import queues
 from council.models import Cluster, Decision, Meeting, ProgramYear
 from tests import build
 from tests.actionplans import build_plans
-from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
-PLANNING, SHEET = "admin:actionplans_planning", "admin:actionplans_sheet"
+PLANNING = "admin:actionplans_planning"
 
 
 @pytest.fixture
@@ -44,7 +43,7 @@ def test_the_facilitator_opens_the_next_year_and_chooses_where_it_begins(desk, r
     year = ProgramYear.objects.get(year=1404)
     assert (year.ordinal, year.state) == (running.year.ordinal + 1, "planning")
     assert response.url == reverse("admin:actionplans_begin", args=[1404])
-    assert desk.get(reverse(PLANNING)).url == response.url  # from now on the desk leads there
+    assert desk.get(reverse(PLANNING)).url == reverse("admin:actionplans_year", args=[1404])
 
 
 def test_a_number_of_years_that_is_reached_says_where_to_change_it(desk, running, client, staff):
@@ -94,97 +93,6 @@ def test_a_dropped_activity_and_a_stopped_plan_are_not_ticked(desk, running, fac
     [offered] = desk.get(reverse("admin:actionplans_begin", args=[1404])).context["from_plans"]
 
     assert ([one["row"] for one in offered["activities"]], offered["ticked"]) == ([only], False)
-
-
-# One page ---------------------------------------------------------------------
-def boxes(page):
-    """What a browser would send of the page."""
-    return form_with(page, "new-title")
-
-
-def test_all_plans_are_written_on_one_page(desk):
-    year = build_plans.planning_year()
-    first, second = build_plans.draft(year, "60"), build_plans.draft(year, "39")
-    page = desk.get(reverse(SHEET, args=[1403]))
-    assert page.context["sheet"].total == 99
-    assert len(page.context["asks"]) == 1
-
-    said = boxes(page) | {
-        f"p{second.pk}-weight": "۳۵",
-        f"a{first.pk}-n0-title": "کار تازه",
-        f"a{first.pk}-n0-weight": "۲۵٫۵",
-        f"a{first.pk}-n0-finish": "۳۱ شهریور ۱۴۰۳",
-        f"a{first.pk}-n1-title": "کار دیگر",  # the page grew while somebody wrote
-        f"a{first.pk}-n1-weight": "۱۰",
-        f"a{first.pk}-n2-title": "",
-        "new-title": "برنامه تازه",
-        "new-weight": "۳",
-        "new1-title": "یکی دیگر",
-        "new1-weight": "۲",
-        "new2-title": "",
-        "new2-weight": "",
-    }
-    assert desk.post(reverse(SHEET, args=[1403]), said).status_code == 302
-
-    assert list(year.plans.values_list("number", "title", "weight")) == [
-        (1, first.title, 60), (2, second.title, 35), (3, "برنامه تازه", 3), (4, "یکی دیگر", 2),
-    ]  # fmt: skip
-    new, other = first.activities.filter(number__gt=1).order_by("number")
-    assert (other.number, other.title, other.weight) == (3, "کار دیگر", 10)
-    assert (new.weight, new.start, new.finish) == (Decimal("25.5"), year.start, dt.date(2024, 9, 21))
-
-
-def test_what_is_wrong_stands_at_its_box_and_nothing_is_written(desk):
-    plan = build_plans.draft(build_plans.planning_year(), "60")
-    activity = plan.activities.get()
-    name = f"a{plan.pk}-{activity.pk}"
-    said = boxes(desk.get(reverse(SHEET, args=[1403])))
-
-    page = desk.post(reverse(SHEET, args=[1403]), said | {f"p{plan.pk}-weight": "70", f"{name}-finish": "۱۴۰۴/۰۲/۰۱"})
-
-    assert [box for box, _why in page.context["sheet"].errors] == [f"#id_{name}-finish"]
-    assert page.text.count('class="err"') == 1  # empty lines are no faults
-    assert ActionPlan.objects.get().weight == 60
-    assert page.context["sheet"].total == 70  # what was typed stands in the boxes
-
-
-def test_an_activity_is_removed_and_all_sums_are_made_100(desk):
-    year = build_plans.planning_year()
-    first, second = build_plans.draft(year, "30"), build_plans.draft(year, "30")
-    gone = build.activity(first, Decimal(50))
-    build.activity(first, Decimal(100))
-    said = boxes(desk.get(reverse(SHEET, args=[1403])))
-
-    desk.post(reverse(SHEET, args=[1403]), said | {f"a{first.pk}-{gone.pk}-remove": "on", "act": "spread"})
-
-    assert list(year.plans.values_list("weight", flat=True)) == [50, 50]
-    assert list(first.activities.values_list("number", "weight")) == [(1, 50), (3, 50)]
-    assert second.activities.get().weight == 100
-
-
-def test_a_draft_goes_with_all_that_hangs_on_it_and_one_before_the_council_stays(desk):
-    year = build_plans.planning_year()
-    gone, tabled = build_plans.draft(year, "40"), build_plans.draft(year, "60")
-    build.indicator(gone), build.funding(gone)
-    said = boxes(desk.get(reverse(SHEET, args=[1403])))
-    ActionPlan.objects.filter(pk=tabled.pk).update(state="proposed")
-
-    refused = desk.post(reverse(SHEET, args=[1403]), said | {f"p{tabled.pk}-remove": "on"})
-    assert "پیش‌نویس" in refused.context["problems"][0]
-    desk.post(reverse(SHEET, args=[1403]), said | {f"p{gone.pk}-remove": "on", f"p{gone.pk}-title": ""})
-
-    assert list(year.plans.all()) == [tabled]
-
-
-def test_who_was_slower_sees_what_somebody_else_wrote(desk):
-    plan = build_plans.draft(build_plans.planning_year(), "60")
-    said = boxes(desk.get(reverse(SHEET, args=[1403])))
-    ActionPlan.objects.update(weight=70, row_version=1)
-
-    page = desk.post(reverse(SHEET, args=[1403]), said | {f"p{plan.pk}-weight": "80"})
-
-    assert "۷۰" in dict(page.context["sheet"].errors)[f"#id_p{plan.pk}-weight"]
-    assert ActionPlan.objects.get().weight == 70
 
 
 # To the council -----------------------------------------------------------------

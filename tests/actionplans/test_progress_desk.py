@@ -1,4 +1,4 @@
-"""The progress desk: a month of every activity on one page."""
+"""Recording a month's progress."""
 
 from decimal import Decimal
 
@@ -19,6 +19,7 @@ from tests.actionplans.build_desk import (
     approved_plan,
     entries,
     line_of,
+    plan_url,
     problems,
     row,
     save,
@@ -34,7 +35,7 @@ def test_a_whole_month_is_recorded_with_one_save(client, facilitator):
     response = save(client, row(first, "۵۵", narrative="سه دوره برگزار شد."), row(second, "60.5"), row(third))
 
     assert response.status_code == 302
-    assert response.url == f"{reverse(PROGRESS)}?year=1403&as_of=1403-06-31&show=all"
+    assert response.url == f"{plan_url()}?as_of=1403-06-31"
     assert list(ProgressEntry.objects.order_by("pk").values_list("activity", "as_of", "percent", "narrative")) == [
         (first.pk, SHAHRIVAR_31, Decimal("55.00"), "سه دوره برگزار شد."),
         (second.pk, SHAHRIVAR_31, Decimal("60.50"), ""),
@@ -50,13 +51,13 @@ def test_the_page_shows_plan_last_verified_and_last_reported_beside_the_new_valu
     build.entry(activity, Decimal("35"), as_of=SHAHRIVAR_31)
     client.force_login(facilitator)
 
-    response = client.get(reverse(PROGRESS), {"as_of": "1403-06-31"})
+    response = client.get(plan_url(), {"as_of": "1403-06-31"})
 
     line = line_of(response, activity)
     assert (round(float(line.planned), 2), line.reported, line.verified) == (50.82, Decimal("35"), Decimal("18"))
     text = response.content.decode()
     assert "۵۰٫۸" in text
-    assert "گزارش ۳۵، ۳۱ شهریور" in text
+    assert "۳۵\u200f٪" in text
     assert str(plan.number) in "1"
 
 
@@ -66,14 +67,14 @@ def test_the_same_number_of_queries_for_one_and_for_many_activities(client, faci
     client.force_login(facilitator)
     client.get(reverse(PROGRESS))
 
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(17):
         client.get(reverse(PROGRESS))
     for weights in [["40", "60"], ["10"] * 10]:
         _plan, activities = approved_plan(*weights)
         for activity in activities:
             build.entry(activity, Decimal("10"), verified=Decimal("5"))
             build.entry(activity, Decimal("20"), returned="مستند نیست")
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(17):
         client.get(reverse(PROGRESS))
 
 
@@ -129,7 +130,7 @@ def test_last_months_obstacle_stands_in_the_row_and_alone_is_no_entry(client, fa
     texts = {"obstacle": "بودجه نرسید", "corrective_action": "پیگیری از استانداری"}
     before = build.entry(activity, Decimal("10"), as_of=SHAHRIVAR_31, **texts)
     client.force_login(facilitator)
-    page = client.get(reverse(PROGRESS), {"as_of": "1403-06-31"}).content.decode()
+    page = client.get(plan_url(), {"as_of": "1403-06-31"}).content.decode()
     assert "بودجه نرسید" in page
 
     save(client, row(activity, seen=before.pk, **texts))
@@ -144,27 +145,11 @@ def test_the_reason_of_a_returned_entry_stands_in_its_row(client, facilitator):
     build.entry(activity, Decimal("60"), as_of=SHAHRIVAR_31, returned="برگه حضور پیوست نیست.")
     client.force_login(facilitator)
 
-    response = client.get(reverse(PROGRESS), {"as_of": "1403-06-31", "show": "returned"})
+    response = client.get(plan_url(), {"as_of": "1403-06-31"})
 
     assert line_of(response, activity).returned["why"] == "برگه حضور پیوست نیست."
     assert "برگه حضور پیوست نیست." in response.content.decode()
     assert line_of(response, activity).reported is None
-
-
-@pytest.mark.parametrize(
-    ("show", "numbers"), [("all", [1, 2, 3]), ("missing", [2]), ("returned", [2]), ("current", [2, 3])]
-)
-def test_the_page_shows_what_was_asked_for(client, facilitator, show, numbers):
-    _plan, (done, returned, reported) = approved_plan("40", "40", "20")
-    build.entry(done, Decimal("100"), as_of=build.APPROVAL_DAY, verified=Decimal("100"))
-    build.entry(returned, Decimal("30"), as_of=SHAHRIVAR_31, returned="نه")
-    build.entry(reported, Decimal("50"), as_of=SHAHRIVAR_31)
-    client.force_login(facilitator)
-
-    response = client.get(reverse(PROGRESS), {"as_of": "1403-06-31", "show": show})
-
-    shown = [line.facts.number for _block, lines in response.context["blocks"] for line in lines]
-    assert shown == numbers
 
 
 def test_evidence_is_kept_with_its_entry(client, facilitator):
@@ -190,7 +175,7 @@ def test_a_stopped_plan_takes_no_more_entries(client, facilitator):
     save(client, row(activity, "60"))
 
     assert entries(activity) == []
-    assert "دیگر امکان ثبت پیشرفت وجود ندارد" in client.get(reverse(PROGRESS)).content.decode()
+    assert "بدون نیاز به ثبت" in client.get(reverse(PROGRESS)).content.decode()
 
 
 @pytest.mark.parametrize(
@@ -209,7 +194,7 @@ def test_a_year_in_planning_says_what_will_stand_here(client, facilitator):
     build.year(state="planning")
     client.force_login(facilitator)
 
-    assert "هنوز در مرحله برنامه‌ریزی است" in client.get(reverse(PROGRESS)).content.decode()
+    assert "once the year has started" in client.get(address(PROGRESS, "en")).content.decode()
 
 
 def test_without_any_year_the_page_says_who_adds_it(client, facilitator):
@@ -253,9 +238,10 @@ def test_english_shows_latin_digits_and_gregorian_days(client, staff):
     build.entry(activity, Decimal("35.5"), as_of=SHAHRIVAR_31)
     client.force_login(staff)
 
-    text = client.get(address(PROGRESS, "en"), {"as_of": "1403-06-31"}).content.decode()
+    text = client.get(plan_url(language="en"), {"as_of": "1403-06-31"}).content.decode()
 
-    assert "reported 35.5, 21 September" in text
+    assert "35.5%" in text
+    assert "21 Sep" in text
     assert "Plan one" in text
     assert StoredFile.objects.count() == 0
 
@@ -265,26 +251,6 @@ def test_a_real_year_is_not_called_a_sample_because_another_is(client, facilitat
     build.meeting(7, is_sample=True)
     client.force_login(facilitator)
 
-    assert "<strong>داده نمونه" not in client.get(reverse(PROGRESS)).text
+    assert '"tag">داده نمونه' not in client.get(reverse(PROGRESS)).text
     type(plan).objects.update(is_sample=True)
-    assert "<strong>داده نمونه" in client.get(reverse(PROGRESS)).text
-
-
-def test_a_year_of_very_many_activities_is_recorded_plan_by_plan(client, facilitator, monkeypatch):
-    """A browser may send 4,000 boxes: beyond 300 rows the page holds one plan."""
-    monkeypatch.setattr("actionplans.desks.sheet.MOST_ROWS", 2)
-    one, (first, _second) = approved_plan("50", "50")
-    two, (third,) = approved_plan("100")
-    client.force_login(facilitator)
-
-    def shown(**asked):
-        blocks = client.get(reverse(PROGRESS), asked).context["blocks"]
-        return [line.pk for _block, lines in blocks for line in lines]
-
-    assert first.pk in shown()
-    assert third.pk not in shown()
-    assert shown(plan=two.number) == [third.pk]
-    response = save(client, row(third, "60"), plan=two.number)
-    assert response.url.endswith(f"&show=all&plan={two.number}")
-    assert ProgressEntry.objects.get().activity == third
-    assert client.get(response.url).context["sheet"].part == str(two.number) != str(one.number)
+    assert '"tag">داده نمونه' in client.get(reverse(PROGRESS)).text

@@ -19,6 +19,7 @@ from tests.actionplans.build_desk import (
     approved_plan,
     entries,
     line_of,
+    plan_url,
     problems,
     row,
     save,
@@ -36,12 +37,12 @@ def test_a_row_in_error_loses_neither_itself_nor_the_others(client, facilitator)
 
     response = save(client, row(first, "60"), row(second, "۱۰۱", narrative="چهار جلسه"), row(third, "70"))
 
-    assert response.status_code == 200
+    assert response.status_code == 422
     assert [entries(one) for one in (first, second, third)] == [[Decimal("60")], [], [Decimal("70")]]
     assert problems(response) == {2: [NUMBER]}
     form = line_of(response, second).form
     assert (form["percent"].value(), form["narrative"].value()) == ("۱۰۱", "چهار جلسه")
-    assert "۲ ردیف ثبت شد." in response.content.decode()
+    assert "۲ ردیف برای" in response.content.decode()
     assert line_of(response, first).form["percent"].value() is None
     assert line_of(response, first).reported == Decimal("60")
 
@@ -71,7 +72,7 @@ def test_who_is_behind_may_give_the_reasons_in_english_too(client, facilitator):
     _plan, (first, done) = approved_plan("50", "50")
     build.entry(done, 100, as_of=build.APPROVAL_DAY)
     client.force_login(facilitator)
-    shown = client.get(f"{reverse(PROGRESS)}?year=1403&as_of=1403-06-31")
+    shown = client.get(f"{plan_url()}?as_of=1403-06-31")
     assert [("obstacle_en" in line_of(shown, one).form.fields) for one in (first, done)] == [True, False]
     why = {"obstacle": "بودجه نرسید", "corrective_action": "نامه به استانداری"}
 
@@ -120,10 +121,10 @@ def test_a_day_that_cannot_be_keeps_all_that_was_typed(client, facilitator, case
         with case(as_of=as_of):
             response = save(client, row(activity, "60", narrative="کار شد"), as_of=as_of)
 
-            assert response.status_code == 200
+            assert response.status_code == 422
             assert entries(activity) == []
-            assert refusal in response.context["refusal"]
-            assert response.context["refusal"]
+            assert refusal in response.context["dates"].errors["as_of"][0]
+            assert response.context["dates"].errors["as_of"][0]
             assert line_of(response, activity).form["percent"].value() == "60"
 
 
@@ -134,7 +135,7 @@ def test_tomorrow_cannot_be_reported(client, facilitator):
         client.force_login(facilitator)
         response = save(client, row(activity, "60"), as_of="1403/07/01")
 
-    assert "آینده" in response.context["refusal"]
+    assert "آینده" in response.context["dates"].errors["as_of"][0]
     assert entries(activity) == []
 
 
@@ -146,7 +147,7 @@ def test_a_locked_month_names_the_first_open_day(client, facilitator, staff):
 
     response = save(client, row(activity, "60"))
 
-    assert response.context["refusal"] == (
+    assert response.context["dates"].errors["as_of"][0] == (
         "این ماه بسته شده است. اولین تاریخ مجاز ۱ مهر ۱۴۰۳ است. برای اصلاح ماه بسته‌شده، بازگشایی آن را درخواست کنید."
     )
     assert entries(activity) == []
@@ -158,7 +159,7 @@ def test_a_locked_month_names_the_first_open_day(client, facilitator, staff):
 def test_a_month_that_is_locked_at_the_very_moment_is_refused_in_the_row(client, facilitator, staff, monkeypatch):
     plan, (activity,) = approved_plan()
     client.force_login(facilitator)
-    monkeypatch.setattr("actionplans.desks.progress.day_refusal", lambda *_args: "")
+    monkeypatch.setattr("actionplans.desks.plan_progress.open_days", lambda year: [(year.start, year.end)])
     MonthLock.objects.create(year=plan.year, month=6, by=staff)
 
     response = save(client, row(activity, "60"))
@@ -253,8 +254,8 @@ def test_a_chosen_file_waits_for_its_row_to_be_completed(client, facilitator):
     _plan, (activity,) = approved_plan()
     client.force_login(facilitator)
     response = save(client, row(activity, "101", evidence=SimpleUploadedFile("برگه.pdf", PDF)))
-    ((token, file),) = line_of(response, activity).kept
-    assert "ذخیره‌شده: <bdi>برگه.pdf</bdi>" in response.content.decode()
+    ((token, file),) = line_of(response, activity).form.attached
+    assert "<bdi>برگه.pdf</bdi>" in response.content.decode()
 
     save(client, row(activity, "60", kept=token), key="two")
 
@@ -266,7 +267,7 @@ def test_a_foreign_or_forged_file_is_not_attached(client, facilitator, staff):
     _plan, (activity,) = approved_plan()
     client.force_login(staff)
     response = save(client, row(activity, "101", evidence=SimpleUploadedFile("برگه.pdf", PDF)))
-    ((token, _file),) = line_of(response, activity).kept
+    ((token, _file),) = line_of(response, activity).form.attached
     client.force_login(facilitator)
 
     save(client, row(activity, "60", kept=[token, "forged", "²", "\0"]), key="two")
@@ -291,7 +292,7 @@ def test_nothing_that_is_typed_breaks_the_page(client, facilitator, case):
 
             response = save(client, *rows)
 
-            assert response.status_code in {200, 302}
+            assert response.status_code in {422, 302}
             assert "<script>alert" not in response.content.decode()
 
 
@@ -299,7 +300,7 @@ def test_nothing_in_the_address_breaks_the_page(client, facilitator, case):
     approved_plan()
     client.force_login(facilitator)
 
-    for name, text in product(["as_of", "show", "act", "year"], IN_ADDRESS):
+    for name, text in product(["as_of", "show", "plan", "year"], IN_ADDRESS):
         with case(name=name, text=text):
             assert client.get(reverse(PROGRESS), {name: text}).status_code in {200, 404}
 
@@ -313,4 +314,4 @@ def test_show_keeps_what_was_typed_and_writes_nothing(client, facilitator):
     assert line_of(response, activity).form["percent"].value() == "60"
     assert line_of(response, activity).errors == {}
     assert ProgressEntry.objects.count() == 0
-    assert save(client, row(activity), act="show", as_of="1403/07/30").url.endswith("as_of=1403-07-30&show=all")
+    assert save(client, row(activity), act="show", as_of="1403/07/30").url.endswith("as_of=1403-07-30")

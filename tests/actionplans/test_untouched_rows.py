@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from tests import build
 from tests.actionplans import build_plans
-from tests.actionplans.build_desk import PROGRESS, SHAHRIVAR_31, approved_plan, entries, problems
+from tests.actionplans.build_desk import SHAHRIVAR_31, approved_plan, entries, plan_url, problems
 from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
@@ -29,14 +29,14 @@ def rows(client, facilitator):
 
 def opened(client, day="1403-06-31"):
     """The form as the browser holds it."""
-    return form_with(client.get(reverse(PROGRESS), {"as_of": day}), "as_of")
+    return form_with(client.get(plan_url(), {"as_of": day}), "as_of")
 
 
 def test_choosing_an_earlier_day_records_only_the_row_that_was_filled(client, rows):
     page = opened(client)
     page |= {"as_of": ["1403/06/20"], f"a{rows[0].pk}-percent": ["60"], "act": ["save"]}
 
-    response = client.post(reverse(PROGRESS), page)
+    response = client.post(plan_url(), page)
 
     assert response.status_code == 302
     assert entries(rows[0]) == [Decimal("60")]
@@ -47,7 +47,7 @@ def test_a_text_that_was_changed_on_the_page_counts_though_the_earlier_day_says_
     page = opened(client)
     page |= {"as_of": ["1403/06/20"], f"a{rows[1].pk}-obstacle": ["بودجه نرسید."], "act": ["save"]}
 
-    response = client.post(reverse(PROGRESS), page)
+    response = client.post(plan_url(), page)
 
     assert problems(response) == {2: ["مقدار جدید را وارد کنید یا «بدون تغییر» را علامت بزنید."]}
 
@@ -56,7 +56,7 @@ def test_unchanged_means_the_value_that_the_page_showed(client, rows):
     page = opened(client)
     page |= {"as_of": ["1403/06/20"], f"a{rows[1].pk}-same": ["on"], "act": ["save"]}
 
-    response = client.post(reverse(PROGRESS), page)
+    response = client.post(plan_url(), page)
 
     [[said]] = problems(response).values()
     assert "۱۰" in said

@@ -66,7 +66,6 @@ def test_the_oldest_entry_stands_first_with_plan_jump_and_evidence(client, super
     text = response.content.decode()
     assert f'href="/files/{file.file_id}/"' in text
     assert "۲۰۰ کیلوبایت" in text
-    assert "(۱۲ واحد بیشتر)" in text
 
 
 def test_the_same_number_of_queries_for_one_and_for_many(client, supervisor, django_assert_num_queries):
@@ -77,14 +76,14 @@ def test_the_same_number_of_queries_for_one_and_for_many(client, supervisor, dja
     client.force_login(supervisor)
     client.get(address(VERIFY))
 
-    with django_assert_num_queries(17):
+    with django_assert_num_queries(19):
         client.get(address(VERIFY))
     for _number in range(3):
         plan, activities = approved_plan(*["10"] * 10)
         for one in activities:
             evidence(waiting(one))
         reading(plan)
-    with django_assert_num_queries(17):
+    with django_assert_num_queries(19):
         client.get(address(VERIFY))
 
 
@@ -162,28 +161,12 @@ def test_a_reading_may_be_returned_or_verified_with_another_value(client, superv
     ]
 
 
-def test_many_are_verified_as_reported_after_the_review(client, supervisor):
-    _plan, (first, second) = approved_plan("50", "50")
-    entries = [waiting(first, "48"), waiting(second, "45")]
-    for entry in entries:
-        evidence(entry)
-    client.force_login(supervisor)
-
-    review = client.post(
-        address(VERIFY), {"act": "bulk", "year": "1403", "pick": [f"e{entry.pk}" for entry in entries]}
-    )
-
-    assert [item.prefix for item in review.context["verified"]] == [f"e{entry.pk}" for entry in entries]
-    confirm(client, *[(f"e{entry.pk}", "v") for entry in entries])
-    assert [percent for _verdict, percent, _reason, _by in verdicts()] == [Decimal("48"), Decimal("45")]
-
-
 def test_what_was_decided_but_not_reviewed_is_not_written(client, supervisor):
     _plan, (first, second) = approved_plan("50", "50")
     ticked, typed = waiting(first, "48"), waiting(second, "45")
     evidence(ticked)
     client.force_login(supervisor)
-    data = {"act": "bulk", "year": "1403", "pick": f"e{ticked.pk}", f"e{typed.pk}-decision": "v"}
+    data = {"act": "review", "year": "1403", f"e{ticked.pk}-decision": "v", f"e{typed.pk}-decision": "v"}
 
     review = client.post(address(VERIFY), data)
     sent = dict(review.context["carried"]) | {"act": "confirm", "year": "1403", "key": "k", "chosen": f"e{ticked.pk}"}
@@ -197,10 +180,12 @@ PLAIN_OR_NOT = [  # percent, verified before, a file behind it, what keeps it fr
     ("48", "40", True, []),
     ("48", "20", True, []),  # a jump of 28 points, but within the plan of 50.82
     ("55", "45", True, []),  # above the plan, but a jump of 10 points only
-    ("55", "44.9", True, ["بیش از ۱۰ واحد افزایش و جلوتر از برنامه؛ جداگانه بررسی شود"]),
-    ("48", "40", False, ["بدون مستندات؛ جداگانه بررسی شود"]),
+    ("52", "0", True, []),  # as planned, roughly
+    ("70", "44", True, []),  # no further ahead of plan than before
+    ("56", "0", True, ["۵۶ واحد افزایش، جلوتر از برنامه"]),
+    ("48", "40", False, ["بدون مستندات"]),
     ("45", "48", True, ["کمتر از مقدار تأییدشده"]),
-    ("40", "35", True, ["بیش از ۱۰ واحد عقب‌تر از برنامه، بدون اقدام اصلاحی"]),
+    ("40", "35", True, ["عقب از برنامه، بدون اقدام اصلاحی"]),
 ]
 
 
@@ -217,14 +202,14 @@ def test_only_plain_rows_are_ticked_for_many(client, supervisor, case, time_mach
 
     page = client.get(address(VERIFY))
 
-    ticks = set(re.findall(r'name="pick"[^>]*value="(\w+)"', page.content.decode()))
+    ticks = set(re.findall(r'name="listed"[^>]*value="(\w+)"', page.content.decode()))
     for entry, (percent, before, has_file, flags) in zip(entries, PLAIN_OR_NOT, strict=True):
         with case(percent=percent, before=before, has_file=has_file):
             prefix = f"e{entry.pk}"
             assert items(page)[prefix].flags == flags
             assert (prefix in ticks) == (not flags)
-            answer = client.post(address(VERIFY), {"act": "bulk", "year": "1403", "pick": [prefix]})
-            assert ("carried" in answer.context) == (not flags)
+            answer = client.post(address(VERIFY), {"act": "select", "year": "1403", "listed": [prefix]})
+            assert answer.context["decided"] == (not flags)
             assert Verification.objects.count() == len(PLAIN_OR_NOT)
 
 
@@ -262,8 +247,8 @@ def test_english_shows_latin_digits_and_gregorian_days(client, supervisor):
 
     text = client.get(address(VERIFY, "en")).content.decode()
 
-    assert "for 21 September 2024" in text
-    assert "(up 45.5 points)" in text
+    assert "for 21 Sep" in text
+    assert "45.5%" in text
 
 
 def test_the_history_shows_every_entry_and_every_word_on_it(client, supervisor, django_assert_num_queries):

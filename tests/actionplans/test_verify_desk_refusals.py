@@ -26,7 +26,7 @@ def test_an_own_entry_has_no_controls(client, supervisor):
 
     assert "این مورد را خودتان ثبت کرده‌اید" in text
     assert f'name="e{entry.pk}-decision"' not in text
-    assert 'name="pick"' not in text
+    assert 'name="listed"' not in text
 
 
 @pytest.mark.parametrize("decision", ["v", "o", "r"])
@@ -47,9 +47,9 @@ def test_ticking_an_own_entry_is_refused(client, supervisor):
     evidence(own)
     client.force_login(supervisor)
 
-    response = client.post(address(VERIFY), {"act": "bulk", "year": "1403", "pick": [f"e{own.pk}"]})
+    response = client.post(address(VERIFY), {"act": "select", "year": "1403", "listed": [f"e{own.pk}"]})
 
-    assert list(refusals(response)) == [f"e{own.pk}"]
+    assert response.context["decided"] == 0
     assert Verification.objects.count() == 0
 
 
@@ -76,16 +76,6 @@ def test_an_incomplete_decision_holds_all_back_and_stays_typed(client, superviso
         assert response.context["items"][0].form["figure"].value() == decision[1]
         assert "هیچ نظری ثبت نشد" in response.content.decode()
     assert Verification.objects.count() == 0
-
-
-def test_a_ready_reason_is_a_reason(client, supervisor):
-    _plan, (activity,) = approved_plan()
-    entry = waiting(activity)
-    client.force_login(supervisor)
-
-    confirm(client, (f"e{entry.pk}", "r"), **{f"e{entry.pk}-ready": "none"})
-
-    assert list(Verification.objects.values_list("verdict", "reason")) == [("returned", "مستندات پیوست نشده است.")]
 
 
 def test_what_another_supervisor_decided_first_holds_all_back(client, supervisor):
@@ -129,15 +119,12 @@ def test_the_same_confirmation_twice_writes_once(client, supervisor):
     assert "این نظرها قبلاً ثبت شده است." in client.get(answers[1].url).content.decode()
 
 
-def test_nothing_decided_and_nothing_ticked_are_said(client, supervisor):
+def test_nothing_decided_is_said(client, supervisor):
     _plan, (activity,) = approved_plan()
     waiting(activity)
     client.force_login(supervisor)
 
     assert decide(client).context["problem"] == "هنوز نظری داده نشده است."
-    assert (
-        client.post(address(VERIFY), {"act": "bulk", "year": "1403"}).context["problem"] == "هیچ ردیفی انتخاب نشده است."
-    )
 
 
 @pytest.mark.parametrize("role", ["council_member", "facilitator", "staff", "administrator"])
@@ -213,7 +200,7 @@ def test_nothing_in_the_address_or_the_post_breaks_the_page(client, supervisor, 
         posted = [
             {"act": "review"} | asked[0] | unknown,
             {"act": "review"} | asked[1],
-            {"act": "bulk", "pick": text},
+            {"act": "select", "listed": text},
             {"act": text},
         ]
         for send, data in [*((client.get, one) for one in asked), *((client.post, one) for one in posted)]:

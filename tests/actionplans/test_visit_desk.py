@@ -124,7 +124,7 @@ def test_a_visit_that_did_not_see_the_plan_is_refused_before_the_review(supervis
     for act in (decide, confirm):
         response = act(supervisor_client, (f"e{entry.pk}", "v"), visit=wrong.pk)
         [item] = response.context["failed"]
-        assert [str(error) for error in item.other_errors] == [
+        assert [str(error) for error in item.form.non_field_errors()] == [
             f"بازدید ۳۱ تیر ۱۴۰۳ شامل «{plan}» نبوده است. بازدید دیگری انتخاب کنید یا بدون بازدید ادامه دهید."
         ]
     assert not Verification.objects.exists()

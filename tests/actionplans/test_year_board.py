@@ -53,9 +53,9 @@ def test_the_page_shows_plans_sums_and_the_next_step(desk, facilitator, django_a
     page = desk.get(reverse(BOARD, args=[1403]))
 
     assert page.status_code == 200
-    assert [plan.number for plan in page.context["plans"]] == [1, 2]
+    assert [row.plan.number for row in page.context["rows"]] == [1, 2]
     assert (page.context["total"], page.context["approved_total"]) == (Decimal("99.50"), Decimal("60.00"))
-    assert (page.context["act"], page.context["may_propose"]) == ("approve", True)
+    assert (page.context["step"], page.context["may_propose"]) == ("", True)
 
 
 def test_a_running_year_offers_only_the_steps_that_would_succeed(client, facilitator):

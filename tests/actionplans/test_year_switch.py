@@ -25,13 +25,13 @@ def test_the_current_year_opens_though_later_ones_are_in_planning(client):
         build.year(current + later, ordinal=1 + later, state="planning")
 
     page = client.get(PLANNING, follow=True)
-    switch = re.search(r'id="year-switch">(.*?)</nav>', page.text, re.DOTALL)[1]
+    switch = re.search(r'id="year-switch">(.*?)</details>', page.text, re.DOTALL)[1]
     reached = [client.get(link, follow=True).request["PATH_INFO"] for link in re.findall('href="([^"]+)"', switch)]
 
     assert page.request["PATH_INFO"] == reverse("admin:actionplans_year", args=[current])
     assert reached == [
-        page.request["PATH_INFO"],
-        *(reverse("admin:actionplans_begin", args=[current + later]) for later in (1, 2)),
+        *(reverse("admin:actionplans_year", args=[current + later]) for later in (2, 1, 0)),
+        reverse("admin:council_programyear_changelist"),
         PLANNING,
     ]
 

@@ -70,7 +70,7 @@ def test_a_newcomer_takes_a_change_from_the_plan_to_the_public(plan, visit, pers
     hand.press("Dashboard", "#nav-sidebar")
     hand.press("Verification", ".object-tools")
     hand.tick("[name^=e][name$=-decision][value=v]")
-    hand.press("Review and record all decisions", ".sticky-end")
+    hand.press("Review and record", ".send")
     hand.press("Record the decisions")
     browser.context.clear_cookies()
     hand.press("View site", "#header")

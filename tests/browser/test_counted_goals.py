@@ -74,11 +74,11 @@ def test_a_months_progress_of_forty_activities_is_typed_in_five_minutes(desk_of,
         desk.page.keyboard.press(key)
 
     desk.press("ثبت پیشرفت")
+    desk.press("شروع ثبت")
     press("Control+Enter")
     for number in range(40):
         type_keys("95")
         if number % 2:
-            press("Tab")
             press("Tab")
             type_keys(SENTENCE)
             press("Control+Enter")
@@ -103,9 +103,9 @@ def test_the_oldest_thing_that_waits_is_one_tap_away(desk_of, person_in):
     build.entry(second, narrative="گزارش دوم")
     build.entry(back, returned="برگه حضور پیوست نیست.")
 
-    for role, oldest in (("supervisor", "گزارش نخست"), ("facilitator", back.title)):
+    for role, oldest in (("supervisor", "گزارش نخست"), ("facilitator", "برگه حضور پیوست نیست.")):
         desk = desk_of(role)
         waits = desk.page.locator("#todo a").first
         with desk.page.expect_navigation():
             waits.click()
-        assert oldest in desk.page.locator("article, .sheet tbody tr:not(.planrow)").first.inner_text()
+        assert oldest in desk.page.locator("article, .list tbody tr:not(.group)").first.inner_text()

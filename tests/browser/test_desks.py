@@ -6,7 +6,17 @@ import pytest
 
 from actionplans.models import MonthLock, ProgressEntry, Verification
 from tests import build
-from tests.actionplans.build_desk import MONTHS, PDF, PROGRESS, SHAHRIVAR_31, VERIFY, address, approved_plan, evidence
+from tests.actionplans.build_desk import (
+    MONTHS,
+    PDF,
+    PROGRESS,
+    SHAHRIVAR_31,
+    VERIFY,
+    address,
+    approved_plan,
+    evidence,
+    plan_url,
+)
 
 TALL = 3000  # nothing lies under the bar at the lower edge
 AS_OF = "?as_of=1403-06-31"
@@ -30,19 +40,23 @@ def test_the_facilitators_pages_are_accessible(look_over, month):
     pages = [address(name, "fa") + AS_OF for name in (PROGRESS, MONTHS)]
     history = f"/admin/actionplans/activities/{activities[0].pk}/progress/"
 
-    look_over(*pages, history, "/admin/watch/", user=facilitator, height=TALL)
+    build.plan()
+
+    look_over(
+        *pages, history, "/admin/actionplans/actionplan/year/1403/", "/admin/watch/", user=facilitator, height=TALL
+    )
 
 
 def test_the_supervisors_list_and_review_are_accessible(look_over, month):
     _activities, _facilitator, supervisor = month
 
     def return_without_a_word(page):
-        page.locator("button.primary").click()
+        page.locator(".send .default").click()
         page.wait_for_selector("#errors:focus")
 
     def say_why(page):
-        page.locator("textarea:visible").fill("برگه نیست")
-        page.locator("button.primary").click()
+        page.locator("[name$=-reason]:visible").fill("برگه نیست")
+        page.locator(".send .default").click()
         page.wait_for_selector("[value=confirm]")
 
     look_over(
@@ -59,12 +73,13 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     browser = visit(height=TALL)
     browser.sign_in(client, facilitator)
     page = browser.page
-    page.goto(address(PROGRESS) + AS_OF)
+    page.goto(plan_url() + AS_OF)
 
+    browser.forgive("422")  # 101 is refused on purpose
     page.locator("input.num").first.focus()
     page.keyboard.type("۲۵")
-    assert page.locator(".fall").first.is_visible()
-    assert page.locator("details.why").first.get_attribute("open") is not None
+    assert page.locator("[data-fall]").first.is_visible()
+    assert page.locator("[data-obstacle]").first.is_visible()
     page.keyboard.press("Enter")
     page.keyboard.press("=")
     page.keyboard.type("101")
@@ -73,17 +88,16 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     page.wait_for_selector("#errors:focus")
 
     assert axe(page) == []
-    assert page.locator("tr.bad").count() == 2
+    assert page.locator(".report:has([aria-invalid])").count() == 2
     assert [one.entries.count() for one in activities] == [2, 2, 1, 0]
     assert page.locator("#tally").inner_text() == "۲ ردیف مقدار جدید دارد."
     page.locator(f"#a{activities[2].pk}-percent").fill("72")
     page.locator(f"#a{activities[0].pk}-percent").fill("")
-    page.locator(f"#a{activities[0].pk}-evidence").evaluate("box => box.closest('details').open = true")
     page.locator(f"#a{activities[0].pk}-percent").fill("61")
     page.locator(f"#a{activities[0].pk}-evidence").set_input_files(
         {"name": "sheet.pdf", "mimeType": "application/pdf", "buffer": PDF}
     )
-    page.locator(".sticky-end .primary").click()
+    page.locator(".send .default").click()
     page.wait_for_selector(".messagelist .success")
     assert [one.entries.count() for one in activities] == [3, 2, 2, 0]
     assert ProgressEntry.objects.latest("pk").evidence.count() + activities[0].entries.first().evidence.count() == 1
@@ -94,7 +108,7 @@ def test_from_anywhere_in_a_row_the_keyboard_goes_on_to_the_next_value(visit, cl
     browser = visit(height=TALL)
     browser.sign_in(client, facilitator)
     page = browser.page
-    page.goto(address(PROGRESS) + AS_OF)
+    page.goto(plan_url() + AS_OF)
 
     page.keyboard.press("Control+Enter")
     page.keyboard.type("65")
@@ -105,7 +119,7 @@ def test_from_anywhere_in_a_row_the_keyboard_goes_on_to_the_next_value(visit, cl
 
     assert page.locator(f"#a{activities[0].pk}-percent").input_value() == "65"
     assert page.locator(f"#a{activities[1].pk}-percent").input_value() == "50"
-    assert page.locator(".fall:visible, details.why[open]").count() == 0  # «6» asked for both, «65» for neither
+    assert page.locator(".explain:visible").count() == 0  # «6» asked for both, «65» for neither
     assert page.locator(f"#a{activities[0].pk}-narrative").input_value() == "کار شد"
 
 
@@ -116,7 +130,9 @@ def test_the_supervisor_decides_from_the_keyboard(visit, client, month):
     page = browser.page
     page.goto(address(VERIFY))
 
-    for key in ["KeyJ", "Digit1", "KeyJ", "Digit3"]:
+    page.click("#unflagged")
+    assert page.inner_text("#tally") == "۱ از ۲ مورد بررسی شد"
+    for key in ["KeyJ", "KeyJ", "Digit1", "Digit3"]:
         page.keyboard.press(key)
     page.keyboard.type("برگه حضور نیست")
     page.keyboard.press("Control+KeyS")
@@ -132,7 +148,7 @@ def test_without_script_the_desks_are_plain_forms(visit, client, month):
     browser = visit(script=False)
     browser.sign_in(client, facilitator)
     page = browser.page
-    page.goto(address(PROGRESS) + AS_OF)
+    page.goto(plan_url() + AS_OF)
     page.locator(f"#a{activities[3].pk}-percent").fill("55")
     page.keyboard.press("Enter")
     page.wait_for_selector(".messagelist .success")
@@ -143,7 +159,7 @@ def test_without_script_the_desks_are_plain_forms(visit, client, month):
     page = browser.page
     page.goto(address(VERIFY))
     page.locator("article").last.locator("input[value=v]").check(force=True)
-    page.locator(".sticky-end .primary").click()
+    page.locator(".send .default").click()
     page.locator("button.primary[value=confirm]").click()
     page.wait_for_selector(".messagelist .success")
     assert activities[3].entries.get().verifications.get().percent == 55

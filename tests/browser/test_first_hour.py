@@ -114,16 +114,18 @@ def draft_the_plans(facilitator):
     facilitator.press("Start planning")
     facilitator.tick("main form button:has-text('Open the year')")
     facilitator.page.wait_for_url("**/begin/")
-    facilitator.press("Enter the plans here")
-    for place, (title, (weight, _activities)) in enumerate(PLANS.items()):
-        facilitator.write(f"[name=new{place or ''}-title]", title)
-        facilitator.write(f"[name=new{place or ''}-weight]", weight)
-    facilitator.save()
-    for title, (_weight, activities) in PLANS.items():
-        for place, activity in enumerate(activities):
-            facilitator.write(f"section[aria-label*='{title}'] [name$='-n{place}-title']", activity)
-    facilitator.press("Save and scale all totals to 100")
-    facilitator.press("Save and propose to the council")
+    for place, (title, (weight, activities)) in enumerate(PLANS.items()):
+        if place:
+            facilitator.tick("summary:has-text('Add plans')")
+        facilitator.press("New plan")
+        facilitator.write("#plan-form [name$=title] >> nth=0", title)
+        facilitator.write("#plan-form [name$=weight] >> nth=0", weight)
+        facilitator.tick("[name=add][value=activities]")
+        for row, activity in enumerate(activities):
+            facilitator.write(f"[name=activities-{row}-title]", activity)
+        facilitator.save()
+    facilitator.press("Scale to 100")
+    facilitator.press("Propose to the council")
     facilitator.write("#id_held_on", today().isoformat())
     facilitator.press("Propose", "main")
 
@@ -151,14 +153,16 @@ def start_the_year_and_report(facilitator):
     if facilitator.page.get_by_text("Both are required").first.is_visible():  # late in the year, 40% is behind plan
         facilitator.write("[name$=-obstacle] >> nth=0", "The plan was approved late.")
         facilitator.write("[name$=-corrective_action] >> nth=0", "A second buyer joins next month.")
-    facilitator.press("Send", ".send")
+    Hand.press(facilitator, "Send", ".send")
+    (reminder,) = facilitator.page.locator(REFUSALS).all_inner_texts()
+    assert reminder.startswith("Not yet reported for this month: Place a first order.")
 
 
 def verify(supervisor):
     supervisor.press("Setup checklist")
     supervisor.press("Review reports")
     supervisor.tick("[name$=-decision][value=v]")
-    supervisor.press("Review and record all decisions", ".sticky-end")
+    supervisor.press("Review and record", ".send")
     supervisor.press("Record the decisions")
     assert supervisor.page.locator("#step-verified .done").is_visible()
 

@@ -9,6 +9,7 @@ from actionplans.services.leading import send_lead_value
 from council.models import InstitutionAgent
 from tests import build
 from tests.actionplans import build_plans
+from tests.actionplans.build_desk import plan_url
 from tests.handover import build_handover
 
 TALL = 3000  # nothing lies under the bar at the lower edge
@@ -47,7 +48,7 @@ def test_the_page_of_a_lead_institution_is_accessible(look_over, agent):
 
 
 def test_what_was_sent_is_accessible_on_the_progress_desk(look_over, agent, person_in):
-    page = "/admin/actionplans/progress/?show=sent"
+    page = plan_url()
     look_over(page, user=person_in("facilitator"), height=TALL, steps=[take_over])
 
 

@@ -23,6 +23,6 @@ def test_their_pages_are_accessible(look_over, person_in):
     services.propose_plans(decision=ballot, plans=[locked], by=staff)
     Meeting.objects.filter(pk=cancelled.agenda_item.meeting_id).update(state=Meeting.State.CANCELLED)
     send(ballot, staff)
-    pages = [f"actionplan/{stranded.pk}/change/", f"funding/{pledge.pk}/change/", "actionplan/planning/1404/"]
+    pages = [f"actionplan/{stranded.pk}/change/", f"funding/{pledge.pk}/change/", "actionplan/year/1404/"]
 
     look_over("/progress/1403/plans/1/", *(f"/admin/actionplans/{page}" for page in pages), user=staff, height=3000)

@@ -10,7 +10,7 @@ from django.urls import reverse
 from actionplans.models import ActionPlan, ProgressEntry
 from council.models import Decision, Meeting, ProgramYear, Seat
 from tests import build
-from tests.actionplans.build_desk import PDF
+from tests.actionplans.build_desk import PDF, plan_url
 from tests.browser.buttons import adopt_by_consensus
 
 TALL = 2400  # nothing lies under the bar at the lower edge
@@ -108,20 +108,19 @@ def propose_the_right_weight(page):
 def press_on_the_year(page, kind="success"):
     """Press the year's next step and give what the page says."""
     page.goto(reverse("admin:actionplans_year", args=[1403]))
-    page.locator("#content-main form button[type=submit]").first.click()
+    page.locator(".object-tools form button").click()
     page.wait_for_selector(f".messagelist .{kind}")
     return messages(page, kind)
 
 
 def record(page, percent, text, evidence=None):
     activity = ActionPlan.objects.get(number=9).activities.get()
-    page.goto(f"{reverse('admin:actionplans_progress_desk')}?as_of=1403-06-31")
+    page.goto(f"{plan_url(activity.plan)}?as_of=1403-06-31")
     page.fill(f"#a{activity.pk}-percent", percent)
     page.fill(f"#a{activity.pk}-narrative", text)
     if evidence:
-        page.locator(f"#a{activity.pk}-evidence").evaluate("box => box.closest('details').open = true")
         page.set_input_files(f"#a{activity.pk}-evidence", evidence)
-    page.locator(".sticky-end .primary").click()
+    page.locator(".send [value=save]").click()
     page.wait_for_selector(".messagelist .success")
     return ProgressEntry.objects.latest("pk")
 
@@ -132,7 +131,7 @@ def decide(page, entry, word, reason=""):
     page.locator(f"input[name=e{entry.pk}-decision][value={word}]").check()
     if reason:
         page.fill(f"#e{entry.pk}-reason", reason)
-    page.locator(".sticky-end .primary").click()
+    page.locator(".send .default").click()
     page.locator("button.primary[value=confirm]").click()
     page.wait_for_selector(".messagelist .success")
 
@@ -165,8 +164,8 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     adopt(facilitator, "نُه برنامه عمل تصویب شد.")
     assert ActionPlan.objects.filter(state="approved").count() == 9
     facilitator.goto(reverse("admin:actionplans_year", args=[1403]))
-    assert "۹۹٫۵۰" in facilitator.locator("tfoot").inner_text()
-    assert facilitator.locator("#content-main form button").count() == 0  # the year cannot be approved yet
+    assert "۹۹٫۵" in facilitator.locator("tfoot").inner_text()
+    assert facilitator.locator(".object-tools form button").count() == 0  # the year cannot be approved yet
 
     propose_the_right_weight(facilitator)
     adopt(facilitator, "وزن برنامه نهم اصلاح شد.")
@@ -179,7 +178,7 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     first = record(facilitator, "۶۰", "پیش‌نویس برنامه آماده شد.", sheet)
     supervisor = desks("supervisor")
     decide(supervisor, first, "r", "صورت‌جلسه پیوست نیست.")
-    facilitator.goto(f"{reverse('admin:actionplans_progress_desk')}?as_of=1403-06-31")
+    facilitator.goto(f"{plan_url(first.activity.plan)}?as_of=1403-06-31")
     assert "صورت‌جلسه پیوست نیست." in facilitator.content()
     second = record(facilitator, "۵۵", "یک فصل برنامه بازنویسی شد.")
 

@@ -58,7 +58,7 @@ def plan_the_next_year(desk):
     desk.press("برنامه‌ریزی سالانه")
     desk.press("ایجاد سال ۱۴۰۴")
     desk.press("کپی به سال ۱۴۰۴")
-    desk.press("ذخیره و پیشنهاد به شورا")
+    desk.press("پیشنهاد به شورا")
     desk.write("#id_held_on", "۱۳ اسفند ۱۴۰۳")
     desk.press("ثبت پیشنهاد", "#content-main form")
 
@@ -98,6 +98,7 @@ def meet_again(desk):
     desk.tick(".ties > summary:visible")
     desk.press("تغییر برنامه‌ها")
     third = ActionPlan.objects.get(year__year=OLD, number=3)
+    desk.tick(f"tr:has-text('{third.title}') summary")
     desk.press("پیشنهاد توقف", f"tr:has-text('{third.title}')")
     desk.press("ثبت پیشنهاد توقف", "main form")
     wrong = Decision.objects.latest("pk")
@@ -134,8 +135,8 @@ def correct_the_day(desk):
 def start_the_next_year(desk):
     desk.page.goto("/admin/")
     desk.press("تصویب سال ۱۴۰۴")
-    desk.press("تصویب سال", "#content-main form")
-    desk.press("شروع سال", "#content-main form")
+    desk.press("تصویب سال", ".object-tools")
+    desk.press("شروع سال", ".object-tools")
     assert list(ProgramYear.objects.filter(state="running").values_list("year", flat=True)) == [NEW, OLD]
 
 
@@ -144,12 +145,15 @@ def report(desk, year, figures):
     desk.page.goto("/admin/")
     desk.press("ثبت پیشرفت", f"#year-{year}" if desk.page.locator("[id^=year-]").count() > 1 else ".page-head")
     activities = Activity.objects.filter(plan__year__year=year).order_by("plan__number", "number")
+    desk.press("شروع ثبت")
     for activity, figure in zip(activities, figures, strict=False):
+        if activity.number == 1 and activity.plan.number > 1:
+            desk.press("برنامه", ".send")
         desk.write(f"#a{activity.pk}-percent", figure)
         if figure != "۱۰۰":
             desk.write(f"#a{activity.pk}-obstacle", "پیمانکار دیر آمد")
             desk.write(f"#a{activity.pk}-corrective_action", "در سال تازه به پایان می‌رسد")
-    desk.press("ثبت و ارسال به ناظر", ".sticky-end")
+    desk.press("ارسال", ".send")
     assert ProgressEntry.objects.filter(activity__in=activities).count() == len(figures)
 
 
@@ -157,13 +161,13 @@ def verify(desk, year, *, returned=0, left=0):
     """From what waits on the first page, the oldest first: some are returned, and the last ones wait on."""
     desk.page.goto("/admin/")
     desk.press(f"{TO_VERIFY}، سال {year}")
-    entries = desk.page.locator("article.entry")
+    entries = desk.page.locator("article.report")
     for place in range(entries.count() - left):
         is_back = place < returned
         entries.nth(place).locator(f"input[value={'r' if is_back else 'v'}]").check(force=True)
         if is_back:
-            entries.nth(place).locator("textarea").fill("برگه حضور پیوست نیست.")
-    desk.press("بازبینی و ثبت همه نظرها", ".sticky-end")
+            entries.nth(place).locator("[name$=-reason]").fill("برگه حضور پیوست نیست.")
+    desk.press("بازبینی و ثبت", ".send")
     desk.press("ثبت نظرها")
 
 
@@ -183,9 +187,10 @@ def what_was_pending_goes_on(facilitator, supervisor):
     facilitator.page.goto("/admin/")
     assert f"{UNPAID}، سال ۱۴۰۳" in facilitator.page.content()
     facilitator.press(f"{RETURNED}، سال ۱۴۰۳")
+    facilitator.press("شروع ثبت")
     assert "برگه حضور پیوست نیست." in facilitator.page.inner_text("#desk")
     facilitator.write("#desk input.num", "۱۰۰")
-    facilitator.press("ثبت و ارسال به ناظر", ".sticky-end")
+    facilitator.press("ارسال", ".send")
     verify(supervisor, "۱۴۰۳")
 
     reports = ProgressEntry.objects.filter(activity__plan__year__year=OLD)

@@ -27,9 +27,8 @@ ROLES = ["staff", "facilitator", "supervisor", "administrator", "council_member"
 
 
 def progress_rows(page, url):
-    if "show=sent" in url.query:
-        return len(page["sheet"].sent)
-    return sum(len(lines) for _block, lines in page["sheet"].shown())
+    rows = [row for _tone, _label, found in page["groups"] for row in found]
+    return sum(row.sent if "show=sent" in url.query else len(row.returned) for row in rows)
 
 
 # How long the list is on pages that are not Django's own change lists. A queue that links elsewhere must be added here.
@@ -38,7 +37,7 @@ LENGTHS = {
     "admin:actionplans_propose": lambda page, url: len(page["form"].fields["fundings"].queryset),
     "admin:actionplans_stale_indicators": lambda page, url: len(page["indicators"]),
     "admin:handover_next_steps": lambda page, url: sum(not row["is_done"] for row in page["rows"] if row["url"]),
-    "admin:actionplans_verify_desk": lambda page, url: page["items"].paginator.count,
+    "admin:actionplans_verify_desk": lambda page, url: len(page["items"]),
     "admin:data_review": lambda page, url: sum(len(findings) for _check, findings in page["groups"]),
     "admin:editions_years": lambda page, url: len(page["years"]),
     "admin:handover_assess_list": lambda page, url: len(page["rows"]),

@@ -6,7 +6,7 @@ import pytest
 
 from actionplans.models import ProgressEntry, Verification
 from tests import build
-from tests.actionplans.build_desk import PROGRESS, SHAHRIVAR_31, VERIFY, address, approved_plan, row
+from tests.actionplans.build_desk import SHAHRIVAR_31, VERIFY, address, approved_plan, plan_url, row
 from tests.concurrency.parallel import post_at_once
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
@@ -15,7 +15,7 @@ AT_ONCE = 8
 
 
 def page(key, *rows):
-    data = {"act": "save", "key": key, "year": "1403", "as_of": "1403/06/31", "show": "all"}
+    data = {"act": "save", "key": key, "year": "1403", "as_of": "1403/06/31"}
     for one in rows:
         data |= one
     return data
@@ -29,12 +29,12 @@ def test_of_many_desks_that_save_one_activity_at_once_one_wins_and_the_others_ar
 
     answers = post_at_once(
         [
-            (session, address(PROGRESS), page(f"key {value}", *(row(one, str(value)) for one in activities)))
+            (session, plan_url(), page(f"key {value}", *(row(one, str(value)) for one in activities)))
             for session, value in zip(sessions, values, strict=True)
         ]
     )
 
-    assert sorted(answer.status for answer in answers) == [200] * (AT_ONCE - 1) + [302]
+    assert sorted(answer.status for answer in answers) == [302] + [422] * (AT_ONCE - 1)
     assert sum("در این فاصله" in answer.text for answer in answers) == AT_ONCE - 1
     assert [one.entries.count() for one in activities] == [1, 1]
     assert len(set(ProgressEntry.objects.values_list("percent", flat=True))) == 1
@@ -45,7 +45,7 @@ def test_the_same_post_many_times_at_once_writes_once(portal, person_in):
     facilitator = person_in("facilitator")
     post = page("one key", row(activity, "60", narrative="یک بار"))
 
-    answers = post_at_once([(portal.session(facilitator), address(PROGRESS), post) for _number in range(AT_ONCE)])
+    answers = post_at_once([(portal.session(facilitator), plan_url(), post) for _number in range(AT_ONCE)])
 
     assert {answer.status for answer in answers} == {302}
     assert list(activity.entries.values_list("percent", flat=True)) == [Decimal("60.00")]

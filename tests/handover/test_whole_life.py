@@ -67,7 +67,7 @@ def plan_year(staff, year):
         draft_first_plan(staff)
     else:
         page.form("plan").submit().accepted()
-    page = press(staff.admin("actionplans_sheet", year), "Save and propose to the *")
+    page = press(staff.admin("actionplans_year", year), "Propose to the *")
     press(page, "Propose", {"held_on": today()})
     hold_meeting(staff)
     press(press(staff.admin("actionplans_year", year), "Approve the year"), "Start the year")
@@ -83,7 +83,7 @@ def amend(staff, plan, target):
 def report_and_verify(staff, verifier, plan, value):
     values = {"a*-percent": 100, "a*-narrative": "The wool was delivered.", "i*-value": value}
     press(staff.admin("actionplans_actionplan_progress", plan.pk), "Send", values)
-    page = press(verifier.admin("actionplans_verify_desk"), "Review and record all decisions", {"*-decision": "v"})
+    page = press(verifier.admin("actionplans_verify_desk"), "Review and record", {"*-decision": "v"})
     press(page, "Record the decisions")
 
 

@@ -78,4 +78,4 @@ def test_the_progress_desk_writes_the_same_percents(client, facilitator):
 
     page = shown(client.get(reverse("admin:actionplans_progress_desk"), {"as_of": "1403-12-30", "show": "all"}))
 
-    assert "تأییدشده ۹۹٫۹٪، برنامه‌ای ۱۰۰٫۰٪" in page.text
+    assert "۹۹٫۹٪ برنامه‌ای ۱۰۰٫۰٪" in page.text.replace("\u200f", "")

@@ -10,7 +10,6 @@ from tests.actionplans import build_plans
 from tests.ideas import build_ideas
 from tests.market import build_findings
 from tests.members import build_firms
-from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 
@@ -38,9 +37,8 @@ def test_ideas_and_gaps_become_drafts_once(client, facilitator):
     again = client.get(address).context["kinds"]
     assert [list(rows) for _title, rows in again.values()] == [[], []]
 
-    sheet = reverse("admin:actionplans_sheet", args=[1404])
-    dropped = {f"p{plan.pk}-remove": "on" for plan in plans}
-    assert client.post(sheet, form_with(client.get(sheet), "new-title") | dropped).status_code == 302
+    for plan in plans:
+        client.post(reverse("admin:actionplans_year", args=[1404]), {"remove": plan.pk})
     assert not ActionPlan.objects.exists()
     free = client.get(address).context["kinds"]
     assert {key: list(rows) for key, (_title, rows) in free.items()} == {"idea": [idea], "gap": [gap]}

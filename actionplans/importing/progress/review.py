@@ -5,11 +5,13 @@ from django.core.exceptions import ValidationError
 from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from accounts.current_user import signed_in_user
 from actionplans.desks.queue import Queue
+from actionplans.desks.verify import with_public_link
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import ProgressEntry, Verification
 from actionplans.queues import address
@@ -68,7 +70,8 @@ def verify(request: HttpRequest, batch: ImportBatch, ticked: set[int]) -> None:
     count = len(verify_import(batch=batch, ids=ticked, by=signed_in_user(request)))
     if count:
         text = ngettext("%(count)s report was verified.", "%(count)s reports were verified.", count)
-        messages.success(request, text % {"count": localised(count)})
+        url = reverse("reports:year_detail", args=[batch.subject])
+        messages.success(request, with_public_link(text % {"count": localised(count)}, url))
     if others := len(ticked) - count:
         text = ngettext(
             "%(count)s report had already been reviewed or undone, and was not changed.",

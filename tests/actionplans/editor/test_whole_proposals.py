@@ -115,9 +115,9 @@ def test_weights_are_proposed_only_once_they_were_seen_and_total_100(editor, pla
 
 
 def test_scaling_reports_no_success_when_approved_plans_fill_the_year(editor, added):
-    sheet = year_url("sheet")
+    sheet = year_url("year")
 
-    page = editor.post(sheet, form_with(editor.get(sheet), f"p{added.pk}-title") | {"act": "spread"}, follow=True)
+    page = editor.post(sheet, form_with(editor.get(sheet), f"p{added.pk}-weight") | {"act": "spread"}, follow=True)
 
     assert [message.level_tag for message in page.context["messages"]] == ["info", "warning"]
     assert "still total 105" in page.text

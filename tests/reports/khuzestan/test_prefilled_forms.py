@@ -84,5 +84,5 @@ def test_no_form_refuses_the_values_that_the_portal_put_in():
             submit_forms(client, path, page, sent)
 
     assert {key: problems for key, problems in sent.items() if problems} == {}
-    assert ("admin:actionplans_sheet", "act=propose", True) in sent, "Opening a year must lead on to copied plans."
+    assert ("admin:actionplans_year", "act=propose", True) in sent, "Opening a year must lead on to copied plans."
     assert len(sent) > 100

@@ -1,0 +1,88 @@
+"""The weights of a year's draft plans, saved together."""
+
+from decimal import Decimal
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from actionplans.desks.forms import PercentField
+from actionplans.forms import FigureInput
+from actionplans.models import ActionPlan
+from actionplans.services.drafts import hold_open_year
+from actionplans.shares import sum_of
+from council.models import ProgramYear
+from filing.versions import RowChanged, VersionedModelForm
+from persian.digits import localised
+
+
+class WeightForm(VersionedModelForm):
+    weight = PercentField(widget=FigureInput, required=False)
+
+    class Meta:
+        model = ActionPlan
+        fields = ["weight"]
+
+    def __init__(self, data: Any, plan: ActionPlan) -> None:
+        super().__init__(data, instance=plan, prefix=f"p{plan.pk}")
+        self.fields["weight"].label = _("Weight of plan %(number)s") % {"number": localised(plan.number)}
+
+    def clean_weight(self) -> Decimal:
+        if not self.instance.is_draft:
+            text = _("%(plan)s is %(state)s and is no longer a draft.")
+            raise ValidationError(text % {"plan": self.instance, "state": self.instance.get_state_display()})
+        return self.cleaned_data["weight"] or Decimal(0)
+
+
+class YearWeights:
+    """One form for each editable draft. A plan that was locked meanwhile keeps a changed form, to show the refusal."""
+
+    def __init__(self, year: ProgramYear, data: Any = None, *, is_editable: bool = True) -> None:
+        self.year = year
+        self.plans: list[ActionPlan] = list(year.plans.select_related("lead").order_by("number"))
+        drafts = {plan.pk for plan in self.plans if plan.is_draft}
+        self.locked = drafts and drafts & set(year.plans.under_ballot().values_list("pk", flat=True))
+        editable = drafts - self.locked if is_editable else set()
+        self.forms: dict[int, WeightForm] = {}
+        self.changed: list[WeightForm] = []
+        for plan in self.plans:
+            if data and f"p{plan.pk}-weight" in data:
+                form = WeightForm(data, plan)
+                form.full_clean()  # merges what somebody else saved meanwhile
+                if form.has_changed():
+                    self.forms[plan.pk] = form
+                    self.changed.append(form)
+            if plan.pk in editable and plan.pk not in self.forms:
+                self.forms[plan.pk] = WeightForm(None, plan)
+
+    @property
+    def fixed(self) -> Decimal:
+        return sum_of([plan.weight for plan in self.plans if plan.pk not in self.forms])
+
+    @property
+    def total(self) -> Decimal | None:
+        """The sum as typed; None if a weight is unreadable."""
+        try:
+            typed = [form.fields["weight"].to_python(form["weight"].value()) for form in self.forms.values()]
+        except ValidationError:
+            return None
+        return self.fixed + sum_of(typed)
+
+    @property
+    def errors(self) -> list[tuple[str, str]]:
+        """An anchor and a message for each refused weight."""
+        return [
+            (f"#{form['weight'].auto_id}", " ".join(str(text) for texts in form.errors.values() for text in texts))
+            for form in self.changed
+            if form.errors
+        ]
+
+    @transaction.atomic
+    def save(self) -> None:
+        """Raises RowChanged after a concurrent edit or decision, or ValidationError."""
+        hold_open_year(self.year)
+        for form in self.changed:
+            if ActionPlan.objects.filter(pk=form.instance.pk).exclude(state=form.instance.state).exists():
+                raise RowChanged(str(form.instance))
+            form.save()
