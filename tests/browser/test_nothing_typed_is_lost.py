@@ -5,7 +5,7 @@ from django.test import Client
 from django.urls import reverse
 
 from actionplans.models import ProgressEntry, SupervisionVisit
-from tests.actionplans.build_desk import PROGRESS, approved_plan
+from tests.actionplans.build_desk import approved_plan, plan_url
 
 REPORT = "سه دوره در اهواز، دزفول و آبادان برگزار شد و گواهی‌نامه‌های فراگیران آن‌ها نیز صادر شده است."
 PASSWORD = "a-long-enough-one-17"
@@ -49,11 +49,11 @@ def test_the_progress_desk(signed_in, axe, no_horizontal_scroll):
     _plan, (activity, _other) = approved_plan("50", "50")
     browser, sign_in_again = signed_in("facilitator", width=360)
     page = browser.page
-    page.goto(reverse(PROGRESS) + "?as_of=1403-06-31")
+    page.goto(plan_url() + "?as_of=1403-06-31")
     page.fill(f"#a{activity.pk}-percent", "۶۰")
     page.fill(f"#a{activity.pk}-narrative", REPORT)
     lose_the_session(browser)
-    page.locator(".sticky-end button[value=save]").click()
+    page.locator(".send button[value=save]").click()
     sign_in_again()
     assert axe(page) == []
     no_horizontal_scroll(page)
