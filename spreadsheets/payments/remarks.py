@@ -31,7 +31,7 @@ IN_TITLES = (
     "|تاکنون|امروز|مالی|بهار|تابستان|پاییز|زمستان|سه|شش|صفحه|برگه?|کاربرگ|شیت|ورق|چاپ|بسمه|باسمه|تعالی|خدا|برنامه|عمل|طرح|نهاد"
     "|ردیف|زمان|روز|نوع|نحوه|روش|شیوه|سریال|ارجاع|پایانه|ترمینال|مبدا|مقصد|تلفن|تماس|ثبت|جمع|کل|میزان|اخذ|عملیات|موثر|اخرین"
     "|sheet|table|list|report|statement|member|amount|date|time|value|transaction|row|no|number|id|code|method|phone|total"
-    "|بخش|صنعتی|استان|data|thousand|million|irr|on|account"
+    "|مجموع|بخش|صنعتی|استان|data|thousand|million|irr|on|account"
 )
 DEBTS = "معوقه?|معوقات|مانده|باقیمانده|الباقی|بدهی|بدهکاران|تعهد|تعهدات|arrears|balance"
 CHEQUES = "چک|صیاد|سررسید|cheque"
