@@ -316,7 +316,7 @@ def plan_rows(cast, meeting, lead):
 
 
 def progress_import(activity):
-    entry = activity.entries.earliest("pk")
+    entry = build.entry(activity, Decimal("45.00"), by=activity.entries.earliest("pk").recorded_by)
     return record_import(UndoProgress("1403"), name="progress.xlsx", by=entry.recorded_by, created=[entry])
 
 

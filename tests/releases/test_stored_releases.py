@@ -74,13 +74,14 @@ def test_no_statement_of_the_front_page_is_compiled(release):
         questions = [query["sql"] for query in asked if query["sql"].startswith("SELECT")]
         assert len(questions) > 10
 
+        cursor.execute("SET jit_above_cost = 0")  # whatever the planner estimates for this release's data
         assert compiled(cursor, questions) == 0
 
         cursor.execute("SET jit = on")
         cursor.execute("SELECT pg_jit_available()")
         assert cursor.fetchone() == (True,), "This PostgreSQL cannot compile: run the distribution's own."
         assert compiled(cursor, questions) > 0
-        cursor.execute("SET jit = off")
+        cursor.execute("SET jit = off; RESET jit_above_cost")
 
 
 def compiled(cursor, questions):

@@ -11,7 +11,7 @@ from django.test.utils import CaptureQueriesContext
 from actionplans.models import ProgressEntry
 from council.models import Decision
 from filing.models import StateChange
-from reports.courses_kept import read_mark
+from reports.courses_kept import WINDOW, read_mark
 from reports.reading import read_obstacles
 from search.indexing import refresh_entries
 from search.models import SearchEntry
@@ -90,7 +90,7 @@ def test_postgresql_stops_at_the_newest_rows():
         "reasons": rows_read(lambda: read_obstacles([work.plan_id], day(6, 31))),
         "decisions": rows_read(lambda: list(adopted[:12])),
     }
-    assert read == {"the book": 1, "reasons": 1, "decisions": 12}
+    assert read == {"the book": WINDOW, "reasons": 1, "decisions": 12}
 
 
 @pytest.mark.postgresql
