@@ -1,5 +1,7 @@
 """Members, courses, market and notices through random months, with people who come and go."""
 
+from contextlib import closing
+
 import pytest
 
 from tests.simulation.people.base import Cluster
@@ -47,3 +49,20 @@ def test_people(db):
 @pytest.mark.simulation
 def test_each_module_can_be_switched_off_in_a_history(db):
     replay(People, [("switch_a_module_off_for_a_while", number) for number in range(6)])
+
+
+@pytest.mark.simulation
+def test_course_mistakes_are_undone_repeatedly(db):
+    mistakes = ["give_up_place", "undo_withdrawal", "cancel_course", "undo_cancellation"]
+    with closing(People()) as machine:
+        machine.focus = "CourseActions"
+        for number, name in enumerate(["announce_course", *["enrol"] * 3, *mistakes * 2, "accept_offered_place"]):
+            machine.perform(name, number)
+        machine.check("whoever_was_told_hears_of_changes", 0)
+        while machine.current("course"):
+            machine.perform("wait", 0)
+        for name in ["finish_course", *["correct_course_result"] * 3]:
+            machine.perform(name, 0)
+
+        done = machine.statistics.done
+        assert (done["undo_withdrawal"], done["undo_cancellation"], done["correct_course_result"]) == (2, 2, 3)

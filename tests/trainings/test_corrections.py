@@ -1,24 +1,32 @@
 """Undoing a mistake on a course loses nothing."""
 
 import datetime as dt
+import json
 
 import pytest
+from django.core.cache import cache
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from post.models import Message
 from tests import build
+from tests.dues import build_dues
+from tests.editions import build_editions
 from tests.forms import submit_form
+from tests.reports.build_courses import two_courses
+from tests.reports.shown import shown
 from tests.trainings import build_trainings as make
 from tests.trainings.certifying import certificate, ended_course, taught
 from tests.trainings.course_forms import day, page
 from trainings.feedback_period import is_closed
 from trainings.links import learner_token
 from trainings.message_kinds import is_place_as_described
-from trainings.models import Certificate, Enrolment
+from trainings.models import Certificate, Course, Enrolment
 from trainings.notices.asking import due_after
-from trainings.services import batches, courses, places, undo
+from trainings.services import batches, changes, courses, places, undo
 from trainings.services.certificates import issue_certificate
+from trainings.services.learners import erase_learner
 from trainings.services.results import correct_result
 
 PERSON = {"full_name": "Sara Karimi", "contact": "sara@example.org"}
@@ -139,6 +147,7 @@ def test_staff_restore_a_place_that_was_passed_on(submit):
     assert states(course) == ["confirmed", "offered"]
     assert not is_place_as_described(Message.objects.get(key__contains="/withdrawn/"))
     assert Message.objects.filter(key__contains="/confirmed/").count() == 2
+    assert Message.objects.filter(key__contains="/confirmed/", state="waiting").count() == 1
 
 
 def test_learner_returns_to_front_of_queue(client, db):
@@ -191,3 +200,63 @@ def test_announcement_is_undone_until_someone_enrols(submit, facilitator):
     assert "Announce course" in submit(course, "act/draft", "Return to draft").text
     with pytest.raises(ValidationError):
         undo.return_to_draft(course=enrol(make.course()).course, by=facilitator)
+
+
+def test_only_latest_result_is_sent(correct):
+    row = taught(ended_course(), attended=1, state="failed", language="en")
+
+    for sessions in (4, 0, 4):
+        correct(row, sessions)
+
+    assert "“completed”" in Message.objects.get(state="waiting").body
+
+
+def test_published_report_stays_after_correction(correct, client):
+    year = build_editions.ready_year()
+    no_show = two_courses(year.one).in_first[2]
+    edition = build_editions.publish(build_editions.frozen(year))
+    before = shown(client.get("/progress/1403/editions/1/")).one("main").text
+    assert "دوره یکم" in before
+
+    correct(no_show, 4)
+    cache.clear()
+    edition.refresh_from_db()
+
+    assert client.get("/progress/1403/").context["facts"][0]["figure"] == "۴"
+    assert json.loads(edition.document)["trainings"]["sums"]["trained"] == 3
+    assert shown(client.get("/progress/1403/editions/1/")).one("main").text == before
+
+
+def test_correction_warns_that_it_gives_a_place(client, staff):
+    row = taught(ended_course(), attended=0, state="withdrawn")
+    client.force_login(staff)
+
+    url = reverse("admin:trainings_course_result", args=[row.course_id, row.number])
+
+    assert "any fee applies" in client.get(f"/en{url}").text
+
+
+def test_learner_erased_meanwhile_gets_no_place_back(staff):
+    course = make.course(seats=1)
+    first, _second = enrol(course), enrol(course)
+    courses.cancel_course(course=course, by=staff, why="Mistake")
+    erase_learner(learner=first.learner, by=build.user(is_superuser=True))
+
+    undo.reinstate_course(course=course, by=staff)
+
+    assert states(course) == ["withdrawn", "offered"]
+
+
+@pytest.mark.parametrize("step", [undo.return_to_draft, courses.copy_course])
+def test_draft_from_past_course_records_fees(staff, step):
+    build_dues.switch_on()
+    step(course=courses.record_past_course(course=make.course("draft", days=(-90,), fee=1000), by=staff), by=staff)
+
+    assert Course.objects.get(state="draft").records_fees
+
+
+def test_past_course_moved_to_the_future_records_fees(db):
+    build_dues.switch_on()
+    changes.follow_first_day(make.course("running", days=(5,), is_retrospective=True, records_fees=False))
+
+    assert Course.objects.get().records_fees

@@ -34,7 +34,8 @@ from trainings.services.changes import GRACE, tell_due_changes
 from trainings.services.courses import cancel_course
 from trainings.services.enrolling import enrol_person
 from trainings.services.places import enrol, withdraw
-from trainings.services.requests import invite_colleague
+from trainings.services.requests import forget_requests, invite_colleague
+from trainings.services.undo import reinstate_course
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 OLD, NEW = "old@example.org", "new@example.org"
@@ -315,3 +316,29 @@ def test_the_sms_and_the_confirmation_page_of_a_paid_course_name_the_fee(client)
 
     assert rial(5_000_000) in last_message().body
     assert [words in client.get(code_page).text for words in (rial(5_000_000), "در محل")] == [True, True]
+
+
+def test_invited_colleague_hears_of_each_cancellation_and_undo(course, firm, boss, staff, sent):
+    request = invite(course, firm, boss, NEW)
+    course.requests.update(created_at=timezone.now() - dt.timedelta(days=3))
+    sent()
+
+    for _round in range(2):
+        cancel_course(course=course, by=staff, why="Mistake")
+        forget_requests()
+        assert sent() == [("new", "Course cancelled: Nets")]
+        reinstate_course(course=course, by=staff)
+        assert sent() == [("new", "The course is no longer cancelled: Nets")]
+
+    assert status("enrol_invited", invitation_token(request)) == 200
+
+
+def test_undo_drops_unsent_messages(course, firm, boss, staff, sent):
+    invite(course, firm, boss, NEW)
+    place(course, "ali")
+
+    for _round in range(2):
+        cancel_course(course=course, by=staff, why="Mistake")
+        reinstate_course(course=course, by=staff)
+
+    assert sent() == [("ali", "The course is no longer cancelled: Nets"), ("new", "Course invitation: Nets")]

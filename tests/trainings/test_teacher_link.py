@@ -75,3 +75,12 @@ def test_english_names_and_topics(client, facilitator, course, link, settings):
     assert "Ali Farhadi" in client.get(link).text
     assert "First steps" in client.get(f"/en/trainings/{course.slug}/").text
     assert "ali@example.org" in client.get("/en/admin/trainings/learner/?q=farhadi").text
+
+
+def test_teacher_cannot_mark_another_courses_learner(client, link):
+    other = make.enrolment(make.course("running", days=(0,)))
+
+    answer = client.post(link, {f"m-{other.pk}": "p"}, headers={"Accept": "application/json"}).json()
+
+    assert other.learner.full_name not in answer["refused"][str(other.pk)]
+    assert not SessionAttendance.objects.exists()

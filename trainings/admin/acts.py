@@ -27,6 +27,7 @@ from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.hours import hours_fields
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
+from trainings.notices.terms import open_invitations
 from trainings.payments import paid_for
 from trainings.recipients import told_of_place
 from trainings.services import courses, undo
@@ -45,7 +46,8 @@ def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
     if act in ("cancel", "reinstate"):
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
-        return {"people": len(live), "letters": sum(len(told_of_place(row)) for row in live)}
+        invited = open_invitations(course).count()
+        return {"people": len(live), "letters": invited + sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
         offers = list(course.enrolments.filter(state=Standing.OFFERED).select_related("learner", "enrolled_by"))
         waiting = list(course.enrolments.waiting().select_related("learner", "enrolled_by"))
@@ -125,7 +127,7 @@ ACTS = {
     "end": Act(
         ANNOUNCE,
         State.CLOSED,
-        gettext_lazy("End course and record results"),
+        gettext_lazy("End course"),
         gettext_lazy("End with these results"),
         gettext_lazy("The course has ended and everyone’s result has been recorded."),
     ),

@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
 from council.models import Cluster
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from post.audience import Addressee, announce
 from post.models import Message
 from post.outcome import Outcome, queue
@@ -23,10 +23,13 @@ def first_key(request: EnrolmentRequest) -> str:
     return f"enrolment-invitation/{request.pk}"
 
 
-def invitation(request: EnrolmentRequest, terms: CourseTerms, key: str, old: CourseTerms | None = None) -> Message:
+def invitation(
+    request: EnrolmentRequest, terms: CourseTerms, key: str, old: CourseTerms | None = None, *, news: str = ""
+) -> Message:
     facts = without_link(terms.facts)
-    subject = _("Changed: %(course)s") if old else _("Course invitation: %(course)s")
+    subject = news or (_("Changed: %(course)s") if old else _("Course invitation: %(course)s"))
     context = {
+        "is_news": bool(news),
         "person": request.full_name,
         "firm": request.firm,
         "course": request.course,
@@ -42,7 +45,7 @@ def invitation(request: EnrolmentRequest, terms: CourseTerms, key: str, old: Cou
         context,
         subject=subject % {"course": request.course},
         key=key,
-        at_once=old is None,
+        at_once=old is None and not news,
         kind=kinds.INVITATION,
         about=request,
     )
@@ -87,4 +90,18 @@ def tell_invited_of_end(request: EnrolmentRequest) -> Outcome:
             about=request,
         )
 
-    return announce(request, KINDS, version="ended", make=make, legacy=Q(key=first_key(request)))
+    version = f"ended/{request.course.row_version}"  # a reinstated course can be cancelled again
+    return announce(request, KINDS, version=version, make=make, legacy=Q(key=first_key(request)))
+
+
+def tell_invited_of_reinstatement(request: EnrolmentRequest, terms: CourseTerms) -> Outcome:
+    """Invite again while enrolment is open. A cancellation that has not left yet is dropped in any case."""
+
+    def make(person: Addressee, key: str) -> Message | None:
+        if not request.course.is_open_on(today()):
+            return None
+        news = _("The course is no longer cancelled: %(course)s") if person.was_told else ""
+        return invitation(request, terms, key, news=news)
+
+    version = f"reinstated/{request.course.row_version}"
+    return announce(request, KINDS, version=version, make=make, legacy=Q(key=first_key(request)))

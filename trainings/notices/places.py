@@ -14,6 +14,7 @@ from council.models import Cluster
 from council.models.cluster import in_language
 from persian.jalali import format_moment, today
 from persian.numbers import rial
+from post.models import Message, reference_to
 from post.outcome import Outcome, queue
 from post.services import letter, put, send_letter
 from trainings import message_kinds as kinds
@@ -84,6 +85,12 @@ def tell_many(enrolments, occasion="", **more):
         outcome += queue(chain.from_iterable(made.values()), unreachable=unreachable)
         letters.remember(rows)
     return outcome
+
+
+def drop_unsent(enrolments: list[Enrolment]) -> None:
+    """Before news of an undo or a correction, which outdates whatever is still in the outbox."""
+    about = [reference_to(row) for row in enrolments]
+    Message.objects.filter(about__in=about, kind_name=kinds.PLACE.name).drop(Message.DropReason.SUPERSEDED)
 
 
 class Letters:

@@ -8,6 +8,7 @@ from django.db.models import Exists, F, OuterRef
 from django.utils import timezone
 
 from accounts.models import User
+from core import modules
 from filing.services import move_row, record_change
 from members.models import Firm
 from persian.jalali import today
@@ -59,7 +60,7 @@ def finish_change(course: Course, before: Before | None) -> None:
 def follow_first_day(course: Course) -> None:
     """A course that was postponed before anybody attended has not begun, and no offer outlasts the first day."""
     if course.is_retrospective and course.ends_on and course.ends_on >= today():
-        Course.objects.filter(pk=course.pk).update(is_retrospective=False)
+        Course.objects.filter(pk=course.pk).update(is_retrospective=False, records_fees=modules.is_on("dues"))
     if course.starts_on is None or course.starts_on <= today():
         return
     if course.state == Course.State.RUNNING and not course.sessions.filter(attendances__isnull=False).exists():

@@ -221,7 +221,8 @@ def cancel_and_tell(*, course, by, why):
 @transaction.atomic
 def copy_course(*, course, by):
     """A draft like this one, without its days and people: its window begins today and is to be set."""
-    made = Course(row_version=0, is_sample=False, records_fees=course.records_fees and modules.is_on("dues"))
+    records_fees = (course.records_fees or course.is_retrospective) and modules.is_on("dues")
+    made = Course(row_version=0, is_sample=False, records_fees=records_fees)
     for name in COPIED:
         setattr(made, name, getattr(course, name))
     made.opens_on = made.closes_on = today()

@@ -102,8 +102,9 @@ def ask_for_link(*, contact, language):
 def forget_requests():
     """What the clock does: a request older than two days goes; what came of it stands as an enrolment.
 
-    Who was named by a firm may answer until registration ends.
+    Who was named by a firm may answer until registration ends, also if a cancellation is undone by then.
     """
     old = EnrolmentRequest.objects.filter(created_at__lt=timezone.now() - KEPT_FOR)
-    is_over = Q(enrolment__isnull=False) | ~Q(course__state=Course.State.OPEN) | Q(course__closes_on__lt=today())
+    may_open = Q(course__state__in=[Course.State.OPEN, Course.State.CANCELLED])
+    is_over = Q(enrolment__isnull=False) | ~may_open | Q(course__closes_on__lt=today())
     old.filter(Q(invited_by=None) | is_over).delete()

@@ -10,7 +10,7 @@ from accounts.models import User
 from filing.services import record_change
 from persian.text import normalise
 from trainings.models import Certificate, Course, Enrolment
-from trainings.notices.places import CORRECTED, tell
+from trainings.notices.places import CORRECTED, drop_unsent, tell
 from trainings.services import attendance, places
 from trainings.services.bundles import remove_bundles
 from trainings.services.certificates import issue_certificate, lock_enrolments, revoke_certificate
@@ -44,6 +44,7 @@ def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: Us
     record_change(enrolment, by=by, old=old, new=enrolment.state, why=why)
     record_change(course, by=by, old="", new="result corrected")  # cached yearly figures follow the audit log
     if enrolment.state != old:
+        drop_unsent([enrolment])
         tell(enrolment, CORRECTED, at=timezone.now().isoformat())
     if enrolment.state != old or len(before) != len(attended):
         _update_certificate(enrolment, was_completed=old == Enrolment.State.COMPLETED, by=by)

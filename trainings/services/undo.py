@@ -9,13 +9,16 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from core import modules
 from filing.models import StateChange
 from filing.services import move_row
 from members.models import Firm
 from persian.jalali import today
 from post.outcome import Outcome
 from trainings.models import Course, Enrolment, Learner
-from trainings.notices.places import REINSTATED, tell, tell_many
+from trainings.notices.invitations import tell_invited_of_reinstatement
+from trainings.notices.places import REINSTATED, drop_unsent, tell, tell_many
+from trainings.notices.terms import open_invitations, terms_of
 from trainings.services import places
 
 State = Enrolment.State
@@ -72,6 +75,7 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str) -> En
     enrolment.fee_stands &= not has_place
     enrolment.save(update_fields=["times_restored", "retained_fee", "fee_stands"])
     places.move(enrolment, State.CONFIRMED if has_place else State.WAITING, by=by, why="enrolment restored")
+    drop_unsent([enrolment])
     tell(enrolment)
     places.settle_course(course, timezone.now())
     return enrolment
@@ -83,14 +87,18 @@ def reinstate_course(*, course: Course, by: User) -> Outcome:
     course, now = places.lock_course(course), timezone.now()
     if not course.is_cancelled:
         return Outcome()
+    state = Course.State.RUNNING if course.starts_on and course.starts_on <= today() else Course.State.OPEN
     live = course.enrolments.live()
+    for row in live.select_related("learner"):
+        if row.learner.is_removed and state == Course.State.OPEN:  # as an erasure does before a course starts
+            row.course = course
+            places.end(row, State.WITHDRAWN, by=by)
     live.update(times_restored=F("times_restored") + 1, retained_fee=0)
     people = list(live.select_related("learner", "enrolled_by", "firm"))
     for row in people:
         row.course = course
         if row.state == State.OFFERED:  # it could not be accepted meanwhile, so it is offered again
             places.end(row, State.WAITING, by=by)
-    state = Course.State.RUNNING if course.starts_on and course.starts_on <= today() else Course.State.OPEN
     move_row(
         course,
         state,
@@ -100,8 +108,18 @@ def reinstate_course(*, course: Course, by: User) -> Outcome:
         revised_at=now,
         asked_all_at=None,
     )
-    outcome = tell_many(people, REINSTATED)
+    drop_unsent(people)
+    outcome = tell_many(people, REINSTATED) + _invite_again(course)
     places.settle_course(course, now)
+    return outcome
+
+
+def _invite_again(course: Course) -> Outcome:
+    invited, outcome = open_invitations(course), Outcome()
+    terms = terms_of(course, list(course.sessions.all()))
+    for request in invited.select_related("firm"):
+        outcome += tell_invited_of_reinstatement(request, terms)
+    invited.update(told=terms)
     return outcome
 
 
@@ -115,4 +133,5 @@ def return_to_draft(*, course: Course, by: User) -> None:
     course = places.lock_course(course)
     if not can_return_to_draft(course) or course.requests.exists():
         raise ValidationError(_("People have already enrolled or been invited. Edit or cancel the course instead."))
-    move_row(course, Course.State.DRAFT, by=by, opened_at=None, is_retrospective=False, changed_at=timezone.now())
+    facts = {"is_retrospective": False, "records_fees": modules.is_on("dues")} if course.is_retrospective else {}
+    move_row(course, Course.State.DRAFT, by=by, opened_at=None, changed_at=timezone.now(), **facts)

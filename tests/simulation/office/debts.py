@@ -93,9 +93,14 @@ class Debts(Money):
     @action(weight=4)
     def withdraw_after_a_session(self):
         course, is_present = build_trainings.course(fee=FEE, days=(0, 1)), self.chance(0.7)
-        enrolment = self.enrolment_of(self.new_place(course, FEE if is_present else 0))
+        place = self.new_place(course, FEE if is_present else 0)
+        enrolment = self.enrolment_of(place)
         record_attendance(session=course.sessions.first(), marks={enrolment.pk: is_present}, by=self.facilitator)
         self.send(self.course_page("desk", course.pk).form(button=("act", "withdraw")), {"act": "withdraw"})
+        if self.chance(0.3):
+            self.send(self.course_page("desk", course.pk).form(button=("act", "restore")), {"act": "restore"})
+            place.fee = FEE
+            self.reach("a withdrawal was undone")
 
     @action(weight=3)
     def erase_a_learner(self):

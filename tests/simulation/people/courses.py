@@ -4,7 +4,6 @@ import datetime as dt
 
 from django.db.models import F
 
-from filing.models import StateChange
 from tests.accounts.codes import code_sent_to
 from tests.simulation.browser import RefusedError
 from tests.simulation.machine import action
@@ -12,7 +11,7 @@ from tests.simulation.people.base import typed, url
 from tests.simulation.people.market import attachment
 from tests.trainings import build_trainings
 from trainings.models import Application, Course, Enrolment, Vacancy
-from trainings.services import attendance, certificates, courses, places, results
+from trainings.services import attendance, certificates, courses, places, results, undo
 
 
 class CourseActions:
@@ -146,6 +145,35 @@ class CourseActions:
         self.send(page.form("why"), {"why": reason})
         self.revise(course, reason, state="cancelled")
 
+    @action(weight=4)
+    def undo_cancellation(self):
+        cancelled = [one for one in self.subjects if one.kind == "course" and one.state == "cancelled"]
+        course = self.pick([one for one in cancelled if one.ends > self.now])
+        placed = course.row.enrolments.filter(state=Enrolment.State.CONFIRMED)
+        before = {row for row in placed.all() if not row.learner.is_removed}
+        page = self.as_person(self.facilitator).open(url("admin:trainings_course_act", course.row.pk, "reinstate"))
+        self.send(page.form("csrfmiddlewaretoken", action="/reinstate/"))
+        assert set(placed) == before
+        self.check_places(course.row)
+        self.revise(course)
+
+    @action(weight=6)
+    def undo_withdrawal(self):
+        """By the learner while they may, else by staff."""
+        link, row = self.pick(self.own_places([Enrolment.State.WITHDRAWN]))
+        seats = Course.objects.get(pk=row.course_id).seats
+        if form := self.as_visitor(link.person).open(link.url).find_form("enrolment", button=("do", "restore")):
+            self.send(form, {"do": "restore", "enrolment": row.pk})
+            assert Course.objects.get(pk=row.course_id).seats == seats
+        else:
+            undo.restore_enrolment(enrolment=row, by=self.facilitator.user, door=Enrolment.Door.STAFF)
+        assert Enrolment.objects.live().filter(pk=row.pk, number=row.number).exists()
+        self.check_places(row.course)
+        self.allow_repeat(row)
+
+    def check_places(self, row):
+        assert Course.objects.get(pk=row.pk).taken == row.enrolments.filter(state__in=Enrolment.HOLDING).count()
+
     @action(weight=8)
     def finish_course(self):
         course = self.pick(self.overdue("course"))
@@ -158,10 +186,9 @@ class CourseActions:
 
     @action(weight=3)
     def correct_course_result(self):
-        """There and back at most: a third correction would rightly repeat the first one's message."""
-        corrected = list(StateChange.objects.filter(why="Paper sheet").values_list("object_key", flat=True))
         rows = Enrolment.objects.taught().order_by("course__slug", "number")
-        row = self.pick([row for row in rows if not row.learner.is_removed and corrected.count(row.key) < 2])
+        row = self.pick([row for row in rows if not row.learner.is_removed])
+        self.allow_repeat(row)
         attended = set() if row.state == Enrolment.State.COMPLETED else {row.course.sessions.get().pk}
         fixed = results.correct_result(enrolment=row, attended=attended, why="Paper sheet", by=self.secretary.user)
         assert (fixed.state == Enrolment.State.COMPLETED) == bool(attended)

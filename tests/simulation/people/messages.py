@@ -11,6 +11,7 @@ from accounts.link_tokens import TOKEN, read_token
 from market.models import NeedAnswer
 from members.models import Firm, RepresentativeInvitation
 from notices.models import Follower
+from post.models import reference_to
 from post.short_links import target_of
 from tests.simulation import outbox
 from tests.simulation.machine import invariant
@@ -75,6 +76,10 @@ class MessageChecks:
         key = (person, "@" in sent.to, firm, subject, subject.version, sent.message.about, words)
         assert sent.kind in MAY_REPEAT or key not in self.delivered, f"{person} is told twice: {sent.text}"
         self.delivered.add(key)
+
+    def allow_repeat(self, row):
+        """After an undo or a correction, what was said about this row before is news again, once."""
+        self.delivered = {key for key in self.delivered if reference_to(row) not in key}
 
     def concerns(self, subject, person, firm):
         """Whether the person is still owed the subject's latest news."""
