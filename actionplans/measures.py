@@ -11,7 +11,9 @@ from django.db.models import Case, DateField, DecimalField, OuterRef, Value, Whe
 from django.db.models.functions import Least
 from django.utils.functional import Promise
 
+from actionplans.models import Indicator
 from core import modules
+from council.models import ProgramYear
 from persian.jalali import today
 
 
@@ -24,6 +26,7 @@ class Measure:
     ``is_general``: it needs no plan and takes any period, so that a criterion of the hand-over can show it too.
     ``is_yearly``: the count restarts from zero each year. False for a share, or a level such as the number of members.
     ``module``: the key of the module whose data it counts. Forms do not offer it while that module is off.
+    ``incomplete(first, last)``: an SQL condition that holds while the count lacks answers that are not published.
     """
 
     key: str
@@ -33,6 +36,7 @@ class Measure:
     is_general: bool = False
     is_yearly: bool = True
     module: str = ""
+    incomplete: Callable | None = None
 
 
 _measures = {}
@@ -77,16 +81,24 @@ def last_day(year, day=None):
 def with_live(indicators, last=None, *, only=None):
     """Add ``live``: what each indicator's measure counts up to ``last`` in its year; None without a measure.
 
+    Also adds ``is_incomplete``.
     ``only``: the keys of the measures that are needed; each costs the database time to plan.
     """
     first, end = OuterRef("plan__year__start"), OuterRef("plan__year__end")
     until = Least(end, Value(last, output_field=DateField())) if last else end  # nothing counts before it happened
-    whens = [
-        When(measure=key, then=measure.expression(OuterRef("plan"), first, until))
-        for key, measure in _measures.items()
-        if only is None or key in only
-    ]
-    return indicators.annotate(live=Case(*whens, default=None, output_field=DecimalField()))
+    needed = [measure for key, measure in _measures.items() if only is None or key in only]
+    whens = [When(measure=one.key, then=one.expression(OuterRef("plan"), first, until)) for one in needed]
+    gaps = [When(measure=one.key, then=one.incomplete(first, until)) for one in needed if one.incomplete]
+    return indicators.annotate(
+        live=Case(*whens, default=None, output_field=DecimalField()), is_incomplete=Case(*gaps, default=False)
+    )
+
+
+def awaiting_totals(year: ProgramYear) -> list[Indicator]:
+    """The year's approved indicators whose count is not fully published. One query."""
+    keys = [key for key, measure in _measures.items() if measure.incomplete]
+    rows = Indicator.objects.current().filter(plan__year=year, plan__approved_by__isnull=False)
+    return list(with_live(rows, only=keys).filter(is_incomplete=True).order_by("plan", "number"))
 
 
 def breakdown_of(indicator, last, most=None):

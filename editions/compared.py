@@ -31,6 +31,7 @@ def figures_of(edition, document):
         "courses": trainings["sums"]["courses"] or None,
         "trained": trainings["sums"]["trained"] if trainings["sums"]["courses"] else None,
         "firms": firms and firms["firms"],
+        "asked": (document["firms"] or {}).get("asked"),
         "staff": firms and firms["staff"],
         "approved": money["total"]["approved"] if money["lines"] else None,
         "paid": money["total"]["paid"] if money["lines"] else None,

@@ -144,7 +144,9 @@ class MessageAdmin(ListedAdmin):
         """Record who cancelled each message. One-time codes stay, because somebody is waiting for them."""
         waiting = queryset.filter(state=Message.State.WAITING, secret_until=None)
         reason = Message.DropReason.CANCELLED
-        LogEntry.objects.log_actions(request.user.pk, waiting, CHANGE, str(reason.label))
+        # Logged without their subjects, which can name a person whose data is erased later.
+        unnamed = [Message(**fields) for fields in waiting.values("pk", "kind_name")]
+        LogEntry.objects.log_actions(request.user.pk, unnamed, CHANGE, str(reason.label))
         count = waiting.drop(reason)
         if not count:
             messages.warning(request, _("Only waiting messages can be cancelled. One-time codes expire by themselves."))

@@ -18,7 +18,7 @@ from reports.pages.firms import tables_of
 from reports.pages.progress_chart import Totals
 from reports.pages.remedied import readiness_at
 from reports.pages.year import counts
-from reports.reading import read_years
+from reports.reading import read_years, round_of
 
 _frozen = []
 
@@ -52,6 +52,7 @@ class Compared:
     edition: str = ""
     url: str = ""
     totals: YearFigures | Totals | None = None  # None for an annual report before schema 6
+    asked: int | None = None  # firms that the survey went to
 
 
 def register_frozen(reader):
@@ -112,6 +113,7 @@ def compared(progress, decisions, money):
         courses=year.courses or None,
         trained=year.trained if year.courses else None,
         firms=total.firms if total else None,
+        asked=round_of(year).asked if total else None,
         staff=total.staff if total else None,
         approved=money.approved if money else None,
         paid=money.paid if money else None,

@@ -23,7 +23,7 @@ from persian.wording import gettext as _
 from persian.wording import gettext_lazy, pgettext
 from reports import joint_acts
 from trainings.distributions import LEAST
-from trainings.hires import hires_breakdown, hires_sum
+from trainings.hires import hires_breakdown, hires_incomplete, hires_sum
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment
 
 State = Enrolment.State
@@ -113,6 +113,10 @@ def jobs(plan, first, last):
     answers = PublishedReturn.objects.filter(round__year__start=first, until=None).order_by().values("round")
     people = Sum(Cast(KT(f"amounts__{SURVEY_MEASURES.index('staff')}"), IntegerField()))
     return Subquery(answers.annotate(people=people).values("people"), output_field=DecimalField())
+
+
+def survey_not_closed(first, last):
+    return ~Exists(ReturnRound.objects.filter(year__start=first, closed_on__isnull=False))
 
 
 def joint_contracts(plan, first, last):
@@ -218,7 +222,13 @@ MEASURES = [
         "active-firms", gettext_lazy("active member firms"), active_firms, of_sizes, is_general=True, is_yearly=False
     ),
     Measure(
-        "jobs", gettext_lazy("people employed by responding firms"), jobs, of_returns, is_yearly=False, module="surveys"
+        "jobs",
+        gettext_lazy("people employed by responding firms"),
+        jobs,
+        of_returns,
+        is_yearly=False,
+        module="surveys",
+        incomplete=survey_not_closed,
     ),
     Measure(
         "taken-on",
@@ -226,6 +236,7 @@ MEASURES = [
         hires_sum("taken_on"),
         hires_breakdown,
         module="jobs",
+        incomplete=hires_incomplete,
     ),
     Measure(
         "taken-on-from-courses",
@@ -233,6 +244,7 @@ MEASURES = [
         hires_sum("from_course"),
         hires_breakdown,
         module="jobs",
+        incomplete=hires_incomplete,
     ),
     Measure(
         "joint-contracts",

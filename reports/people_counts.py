@@ -26,13 +26,15 @@ def add_people(years: list[Any]) -> list[Any]:
     """
     indicators = [row for year in years for row in year.counted or []]
     others = frozenset((row["pk"], row["measure"]) for row in indicators if row["measure"] not in {*OF_COURSES, JOBS})
-    counted = dict(counted_now(others).all()) if others else {}
+    counted = {pk: rest for pk, *rest in counted_now(others).all()} if others else {}
     for year in add_course_counts(years):
         for row in year.counted or []:
             if row["measure"] in OF_COURSES:
                 row["live"] = OF_COURSES[row["measure"]](year.reach.of_plan(row["plan_key"]))
+            elif row["measure"] == JOBS:
+                row["live"] = jobs(year)
             else:
-                row["live"] = jobs(year) if row["measure"] == JOBS else counted.get(row["pk"])
+                row["live"], row["is_incomplete"] = counted.get(row["pk"], (None, False))
     return years
 
 
@@ -82,6 +84,7 @@ def jobs(year: Any) -> int | None:
 
 @lru_cache(maxsize=16)
 def counted_now(measures: frozenset[tuple[int, str]]) -> Any:
-    """(key, count) of these indicators. Built once, because it depends on nothing else; callers evaluate a copy."""
+    """(key, count, is incomplete) of these indicators. Built once; callers evaluate a copy."""
     keys, counting = zip(*measures, strict=True)
-    return with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting).values_list("pk", "live")
+    rows = with_live(Indicator.objects.filter(pk__in=keys).order_by(), only=counting)
+    return rows.values_list("pk", "live", "is_incomplete")

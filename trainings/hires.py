@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from django.db.models import Case, DecimalField, Exists, F, Func, QuerySet, Subquery, Sum, Value, When
+from django.db.models import Case, DecimalField, Exists, F, Func, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce
 
 from persian.wording import gettext as _
@@ -24,6 +24,16 @@ def hires_sum(column: str) -> Callable[[Any, Any, Any], Coalesce]:
         return Coalesce(published, Case(When(~Exists(closed), then=Value(0))), output_field=DecimalField())
 
     return expression
+
+
+def hires_incomplete(first: Any, last: Any) -> Exists:
+    """Whether the period's public sums lack an outcome or a correction. It does not say how many hires that is."""
+    rows = PublishedHires.objects.filter(vacancy=OuterRef("pk")).order_by().values("vacancy")
+    is_missing = Q(published_hires=None) | Q(published_hires__counted_on__gt=last)
+    for column in ("taken_on", "from_course"):
+        is_missing |= ~Q(**{column: Subquery(rows.annotate(total=Sum(column)).values("total"))})
+    closed = Vacancy.objects.filter(closed_on__gte=first, closed_on__lte=last)
+    return Exists(closed.filter(is_missing))
 
 
 def hires_breakdown(_plan: Any, first: Any, last: Any) -> tuple[list[str], list[list[int]]]:

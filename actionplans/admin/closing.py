@@ -15,6 +15,7 @@ from accounts.current_user import signed_in_user
 from actionplans import services
 from actionplans.forms import funding_label
 from actionplans.leftovers import OpenInYear, open_in
+from actionplans.measures import awaiting_totals
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
 from actionplans.visits import visits_url
 from core.admin.pages import for_who_may
@@ -110,6 +111,7 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
         "may_close": year.state == ProgramYear.State.RUNNING and today() >= year.end and not found.proposed,
         "is_early": year.state == ProgramYear.State.RUNNING and today() < year.end,
         "kinds": [kind for kind in (*kinds_of(found, visits), kind_of_taken(taken)) if kind.rows],
+        "awaiting_totals": [] if is_closed else awaiting_totals(year),
         "unfinished": [(row, row in ending or row.after_year == ENDS) for row in unfinished],
         "seen": found.version,
     }

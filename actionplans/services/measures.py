@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from actionplans.measures import breakdown_of, find, with_live
 from actionplans.models import Indicator
@@ -27,7 +28,8 @@ def take_reading(*, indicator, as_of, by):
     measure = find(indicator.measure)
     if measure is None:
         raise ValidationError(_("This indicator is not counted automatically. Choose what it should count first."))
-    value = with_live(Indicator.objects.filter(pk=indicator.pk), as_of).values_list("live", flat=True).get()
+    counted = with_live(Indicator.objects.filter(pk=indicator.pk), as_of)
+    value, is_incomplete = counted.values_list("live", "is_incomplete").get()
     if value is None:
         text = _("Nothing was recorded. This total is published after its period closes, with at least five responses.")
         raise ValidationError(text, code="too_few")
@@ -36,7 +38,8 @@ def take_reading(*, indicator, as_of, by):
         head, rows = breakdown_of(indicator, as_of)
     content = csv_text(head, [*rows, [_("Reading (each person and firm counted once)"), value]])
     file = ContentFile(content.encode(), name=f"{measure.key}-{format_day(as_of, 'iso')}.csv")
-    caption = _("Breakdown: %(measure)s") % {"measure": measure.label}
-    note = _("Counted automatically by the portal: %(measure)s") % {"measure": measure.label}
+    label = f"{measure.label} ({pgettext('figure', 'incomplete')})" if is_incomplete else measure.label
+    caption = _("Breakdown: %(measure)s") % {"measure": label}
+    note = _("Counted automatically by the portal: %(measure)s") % {"measure": label}
     evidence = Attachment(file, caption=caption, is_public=True)
     return record_reading(indicator=indicator, as_of=as_of, value=value, by=by, note=note, files=[evidence])

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
+from actionplans.measures import awaiting_totals
 from core.admin.pages import REFUSED, for_who_may, framed
 from council.models import ProgramYear
 from editions.freezing_jobs import begin_freezing
@@ -246,6 +247,7 @@ class Page:
             title=_("Annual report %(year)s") % {"year": localised(self.year.year)},
             year=self.year,
             draft=self.draft,
+            awaiting_totals=awaiting_totals(self.year) if self.draft else [],
             frozen=self.frozen,
             may_take_back=bool(self.frozen) and self.year.editions.to_publish().filter(pk=self.frozen[0].pk).exists(),
             job=self.job,

@@ -6,6 +6,7 @@ from core.governance import gettext as _
 from persian.jalali import month_ends, today
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import Addresses
+from reports.pages.firms import response_rate
 from reports.pages.progress_chart import ProgressChart
 from reports.pages.status import is_final, status_word, year_state
 from reports.pages.words import Words, sentence, status_key
@@ -80,6 +81,7 @@ def groups(rows, words):
                 line(pgettext("reports", "Completed courses"), [known(row.courses, figure) for row in rows]),
                 line(_("People trained"), [known(row.trained, figure) for row in rows]),
                 line(_("Firms that answered the annual survey"), [known(row.firms, figure) for row in rows]),
+                line(_("Response rate"), [response_rate(row.firms, row.asked, words) or UNKNOWN for row in rows]),
                 line(_("Jobs in these firms"), [known(row.staff, figure) for row in rows]),
             ],
         },

@@ -141,6 +141,11 @@ def share(part, whole, words):
     return _("%(share)s%%") % {"share": words.percent(100 * part / whole)}
 
 
+def response_rate(firms: int | None, asked: int | None, words: Words) -> str:
+    """Empty until the survey closes, which fixes how many firms were asked."""
+    return share(firms, max(asked, firms), words) if firms and asked else ""
+
+
 def sizes(found):
     return [(Firm.Size(key).label, sums) for key, sums in found.sizes.items()]
 
@@ -210,7 +215,7 @@ def totals_row(year, prices, words):
         "year": words.year_name(year.year),
         "url": Addresses(year, None).firms(),
         "cells": [words.figure(getattr(total, name) if total else None) for name in PEOPLE],
-        "rate": share(total.firms, asked and max(asked, total.firms), words) if total else "",
+        "rate": response_rate(total.firms, asked, words) if total else "",
         "amounts": [amount_cell(getattr(total, name, 0), year, prices, words) for name in ("exports", "local_sales")],
         "sample": bool(found and found.has_sample),
     }

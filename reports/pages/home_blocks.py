@@ -16,10 +16,11 @@ from persian.cities import city_name
 from persian.numbers import rial_in_words
 from reports.home_reading import HomeRows
 from reports.pages.addresses import Addresses
-from reports.pages.firms import firms_words, tables_of
+from reports.pages.firms import firms_words, response_rate, tables_of
 from reports.pages.money import in_unit, institution_url, unit_for
 from reports.pages.words import Words, sentence
 from reports.pages.year_detail import fact
+from reports.reading import round_of
 
 Block = dict[str, Any]
 FIGURES = 4
@@ -56,6 +57,8 @@ def employed(rows: HomeRows, words: Words) -> Iterator[Block]:
         if tables and tables.total:
             values = {"firms": firms_words(tables.total.firms, words), "year": words.year_name(year.year)}
             note, url = _("reported by %(firms)s for %(year)s") % values, Addresses(year, None).firms()
+            if rate := response_rate(tables.total.firms, round_of(year).asked, words):
+                note = _("reported by %(firms)s for %(year)s (%(rate)s responded)") % (values | {"rate": rate})
             staff = words.figure(tables.total.staff)
             yield fact("firms", staff, pgettext("key figure", "people employed"), note, url, sample=tables.has_sample)
             return

@@ -55,6 +55,7 @@ def counted_row(row, addresses, words):
         "url": addresses.plan(row["plan"], "#indicators"),
         "plan": words.digits(row["plan"]),
         "live": figure(row["live"], words),
+        "is_incomplete": row.get("is_incomplete", False),
         "reading": figure(row["reading"], words),
         "day": words.short_day(dt.date.fromisoformat(row["read_on"])) if row["read_on"] else "",
         "state": _("verified") if verified else _("not yet verified"),

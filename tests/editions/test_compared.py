@@ -1,5 +1,6 @@
 """A year with a published edition is compared by what was frozen, not by what lives."""
 
+import json
 from datetime import date
 from fractions import Fraction
 
@@ -33,6 +34,12 @@ def test_the_comparison_takes_the_figures_of_the_published_edition_and_leads_to_
     assert (frozen.edition, frozen.url) == ("گزارش سالانه ۱۴۰۳، نسخه ۱", "/progress/1403/editions/1/")
     assert [point.verified for point in frozen.series][3] == Fraction(24)
     assert (frozen.plans, frozen.approved, frozen.readiness, frozen.is_sample) == (2, None, None, False)
+
+
+def test_response_rate_is_the_reports_own():
+    edition = build_here.frozen(build_here.ready_year())
+    document = json.loads(edition.document) | {"firms": {"asked": 8, "total": {"firms": 6, "staff": 60}}}
+    assert figures_of(edition, document)["asked"] == 8
 
 
 def test_a_year_of_which_only_the_number_of_plans_is_known_keeps_it():

@@ -11,6 +11,7 @@ from ops.monitoring.health_checks import of_tables
 from post.audience import is_owed
 from post.delivery import came_back, deliver_due
 from post.gateways import Melipayamak
+from post import kinds
 from post.models import Message
 from post.queue_stats import waiting
 from tests.forms import submit_form
@@ -250,6 +251,14 @@ def test_server_fault_after_data_pauses(mail_to, reply):
         server.next_answers["."] = [reply]
         mail_to(server.port)
         assert deliver_due() == 0
+
+
+def test_cancelling_logs_no_subject(client, staff):
+    letters(1)
+    Message.objects.update(subject="Sara Karimi", kind_name=min(kinds.readable_names()))
+    client.force_login(staff)
+    submit_form(client, "/en/admin/post/message/", {"action": "cancel", "_selected_action": [Message.objects.get().pk]})
+    assert "Karimi" not in staff.logentry_set.get().object_repr
 
 
 def test_staff_cancel_only_waiting_messages(client, staff):

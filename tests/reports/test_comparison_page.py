@@ -9,8 +9,10 @@ from django.test.utils import CaptureQueriesContext
 
 from actionplans.arithmetic import Status
 from council.models import ProgramYear
+from members.services.returns import close_round
 from reports import comparing
 from tests import build
+from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.shown import section
 
@@ -47,6 +49,16 @@ def test_each_year_has_the_figures_of_its_own_page(client, years):
     assert table["Fell far short"][:2] == ["—", "1"]
     assert table["People trained"] == ["—", "—", "—"]
     assert table["Jobs in these firms"] == ["—", "—", "—"]
+
+
+def test_totals_have_their_response_rate(client, years, staff):
+    firms = [build_firms.firm(active_since=build_firms.LONG_AGO) for _firm in range(8)]
+    for firm in firms[:6]:
+        build_firms.firm_return(firm)
+    close_round(return_round=build_firms.return_round(), by=staff)
+
+    assert cells(client, "/en/progress/compare/")["Response rate"] == ["—", "—", "75.0%"]
+    assert "(75.0% responded)" in client.get("/en/").text
 
 
 def test_what_is_not_known_and_not_comparable_is_said(client, years):

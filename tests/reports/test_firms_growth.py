@@ -2,6 +2,7 @@
 
 import pytest
 
+from actionplans.measures import awaiting_totals
 from members.models import ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew
@@ -80,6 +81,14 @@ def test_under_five_firms_no_figure_is_shown(client):
     assert "۷۷" not in home
     assert client.get(FILE).content.decode("utf-8-sig").count("\n") == 1
     assert "۴ " not in client.get(FIRMS).content.decode().partition("<main")[2].partition("made")[0]
+
+
+def test_jobs_indicator_awaits_the_survey():
+    plan = small_year().one
+    indicator, survey = build.indicator(plan, number=50, measure="jobs"), build_firms.return_round()
+    assert awaiting_totals(plan.year) == [indicator]
+    close_round(return_round=survey, by=None)
+    assert awaiting_totals(plan.year) == []
 
 
 def test_without_a_return_the_yearly_page_says_nothing(client):

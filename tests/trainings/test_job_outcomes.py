@@ -7,9 +7,12 @@ import pytest
 from django.apps import apps
 from django.test import Client
 from django.urls import reverse
+from django.utils.translation import pgettext
 
 from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
+from actionplans.services.measures import take_reading
+from editions.services import begin_edition
 from persian.jalali import today
 from tests import build
 from tests.reports.build_year import small_year
@@ -135,6 +138,56 @@ def test_a_correction_of_hires_waits_for_a_batch(plan):
     for _firm in range(5):
         closed(last)
     assert public_sums(last) == ([13, 0], [[10, 13, 0]])
+
+
+def is_incomplete(last):
+    return with_live(Indicator.objects.filter(measure="taken-on"), last).get().is_incomplete
+
+
+@pytest.fixture
+def published(plan):
+    vacancies = [closed(plan.year.start) for _firm in range(5)]
+    publish_due_hires()
+    return vacancies
+
+
+def test_partly_published_hires_are_marked(client, plan, published, staff):
+    page = "/en/progress/1403/trainings/"
+    assert "(incomplete)" not in client.get(page).text
+
+    closed(plan.year.end, 0)
+    reading = take_reading(indicator=Indicator.objects.get(measure="taken-on"), as_of=plan.year.end, by=staff)
+
+    assert reading.note.endswith(f"({pgettext('figure', 'incomplete')})")
+    assert client.get(page).text.count("(incomplete)") == 2
+    client.force_login(staff)
+    assert client.get("/en/admin/actionplans/counts/?year=1403").text.count("(incomplete)") == 2
+
+
+@pytest.mark.parametrize("figures", [(2, 0), (1, 1)])
+def test_withheld_correction_is_marked(plan, published, figures):
+    report(published[0], *figures)
+    assert is_incomplete(plan.year.end)
+
+
+def test_day_between_publications_is_marked(plan, published):
+    for day in [plan.year.start] * 4 + [plan.year.end]:
+        closed(day)
+    publish_due_hires()
+    assert is_incomplete(plan.year.start)
+    assert not is_incomplete(plan.year.end)
+
+
+@pytest.mark.parametrize("name", ["actionplans_year_close", "editions_prepare"])
+def test_staff_are_warned_of_unpublished_hires(client, plan, staff, name):
+    for _firm in range(5):
+        closed(plan.year.end)
+    begin_edition(year=plan.year, by=staff)
+    client.force_login(staff)
+    page, warning = reverse(f"admin:{name}", args=[1403]), "هنوز کامل منتشر نشده"
+    assert warning in client.get(page).text
+    publish_due_hires()
+    assert warning not in client.get(page).text
 
 
 def test_running_year_is_not_published():
