@@ -8,10 +8,10 @@ from django.utils import timezone, translation
 
 from ops.monitoring.channels import channels
 from ops.monitoring.health_checks import of_tables
+from post import kinds
 from post.audience import is_owed
 from post.delivery import came_back, deliver_due
 from post.gateways import Melipayamak
-from post import kinds
 from post.models import Message
 from post.queue_stats import waiting
 from tests.forms import submit_form
