@@ -13,12 +13,13 @@ from spreadsheets.importing.spec import Missing
 from spreadsheets.payments import words
 from spreadsheets.payments.columns import AMOUNT, is_headed
 from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer
-from spreadsheets.payments.remarks import is_harmless
+from spreadsheets.payments.remarks import WORD, is_harmless
 from spreadsheets.payments.statement import Remark, Statement
 from spreadsheets.reading.columns import head_key, question_key
 
 EACH = "each"
 PAYEE = re.compile("(?:نام|مشخصات)?(?:ذی[نت]فع|دریافتکننده)")
+KIND = re.compile(r"\b(?:نوع|نحوه|روش|شیوه|method)\b")
 
 
 class Screening:
@@ -69,6 +70,8 @@ class Screening:
         self, remark: Remark, line: Line, statement: Statement, payer: set[str], known: set[str], context: str
     ) -> bool:
         text = remark.text
+        if remark.field != "direction" and KIND.search(search_key(remark.head)) and not WORD.search(text):
+            return True  # a code may stand for a cheque or a discount
         if PAYEE.fullmatch(head_key(remark.head)):
             text = f"به {text}"
         if remark.field == "direction":

@@ -6,6 +6,7 @@ import pytest
 
 from tests.simulation.office.debts import Debts
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
+from tests.simulation.office.hires import Hires
 from tests.simulation.office.money import Money
 from tests.simulation.office.verdict import Verdict
 from tests.simulation.office.visits import Visits
@@ -67,6 +68,13 @@ def test_ledger_invents_nothing(db):
             machine.check_all()
         assert machine.statistics.done.total() == machine.statistics.steps
         assert "a merge asked which fee stands" in machine.statistics.reached
+
+
+@pytest.mark.simulation
+def test_hires(db):
+    statistics = simulate(Hires)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert "hires were published" in statistics.reached
 
 
 @pytest.mark.simulation
