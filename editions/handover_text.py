@@ -5,6 +5,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from council.models.decision import paper_note
 from persian.direction import reference
 from reports.pages.words import Words
 
@@ -15,7 +16,9 @@ def handover_sentence(document: dict[str, Any], words: Words) -> str:
     if not facts:
         return ""
     values = {"day": words.day(dt.date.fromisoformat(facts["day"])), "number": reference(facts["decision"])}
-    if not (receiver := facts["receiver"]):
-        return _("The cluster was handed over on %(day)s, by decision %(number)s.") % values
-    text = _("The cluster was handed over to %(network)s on %(day)s, by decision %(number)s.")
-    return text % (values | {"network": words.plain(receiver["fa"], receiver["en"])})
+    text = _("The cluster was handed over on %(day)s, by decision %(number)s.")
+    if receiver := facts["receiver"]:
+        text = _("The cluster was handed over to %(network)s on %(day)s, by decision %(number)s.")
+        values["network"] = words.plain(receiver["fa"], receiver["en"])
+    note = paper_note(facts.get("paper"))
+    return f"{text % values} {note}." if note else text % values

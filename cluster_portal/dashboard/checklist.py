@@ -73,6 +73,10 @@ def _year_url() -> str:
     return reverse("admin:actionplans_year", args=[year]) if year else ""
 
 
+def _has_verified() -> bool:
+    return Verification.objects.exclude(entry=None).filter(verdict=Verification.Verdict.VERIFIED).exists()
+
+
 def _has_started() -> bool:
     started = [ProgramYear.State.RUNNING, ProgramYear.State.CLOSED]
     return ActionPlan.objects.approved().filter(year__state__in=started).exists()
@@ -195,7 +199,7 @@ STEPS = [
         "verified",
         _("Verify the first report"),
         _("Once the supervisor verifies it, it counts towards the public figures."),
-        lambda: Verification.objects.exclude(entry=None).filter(verdict=Verification.Verdict.VERIFIED).exists(),
+        _has_verified,
         [view(_("Review reports"), "admin:actionplans_verify_desk", "actionplans.verify_progress")],
         "admin:actionplans_verification_changelist",
         roles.SUPERVISOR,
@@ -217,7 +221,7 @@ def _year_page(name: str, **which: object) -> Callable[[], str]:
 def _has_closed() -> bool:
     """Only years that ended before setup count, so that the checklist does not come back at New Year."""
     ended = ProgramYear.objects.filter(end__lt=Cluster.objects.values("set_up_on")[:1])
-    return _has_started() and not ended.filter(state=ProgramYear.State.RUNNING).exists()
+    return _has_verified() and not ended.filter(state=ProgramYear.State.RUNNING).exists()
 
 
 def steps() -> list[Step]:
@@ -260,7 +264,7 @@ def steps() -> list[Step]:
             [view(_("Close the year"), "admin:council_programyear_changelist", "council.close_year")],
             "admin:council_programyear_changelist",
             roles.FACILITATOR,
-            after="year",
+            after="verified",
             ends_at="admin:actionplans_year_close",
             find_url=_year_page("admin:actionplans_year_close", state=ProgramYear.State.RUNNING, end__lt=today()),
         ),

@@ -16,12 +16,15 @@ from council.models import Cluster, Decision, Meeting, ProgramYear
 from council.services import revoke_decision
 from council.services.moving import move_to_meeting
 from council.services.paper_decisions import Paper
+from editions.document.handover import sign_off
+from editions.handover_text import handover_sentence
 from filing.models import ImportBatch
 from handover.services import earlier_handover, propose_closing, withdraw_closing
 from handover.services.earlier_handover import record_earlier_handover
 from persian.jalali import today
 from post.models import Message
 from reports import following
+from reports.pages.words import Words
 from tests import build
 from tests.filing.sending import go_on, send
 from tests.forms import submit_form
@@ -225,6 +228,7 @@ def test_declared_handover(staff_client, staff):
     submit_form(staff_client, f"{URL}?subject=handover", typed(decided_on="1404/01/20"))
     assert Cluster.objects.get().handed_over_on == dt.date(2025, 4, 9)
     assert NOTE in Client().get("/en/handover/").text
+    assert NOTE in handover_sentence({"handed_over": sign_off()}, Words())
     assert open_year(by=staff, expected=1405).is_network_year
 
     revoke_decision(decision=Decision.objects.get(number="1403/00-01"), by=staff, why="Wrong date")

@@ -156,7 +156,7 @@ def test_a_cluster_goes_on_after_its_programme():
         for year in PROGRAMME:
             live_year(clock, staff, supervisor, year)
             if year == PROGRAMME[-1]:
-                assert "All programme years have been opened" in staff.admin("actionplans_planning", year=OWN_YEAR).text
+                assert "last year has been opened" in staff.admin("actionplans_planning", year=OWN_YEAR).text
                 sign_off(staff)
             close_year(staff, year)
         before = published_documents()
