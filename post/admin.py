@@ -141,15 +141,17 @@ class MessageAdmin(ListedAdmin):
     @admin.action(description=_("Cancel selected waiting messages"))
     @transaction.atomic
     def cancel(self, request, queryset):
-        """Record who cancelled each message. One-time codes stay, because somebody is waiting for them."""
-        waiting = queryset.filter(state=Message.State.WAITING, secret_until=None)
+        """Record who cancelled each message. Codes stay, and so do warnings about changes to an account."""
+        waiting = queryset.filter(state=Message.State.WAITING, secret_until=None).exclude(kind_name="accounts.notice")
         reason = Message.DropReason.CANCELLED
         # Logged without their subjects, which can name a person whose data is erased later.
         unnamed = [Message(**fields) for fields in waiting.values("pk", "kind_name")]
         LogEntry.objects.log_actions(request.user.pk, unnamed, CHANGE, str(reason.label))
         count = waiting.drop(reason)
         if not count:
-            messages.warning(request, _("Only waiting messages can be cancelled. One-time codes expire by themselves."))
+            messages.warning(
+                request, _("Only waiting messages can be cancelled, apart from codes and account notices.")
+            )
             return
         done = ngettext("%(count)s message was cancelled.", "%(count)s messages were cancelled.", count)
         messages.success(request, done % {"count": localised(count)})

@@ -276,3 +276,11 @@ def test_staff_cancel_only_waiting_messages(client, staff):
     assert list(rows.values_list("state", flat=True)) == ["failed", "dropped", "sent"]
     assert staff.logentry_set.get().object_id == str(rows[1].pk)
     assert is_owed(rows.get(state="dropped"))
+
+
+def test_account_notice_cannot_be_cancelled(staff_client):
+    letters(1)
+    Message.objects.update(kind_name="accounts.notice")
+    selected = {"action": "cancel", "_selected_action": Message.objects.get().pk}
+    submit_form(staff_client, "/en/admin/post/message/", selected)
+    assert Message.objects.get().state == "waiting"
