@@ -23,7 +23,8 @@ def sign_off(until: dt.date = dt.date.max) -> dict[str, Any] | None:
         "decision": closing.decision.number,
         "receiver": texts(*names) if receivers else None,
         "is_sample": closing.decision.is_sample,
-    } | ({"paper": closing.decision.paper} if closing.decision.paper else {})
+        "paper": closing.decision.paper,
+    }
 
 
 def sign_off_for(year: ProgramYear, as_of: dt.date, cluster: Cluster | None) -> dict[str, Any] | None:

@@ -22,7 +22,7 @@ from tests.reports.build_year import at, day, evidence, small_year
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: it is done on purpose, and SCHEMA says so.
-PINNED = "c6f9c8d08878f8686cbcc9ef7d2c6c9b18baedcfda04229c785b9947e7395e95"
+PINNED = "b9e97d909acd8f44fd204b9e86c570df86104af3e2f9606cdb66355afdb109b8"
 
 
 def full_year(*, backwards=False):
