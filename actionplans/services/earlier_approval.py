@@ -4,7 +4,7 @@ import hashlib
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Max, Min, Q
 
 from accounts.models import User
 from actionplans import year_guards
@@ -16,7 +16,7 @@ from actionplans.services.year_rows import held_year
 from actionplans.services.years import approve_year, start_year
 from core import cluster_settings
 from core.governance import gettext as _
-from council.models import Cluster, Decision, ProgramYear
+from council.models import Cluster, Decision, Meeting, ProgramYear
 from council.services.paper_decisions import (
     PERMISSION,
     Paper,
@@ -57,8 +57,12 @@ def was_put_to_council(year: ProgramYear) -> bool:
     if reached_council(keys):
         return True
     # A deleted decision leaves no trace of its meeting, so any meeting that could have approved the plans counts.
-    has_deleted = Decision.objects.filter(pk__in=keys).count() < len(keys)
-    return has_deleted and convened_meetings().filter(held_on__lte=year.end).exists()
+    if Decision.objects.filter(pk__in=keys).count() == len(keys):
+        return False
+    proposed = PlanProposal.history.filter(of_year).aggregate(first=Min("history_date"), last=Max("history_date"))
+    finalised = Meeting.history.filter(state=Meeting.State.CONFIRMED, history_date__lt=proposed["first"])
+    was_open = Q(history_date__lte=proposed["last"]) & ~Q(id__in=finalised.values("id"))
+    return convened_meetings().filter(Q(held_on__lte=year.end) | was_open).exists()
 
 
 def fingerprint(year: ProgramYear) -> str:

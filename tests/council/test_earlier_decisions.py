@@ -302,3 +302,16 @@ def test_withdrawn_handover(staff, state, is_refused):
 
     withdraw_closing(decision=proposed, by=staff)
     assert bool(earlier_handover.obstacle(Cluster.objects.get())) == is_refused
+
+
+@pytest.mark.parametrize(("state", "is_refused"), [("draft", False), ("called", True)])
+def test_proposal_deleted_from_later_meeting(staff, state, is_refused):
+    plan = build.plan(year=build.year(1402, state="planning"))
+    build.activity(plan, start=plan.year.start, finish=plan.year.end)
+    decision = build.decision(build.agenda_item(build.meeting(state=state)))
+    [proposal] = services.propose_plans(decision=decision, plans=[plan], by=staff)
+
+    services.withdraw_proposal(proposal=proposal, by=staff)
+    decision.delete()
+
+    assert bool(obstacle(plan.year)) == is_refused
