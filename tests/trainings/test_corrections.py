@@ -25,7 +25,7 @@ from trainings.message_kinds import is_place_as_described
 from trainings.models import Certificate, Course, Enrolment
 from trainings.notices.asking import due_after
 from trainings.services import batches, changes, courses, places, undo
-from trainings.services.certificates import issue_certificate
+from trainings.services.certificates import issue_certificate, revoke_certificate
 from trainings.services.learners import erase_learner
 from trainings.services.results import correct_result
 
@@ -68,6 +68,18 @@ def test_certificate_follows_correction(correct, sessions, state, printed):
     assert row.state == state
     assert [one.payload["attended"] for one in Certificate.objects.valid()] == printed
     assert "Paper sheet" not in Certificate.objects.exclude(revoked_at=None).get().revoked_because
+
+
+@pytest.mark.parametrize(("is_revoked", "valid"), [(False, 1), (True, 0)])
+def test_revoked_certificate_stays_revoked(correct, staff, is_revoked, valid):
+    old = certificate()
+    if is_revoked:
+        revoke_certificate(certificate=old, by=staff, why="Somebody else attended")
+
+    correct(old.enrolment, 0)
+    correct(old.enrolment, 3)
+
+    assert Certificate.objects.valid().count() == valid
 
 
 def test_only_who_may_revoke_takes_a_certificate_away(correct, facilitator):

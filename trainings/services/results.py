@@ -1,10 +1,12 @@
 """Correct a learner's result after the course has ended."""
 
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from filing.services import record_change
@@ -16,6 +18,8 @@ from trainings.services.bundles import remove_bundles
 from trainings.services.certificates import issue_certificate, lock_enrolments, revoke_certificate
 from trainings.services.courses import result_of
 from trainings.services.undo import is_latest
+
+REVOCATION_REASON = gettext_lazy("The attendance record was corrected.")
 
 
 @transaction.atomic
@@ -67,7 +71,20 @@ def _update_certificate(enrolment: Enrolment, *, was_completed: bool, by: User) 
         if not by.has_perm("trainings.revoke_certificate"):
             raise ValidationError(_("This correction revokes a certificate. Ask someone who may revoke certificates."))
         with translation.override(enrolment.learner.language):  # this reason is public, unlike the one staff gave
-            revoke_certificate(certificate=valid, by=by, why=_("The attendance record was corrected."))
-    if enrolment.state == Enrolment.State.COMPLETED and (valid or (not was_completed and issued.exists())):
+            revoke_certificate(certificate=valid, by=by, why=str(REVOCATION_REASON))
+    is_owed = valid or (not was_completed and issued.exists() and not _was_revoked_by_staff(enrolment))
+    if enrolment.state == Enrolment.State.COMPLETED and is_owed:
         issue_certificate(enrolment=enrolment, by=by)
     remove_bundles(enrolment.course.certificate_jobs.filter(file__isnull=False))
+
+
+def _was_revoked_by_staff(enrolment: Enrolment) -> bool:
+    """Whether the learner's last certificate was revoked for another reason than a correction."""
+    last = enrolment.certificates.exclude(revoked_at=None).order_by("revoked_at", "pk").last()
+    if last is None:
+        return False
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            if last.revoked_because == normalise(str(REVOCATION_REASON)):
+                return False
+    return True
