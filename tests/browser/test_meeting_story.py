@@ -75,7 +75,9 @@ def tie(page, words, plan, link):
     """From the open proposal to the year's page, to the plan's form; gives after its button the editor again."""
     page.locator(".ties > summary:visible").first.click()
     page.locator("a.tie:visible", has_text=words).first.click()
-    page.locator("tr", has_text=plan.title).get_by_role("link", name=link).click()
+    row = page.locator("tr", has_text=plan.title)
+    row.locator("summary").click()
+    row.get_by_role("link", name=link).click()
 
 
 def change_finish(page, day):

@@ -119,6 +119,7 @@ def hold_the_course(person, user, course, learner):
     person.page.locator("#nav-sidebar summary", has_text="دوره‌ها").click()
     person.follows("همه دوره‌ها")
     person.follows("امنیت شبکه")
+    person.follows("ویرایش")
     person.page.fill("#id_sessions-0-day", format_day(today(), "numeric"))
     person.presses("ذخیره")
     person.follows("بررسی و اطلاع‌رسانی")
@@ -126,20 +127,19 @@ def hold_the_course(person, user, course, learner):
     learner.opens(letters_to(SARA).last())
     assert format_day(today()) in learner.reads()
 
-    person.follows("حضور و غیاب")
-    person.page.get_by_role("button", name="همه حاضر").click()
+    person.follows("ثبت حضور و غیاب")
+    person.page.get_by_role("button", name="بقیه حاضر").click()
     person.page.locator(".who__state", has_text="ذخیره شد").wait_for()
     person.follows("امنیت شبکه")
     person.follows("پایان دوره و ثبت نتایج")
     person.presses("پایان دوره با این نتایج")
-    person.follows("گواهی‌نامه‌ها", "main")
+    person.follows("صدور گواهی‌نامه‌ها", "main")
     person.presses("صدور ۱ گواهی‌نامه و ارسال پیام")
     call_command("worker", "--once")
     learner.opens(letters_to(SARA).get(key__startswith="certificate/"), 1)  # the first is the PDF
     assert "سارا کریمی" in learner.reads()
     person.page.get_by_role("link", name="(ZIP)").wait_for()  # the page looks again by itself
-    person.follows("امنیت شبکه")
-    assert "مدیریت دوره · پایان‌یافته" in person.reads()
+    assert "صدور گواهی‌نامه" in person.page.inner_text("[aria-current=step]")
 
 
 def file_the_return(person, firm):

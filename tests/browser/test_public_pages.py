@@ -67,7 +67,8 @@ def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, 
     page.get_by_role("link", name="مشاهده جزئیات پیشرفت").click()
     page.click("#months > summary")
     page.get_by_role("link", name="خرداد", exact=True).click()
-    assert "تا ۳۱ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()
+    assert "as_of=1403-03-31" in page.url
+    assert "ناظر فنی، تا ۵ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()
 
     page.click("#downloads > summary")
     page.click("#asof > summary")
