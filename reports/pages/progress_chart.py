@@ -3,13 +3,14 @@
 import datetime as dt
 from collections.abc import Sequence
 from dataclasses import dataclass
+from fractions import Fraction
 from itertools import pairwise
 from typing import Any
 
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
-from actionplans.arithmetic import Status
+from actionplans.arithmetic import ON_TRACK_FROM, Status
 from core.charts.plot import Plot, Point
 from persian.jalali import month_ends
 from persian.numbers import points_between, with_percent_sign
@@ -101,11 +102,15 @@ class ProgressChart:
         now = next((point for point in self.series if point.day >= self.day), self.series[-1])
         return ends | {"planned": (self.x(now.day), now.planned)}
 
+    def is_on_track(self, point: Any) -> bool:
+        """Within the margin that a status allows. Annual reports before schema 6 allow none."""
+        return self.figures is not None and Fraction(point.verified) >= ON_TRACK_FROM * Fraction(expected(point))
+
     def behind_since(self) -> Any:
-        """The point from which less was verified than planned, up to the chart's day; None if that is not so."""
+        """The point from which work was not on track, up to the chart's day; None if that is not so."""
         since = None
         for point in reversed(self.known):
-            if points_between(point.verified, expected(point)) >= 0:
+            if points_between(point.verified, expected(point)) >= 0 or self.is_on_track(point):
                 break
             since = point
         return since
@@ -123,14 +128,15 @@ class ProgressChart:
         values = {"points": self.words.percent(abs(apart))}
         if last.verified == 100:
             return _("All planned work is done and verified")
-        if not apart and last.verified < expected(last):
+        if not apart and last.verified < expected(last) and (self.is_final or not self.is_on_track(last)):
             return _("Work is slightly behind schedule")
         if apart >= 0:
             return _("Work is %(points)s points ahead of schedule") % values if apart else _("Work is on schedule")
         return self._behind(self.behind_since(), values, self.is_final)
 
     def _behind(self, since: Any, values: dict[str, str], final: bool) -> str:
-        if self.of_plan and not final and self.figures.status == Status.ON_TRACK:
+        is_stopped = self.of_plan and self.figures.status == Status.STOPPED
+        if not (final or is_stopped) and self.is_on_track(self.figures):
             return _("Work is on track, within %(points)s points of the plan") % values
         if since is None or since is self.known[-1]:
             short = _("Work ended the year %(points)s points short")
