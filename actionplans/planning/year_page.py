@@ -9,6 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
+from django.utils.text import capfirst
 
 from accounts.current_user import signed_in_user
 from accounts.models import User
@@ -119,7 +120,7 @@ def decision_query(request: HttpRequest) -> str:
 
 
 def stages(year: ProgramYear, rows: list[PlanRow]) -> dict[str, Any]:
-    labels = [_("Planning"), _("Proposed"), _("Approved"), _("In progress"), _("Closed")]
+    labels = [_("Planning"), _("Proposed"), _("Approved"), capfirst(_("in progress")), _("Closed")]
     is_proposed = bool(rows) and all(row.awaits_decision or not row.plan.is_draft for row in rows)
     later: dict[str, int] = {State.APPROVED: 2, State.RUNNING: 3, State.CLOSED: 4}
     return {"stages": labels, "stage": later.get(year.state, int(is_proposed))}

@@ -128,8 +128,9 @@ class ProgressChart:
         values = {"points": self.words.percent(abs(apart))}
         if last.verified == 100:
             return _("All planned work is done and verified")
-        if not apart and last.verified < expected(last) and (self.is_final or not self.is_on_track(last)):
-            return _("Work is slightly behind schedule")
+        if not apart and last.verified < expected(last):
+            is_on_track = not self.is_final and self.is_on_track(last)
+            return _("Work is on track") if is_on_track else _("Work is slightly behind schedule")
         if apart >= 0:
             return _("Work is %(points)s points ahead of schedule") % values if apart else _("Work is on schedule")
         return self._behind(self.behind_since(), values, self.is_final)

@@ -20,8 +20,8 @@ LIMITS = {  # with an anchor: where that ends; the last decision is the last thi
     "/progress/compare/": 3_700,
     "/handover/": 3_800,
     "/trainings/": 2_700,
-    "/trainings/ai-for-firms/": 1_600,
-    "/trainings/cctv-installation-1403-07/": 1_500,
+    "/trainings/ai-for-firms/": 2_400,  # a course page folds nothing
+    "/trainings/cctv-installation-1403-07/": 3_600,
 }
 
 

@@ -14,7 +14,7 @@ from reports.pages.words import Words
     ("verified", "heading"),
     [
         (("19.5", "39", "57"), "Work is on track, within 3.0 points of the plan"),
-        (("20", "40", "59.99"), "Work is on schedule"),
+        (("20", "40", "59.99"), "Work is on track"),
         (("19.5", "30", "50"), "Work has been behind schedule since 20 August 2024 and is 10.0 points short"),
     ],
 )
