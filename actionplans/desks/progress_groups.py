@@ -100,7 +100,7 @@ def returned_entries(sheet: Sheet) -> dict[int, list[Any]]:
     reason = Verification.objects.filter(entry=OuterRef("pk")).order_by("-pk").values("reason")[:1]
     entries = ProgressEntry.objects.filter(pk__in=keys).order_by("pk")
     found = defaultdict(list)
-    for entry in entries.values("activity__plan", "as_of", why=Subquery(reason)):
+    for entry in entries.values("activity__plan", "activity__number", "as_of", why=Subquery(reason)):
         found[entry["activity__plan"]].append(entry)
     return found
 

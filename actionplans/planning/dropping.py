@@ -27,6 +27,4 @@ def drop_draft(*, plan: ActionPlan, by: User) -> None:
         record_change(plan, by=by, old=plan.state, new="deleted")
         plan.delete()
     except ProtectedError as error:
-        raise ValidationError(
-            _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": plan}
-        ) from error
+        raise ValidationError(_("“%(row)s” has related records and cannot be removed.") % {"row": plan}) from error

@@ -32,6 +32,7 @@ class PlanRow:
     activities: int
     is_locked: bool
     awaits_decision: bool
+    is_removable: bool
     problems: list[Badge] = field(default_factory=list)
 
     @property
@@ -49,7 +50,8 @@ def plan_rows(weights: YearWeights) -> list[PlanRow]:
     pledges = Funding.objects.without_lapsed().filter(Q(plan__in=drafts) | Q(plan__in=approved, approved__isnull=False))
     budgets = dict(pledges.order_by().values_list("plan").annotate(total=Sum(Coalesce("approved", "pledged"))))
     reached = {row.plan_id for row in Indicator.objects.current().filter(plan__in=drafts) if is_reached(row)}
-    proposed = set(PlanProposal.objects.filter(undecided(), plan__in=plans).values_list("plan", flat=True))
+    proposals = PlanProposal.objects.filter(plan__in=plans).order_by().values_list("plan")
+    undecided_counts = dict(proposals.annotate(count=Count("pk", filter=undecided())))
     words = closed_words(plans)
     rows = []
     for plan in plans:
@@ -60,7 +62,8 @@ def plan_rows(weights: YearWeights) -> list[PlanRow]:
             budget=Decimal(budgets[plan.pk]) / MILLION if plan.pk in budgets else None,
             activities=activities.get(plan.pk, {}).get("count", 0),
             is_locked=plan.pk in weights.locked,
-            awaits_decision=plan.pk in proposed,
+            awaits_decision=bool(undecided_counts.get(plan.pk)),
+            is_removable=plan.state == ActionPlan.State.DRAFT and plan.pk not in undecided_counts,
         )
         if plan.is_draft:
             row.problems = blockers(plan, activities.get(plan.pk)) + advice(row, has_reached=plan.pk in reached)

@@ -204,7 +204,7 @@ def test_nothing_typed_is_lost_when_a_row_is_refused(client, plan, agent):
     [form] = answer.context["refused"]
     assert (form["text"].value(), form["percent"].value(), list(form.errors)) == ("کار پیش رفت", "۱۲۰", ["percent"])
     [line] = [x for led in answer.context["plans"] for x in led.lines() if x.pk == first.pk]
-    [(token, _file)] = line.form.attached
+    [(token, _file)] = line.kept
     client.post(OWN, {"key": "2"} | typed(first, "کار پیش رفت", "20", kept=token))
     assert first.lead_reports.get().file.name == "حضور.pdf"
 

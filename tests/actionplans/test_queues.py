@@ -36,8 +36,9 @@ def plan(facilitator):
 
 def listed(context):
     """The numbers of the activities on the progress desk or in their list."""
-    if "blocks" in context:
-        return [line.facts.number for _block, lines in context["blocks"] for line in lines]
+    if "groups" in context:
+        [plan] = [row for *_heading, rows in context["groups"] for row in rows if row.group == "returned"]
+        return sorted(entry["activity__number"] for entry in plan.returned)
     return [row.number for row in context["cl"].result_list]
 
 

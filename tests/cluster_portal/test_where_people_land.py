@@ -168,5 +168,5 @@ def test_the_page_costs_the_same_whatever_stands_on_it(client, firm_a, web, coun
     client.force_login(firm_a)
     client.get(HOME)
 
-    with django_assert_num_queries(33):
+    with django_assert_num_queries(34):
         client.get(HOME)
