@@ -1,6 +1,5 @@
 """Publishing many firms: few queries, exact counts, and a directory that can be made anew."""
 
-import datetime as dt
 from collections import Counter
 
 import pytest
@@ -81,7 +80,7 @@ def test_the_directory_is_made_anew_from_the_firms(capsys):
     right = counted()
     firms[0].entry.delete()
     firms[1].entry.sections.clear()
-    Firm.objects.filter(pk=firms[2].pk).update(confirmed_until=dt.date(2020, 1, 1))
+    Firm.objects.filter(pk=firms[2].pk).update(state=Firm.State.SUSPENDED)
     DirectoryCell.objects.filter(section=0).update(count=99)
     DirectoryCell.objects.create(city="شهری که نیست", count=4)
 
