@@ -176,6 +176,7 @@ COMPUTED = {
     "handover.RoleTransfer.group": lambda: "a" * Group._meta.get_field("name").max_length,
     "notices.Follow.topic": lambda: f"needs-{'a' * Capability._meta.get_field('key').max_length}",
     "handover.Criterion.counted": lambda: longest_of(one.key for one in measures.general()),
+    "trainings.Course.teacher_contact": lambda: EMAIL,
     "trainings.EnrolmentRequest.invited_as": lambda: EMAIL,
     "notices.Notice.corrected": lambda: " ".join(
         column.name for column in apps.get_model("notices.Notice")._meta.fields if column.editable

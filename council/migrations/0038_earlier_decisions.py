@@ -38,6 +38,7 @@ class Migration(migrations.Migration):
                     ("handed_over", "It has already been handed over to the network"),
                 ],
                 db_default="",
+                default="",
                 max_length=11,
                 verbose_name="programme at setup",
             ),

@@ -17,7 +17,7 @@ def test_every_row_that_is_offered_gets_a_place(db, seats, quota, rows):
 
     assert "8,000,000" in page.text
     assert [row.state for row in course.enrolments.all()] == ["confirmed"] * rows
-    assert ("used all its places" if quota else "waiting list only") in after.text
+    assert ("used all its places" if quota else "Waiting list only") in after.text
 
 
 @pytest.mark.parametrize("seats", [50, 51])
