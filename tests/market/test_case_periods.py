@@ -175,7 +175,7 @@ def test_released_withheld_winners_stay_unknown(firms, branches):
 
 def play_years(size, categories, staff):
     """Each year 70% of the firms report one or two purchases, up to two months late. The scheduler runs weekly."""
-    chance, reporter = random.Random(size), build.user()  # noqa: S311
+    chance, reporter = random.Random(size), build.user()  # noqa: S311  (test data)
     start, reports = to_gregorian(1402, 1, 1), {}
     for firm in build_cases.filers(size):
         for year in range(3):

@@ -35,7 +35,7 @@ PEOPLE, MONEY = ("staff", "women", "graduates"), ("local_sales", "exports")
 
 class Calendar:
     def __init__(self, traveller, seed):
-        self.traveller, self.random, self.events = traveller, random.Random(seed), defaultdict(list)  # noqa: S311
+        self.traveller, self.random, self.events = traveller, random.Random(seed), defaultdict(list)  # noqa: S311  (test data)
 
     def jump_to(self, day):
         self.traveller.shift(day - today())
