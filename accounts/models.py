@@ -171,8 +171,8 @@ class EarlierAddress(models.Model):
     is_replaced = models.BooleanField(default=True, db_default=True)  # see ``accounts.address_changes``
 
     class Meta:
-        verbose_name = _("previous address")
-        verbose_name_plural = _("previous addresses")
+        verbose_name = _("previous email or mobile")
+        verbose_name_plural = _("previous emails and mobiles")
         constraints = [once(["user", "address"], "earlier_address_once")]
 
     def __str__(self):

@@ -13,6 +13,7 @@ JOB_LABELS = {
     "reports of lead institutions": _("progress report requests to lead institutions"),
     "words of decisions": _("store the wording of decisions"),
     "reminders of meetings": _("meeting reminders"),
+    "invitations to new addresses": _("resend invitations after contact details change"),
     "seal the book of changes": _("compute audit checksums"),
     "freezing of editions": _("finalise annual reports"),
     "exports of everything": _("delete old handover exports"),

@@ -9,7 +9,6 @@ from typing import Any
 from django.apps import apps
 from django.core.exceptions import FieldDoesNotExist
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from persian.digits import localised
 from persian.direction import left_to_right, reference
@@ -105,8 +104,8 @@ WORDS: dict[str, Any] = {
     "ended": _("ended"),
     "deleted": _("deleted"),
     "withdrawn": _("withdrawn"),
-    "address corrected": _("address corrected"),
-    "address": pgettext_lazy("email or mobile", "address"),
+    "address corrected": _("contact details corrected"),
+    "address": _("contact details"),
     "lists loaded": _("lists loaded"),
     "not released": _("not released"),
 }

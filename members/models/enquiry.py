@@ -24,7 +24,7 @@ class Enquiry(models.Model):
 
     firm = models.ForeignKey(Firm, on_delete=models.CASCADE, related_name="enquiries", verbose_name=_("firm"))
     name = NormalisedCharField(_("name"), max_length=120)
-    contact = models.CharField(_("reply address"), max_length=254)
+    contact = models.CharField(_("email or mobile for the reply"), max_length=254)
     text = NormalisedTextField(_("message"), max_length=3000)
     written_at = models.DateTimeField(_("written at"), default=timezone.now)
     answered_at = models.DateTimeField(_("answered at"), null=True, blank=True, editable=False)
