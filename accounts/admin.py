@@ -139,6 +139,8 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     filter_horizontal = ()
     change_password_form = PasswordByAdministratorForm
     list_display = ["full_name", "email", "mobile", "shown_roles", "is_active"]
+    list_details = ["email"]
+    list_phone = ["shown_roles"]
     list_filter = [RoleFilter, "is_staff", "is_active"]
     search_fields = ["full_name", "email", "mobile"]
     ordering = ["full_name", "pk"]

@@ -82,11 +82,13 @@ class AboutObjectsAdmin(ReadOnlyAdmin):
 @admin.register(StateChange)
 class StateChangeAdmin(AboutObjectsAdmin):
     list_display = ["at", "kind", "shown_key", "shown_old", "shown_new", "by", "short_why"]
+    list_columns = ["shown_key", "shown_old", "shown_new", "by", "at"]
+    list_details = ["kind", "short_why"]
+    list_phone = ["shown_new"]
     list_filter = [KindFilter]
     search_fields = ["object_key", "why"]
     list_select_related = ["by"]
     fields = ["at", "by", "shown_role", "kind", "shown_key", "shown_old", "shown_new", "shown_why", "sha256"]
-    show_full_result_count = False
 
     def get_queryset(self, request):
         return readable_by(super().get_queryset(request), request.user)
@@ -120,6 +122,9 @@ class ValueCorrectionAdmin(AboutObjectsAdmin):
     """Every slip that was corrected; the page on which one is corrected hangs below."""
 
     list_display = ["at", "kind", "shown_key", "what", "former", "value", "reason", "by"]
+    list_columns = ["shown_key", "former", "value", "by", "at"]
+    list_details = ["kind", "what", "reason"]
+    list_phone = ["value"]
     list_filter = [KindFilter]
     search_fields = ["object_key", "former", "value", "reason"]
     list_select_related = ["by"]
@@ -144,6 +149,7 @@ class SealAdmin(ReadOnlyAdmin):
 @admin.register(StoredFile)
 class StoredFileAdmin(ReadOnlyAdmin):
     list_display = ["name", "shown_type", "shown_size", "shown_uploader", "uploaded_at", "sha256"]
+    list_details = ["shown_type"]
     search_fields = ["name", "sha256"]
     list_select_related = ["uploaded_by"]
 

@@ -58,6 +58,7 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
     fields = ("firm", "visited_on", "note", ("follow_up", "follow_up_on"), "followed_up_on", ("plan", "visited_by"))
     autocomplete_fields = ("firm",)
     list_display = ("member", "day", "summary", "visitor", "next_step", "is_sample")
+    list_details = ("summary",)
     list_filter = (choice_filter(_("follow-up"), "follow_up", FOLLOW_UPS), jalali_year_filter("visited_on"))
     list_select_related = ("firm", "visited_by")
     search_fields = ("firm__name", "firm__name_en", "note", "follow_up")

@@ -24,6 +24,10 @@ class PlanRowAdmin(ReadOnlyAdmin, ReadableHistoryAdmin):
 @admin.register(Activity)
 class ActivityAdmin(PlanRowAdmin):
     list_display = ["shown_key", "title", "of_plan", "shown_weight", "shown_start", "shown_finish", "shown_reported"]
+    list_name = "title"
+    list_details = ["of_plan"]
+    list_phone = ["shown_reported"]
+    list_numbers = ["shown_weight", "shown_reported"]
     list_display_links = ["shown_key", "title"]
     list_filter = [program_year_filter("plan__year"), WaitsFilter]
     list_select_related = ["plan__year"]
@@ -61,6 +65,9 @@ class ActivityAdmin(PlanRowAdmin):
 @admin.register(Indicator)
 class IndicatorAdmin(PlanRowAdmin):
     list_display = ["title", "plan", "level", "unit", "shown_target"]
+    list_details = ["plan"]
+    list_phone = ["shown_target"]
+    list_numbers = ["shown_target"]
     list_filter = [program_year_filter("plan__year"), "level"]
     list_select_related = ["plan__year"]
     search_fields = ["title", "title_en"]

@@ -5,6 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin.filters import program_year_filter
 from actionplans.models import Baseline, BaselineActivity, BaselineTarget, MonthLock, Verification
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from persian.digits import localised
@@ -63,9 +64,10 @@ class BaselineAdmin(ReadOnlyAdmin):
 @admin.register(Verification)
 class VerificationAdmin(ReadOnlyAdmin):
     list_display = ["at", "subject", "shown_verdict", "shown_figure", "by", "reason"]
-    list_filter = ["verdict"]
+    list_columns = ["subject", "shown_verdict", "shown_figure", "by", "at"]
+    list_details = ["reason"]
+    list_filter = [("verdict", ChoiceTabs)]
     list_select_related = ["entry__activity__plan__year", "reading__indicator__plan__year", "by"]
-    show_full_result_count = False
 
     subject = column(_("relates to"), "subject", order=None)
 

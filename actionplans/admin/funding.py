@@ -29,6 +29,9 @@ class FundingAdmin(ReplacedFormAdmin, ReadableHistoryAdmin):
     list_display = [
         "shown_plan", "institution", "kind", "shown_pledged", "shown_approved", "shown_paid", "shown_decision",
     ]  # fmt: skip
+    list_details = ["institution", "kind"]
+    list_phone = ["shown_paid"]
+    list_numbers = ["shown_pledged", "shown_approved", "shown_paid"]
     list_filter = [
         UnpaidFilter, program_year_filter("plan__year"), "kind", ("institution", admin.RelatedOnlyFieldListFilter),
     ]  # fmt: skip
@@ -128,13 +131,15 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
     import_help = "money"
 
     list_display = ["shown_day", "shown_amount", "of_funding", "shown_state", "recorded_by", "file"]
+    list_details = ["of_funding"]
+    list_phone = ["shown_amount", "shown_state"]
+    list_numbers = ["shown_amount"]
     list_filter = [program_year_filter("funding__plan__year")]
     list_select_related = ["funding__plan__year", "funding__institution", "recorded_by", "file", "reversal"]
     fields = [
         "of_funding", "shown_amount", "shown_day", "note", "shown_file", "shown_state", "recorded_by", "recorded_at",
     ]  # fmt: skip
     readonly_fields = ["of_funding", "shown_amount", "shown_day", "shown_file", "shown_state"]
-    show_full_result_count = False
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)

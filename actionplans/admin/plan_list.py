@@ -107,7 +107,7 @@ class PlanList(DeclaredList):
             plan.about = " · ".join(str(part) for part in about if part)
         if self.year:
             weights = list(self.year.plans.values_list("weight", flat=True))
-            self.total_weight, self.full_result_count = sum_of(weights), len(weights)
+            self.total_weight = sum_of(weights)
             self.copy_to = copy_target(self.year, signed_in_user(request)) if plans else None
 
 

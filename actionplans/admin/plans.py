@@ -35,6 +35,7 @@ from persian.pairs import in_language
 class ActionPlanAdmin(ListedAdmin):
     """Django's change address opens the plan's page; its form is replaced by ``actionplans.editing``."""
 
+    list_name = "plan_title"
     list_filter = [YearFilter, ("state", StageFilter), ProgressFilter, "pillar"]
     list_select_related = ["year", "lead"]
     search_fields = ["title", "title_en", "number__exact", "lead__name", "lead__name_en"]

@@ -52,9 +52,11 @@ class RecordedAdmin(ReplacedFormAdmin):
 class ProgressEntryAdmin(RecordedAdmin):
     subject_field = "activity"
     list_display = ["shown_day", "activity", "plan", "shown_percent", "shown_verdict", "recorded_by"]
+    list_columns = ["activity", "shown_percent", "shown_verdict", "shown_day", "recorded_by"]
+    list_details = ["plan"]
+    list_phone = ["shown_percent", "shown_verdict"]
     list_filter = [program_year_filter("activity__plan__year")]
     list_select_related = ["activity__plan__year", "recorded_by"]
-    show_full_result_count = False
     fields = [
         "activity", "as_of", "percent", "progress_word", "narrative", "fall_reason", "obstacle", "corrective_action",
         "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at",
@@ -69,9 +71,10 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     subject_field = "indicator"
     fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at"]
     list_display = ["shown_day", "indicator", "shown_value", "shown_verdict", "recorded_by"]
+    list_columns = ["indicator", "shown_value", "shown_verdict", "shown_day", "recorded_by"]
+    list_phone = ["shown_value", "shown_verdict"]
     list_filter = [program_year_filter("indicator__plan__year")]
     list_select_related = ["indicator__plan__year", "recorded_by"]
-    show_full_result_count = False
     import_permission = "actionplans.add_indicatorreading"
     import_title = _("Import indicator readings")
     import_about = _(
@@ -95,12 +98,12 @@ class EvidenceAdmin(VersionedAdmin):
 
     form = EvidenceForm
     list_display = ["caption", "subject", "is_public", "is_photo", "added_by"]
+    list_details = ["subject"]
     list_filter = ["is_public"]
     list_select_related = ["entry__activity__plan__year", "reading__indicator__plan__year", "added_by"]
     fields = ["subject", "file", "caption", "is_public", "is_photo"]
     readonly_fields = ["subject", "file"]
     actions = None
-    show_full_result_count = False
     never = ("add", "delete")
 
     def save_model(self, request, obj, form, change):

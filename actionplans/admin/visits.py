@@ -18,11 +18,12 @@ from persian.numbers import number
 @admin.register(SupervisionVisit)
 class SupervisionVisitAdmin(ReadOnlyAdmin):
     list_display = ["shown_day", "shown_year", "shown_plans", "findings", "shown_count", "by"]
+    list_details = ["by"]
+    list_phone = ["shown_count"]
     list_filter = [program_year_filter("year")]
     list_select_related = ["year", "by"]
     fields = ["shown_day", "shown_year", "shown_plans", "findings", "findings_en", "shown_file", "by", "at"]
     readonly_fields = ["shown_day", "shown_year", "shown_plans", "shown_file"]
-    show_full_result_count = False
 
     def has_add_permission(self, request):
         return request.user.has_perm("actionplans.record_visit")

@@ -6,21 +6,21 @@ How days stand in lists: ``persian.formats``.
 from operator import attrgetter
 from typing import Any
 
-from django.contrib import admin, messages
-from django.contrib.admin.options import IncorrectLookupParameters
+from django.contrib import admin
 from django.contrib.admin.utils import get_fields_from_path
-from django.contrib.admin.views.main import ChangeList
 from django.contrib.admin.widgets import RelatedFieldWidgetWrapper
 from django.core.paginator import Paginator
 from django.db import models, transaction
-from django.db.models.functions import Coalesce, NullIf
+from django.db.models.functions import Coalesce, Lower, NullIf
 from django.shortcuts import redirect
 from django.urls import path
 from django.utils.html import format_html
 from django.utils.timezone import localdate
-from django.utils.translation import get_language, gettext
+from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.cells import short_date, short_datetime
+from core.admin.changelist import DeclaredList, sorted_field
 from core.admin.deletion import Consequences, consequences_of
 from core.db.numbering import insert_with_unique
 from core.db.slugs import free_slug
@@ -29,7 +29,7 @@ from persian.digits import localised, to_latin
 from persian.direction import contact, left_to_right
 from persian.forms import JalaliDateField, JalaliDateTimeField, LocalTimeField
 from persian.holidays import warn_of_holidays
-from persian.jalali import asked_year, year_bounds, year_of
+from persian.jalali import asked_year, format_day, format_moment, year_bounds, year_of
 from persian.numbers import DASH
 from persian.pairs import in_language
 from persian.text import normalise
@@ -39,26 +39,7 @@ LONGEST_SEARCH = 100  # signs; longer patterns are refused by SQLite
 
 
 OF_PATH = object()
-
-
-class DeclaredList(ChangeList):
-    """Answers the filters of ``list_filter`` alone. Django itself filters by any column of the row.
-
-    So whoever may see a list could read what it hides, letter by letter: the text of a message, a password's hash.
-    """
-
-    def get_filters(self, request):
-        """What no declared filter has taken is refused: the plain list is shown, and says why."""
-        found = super().get_filters(request)
-        unknown = [name for name in found[2] if not self.is_by_day(name)]
-        if unknown:
-            text = gettext("This list has no “%(name)s” filter, so it is shown unfiltered.")
-            messages.warning(request, text % {"name": unknown[0][:60]}, fail_silently=True)
-            raise IncorrectLookupParameters(unknown[0])
-        return found
-
-    def is_by_day(self, name):
-        return bool(self.date_hierarchy) and name in {f"{self.date_hierarchy}__gte", f"{self.date_hierarchy}__lt"}
+SHORT_FORMS: dict[Any, Any] = {format_day: short_date, format_moment: short_datetime}
 
 
 class KeysFirst(Paginator):
@@ -96,6 +77,28 @@ class ListedAdmin(admin.ModelAdmin):
     generated: Any = ()
     numbered = ""
     paginator = KeysFirst
+    list_per_page = 50
+    show_full_result_count = False
+    # These name columns of ``list_display``, whose own order stays because ``?o=`` counts in it.
+    list_columns: Any = ()  # those shown, in order; by default all that are not details
+    list_name = ""  # the row's heading and link; by default the first
+    list_details: Any = ()  # the second line, under the name
+    list_phone: Any = ()  # those beside the name on a phone; by default the status
+    list_numbers: Any = ()  # aligned as numbers
+    list_tones: Any = {}  # values of ``state``, with their tone for ``cells.badge()``
+    link_filters: Any = ()  # filters that only links use; they override the default tab
+    sample_field = "is_sample"  # what the column "is_sample" reads
+
+    def row_url(self, row):
+        """Where a row's name leads, if not to its change page."""
+
+    def row_actions(self, request, row):
+        """The ``cells.Link`` entries of a row's menu."""
+        return []
+
+    @admin.display(description=_("sample"))
+    def is_sample(self, row):
+        return attrgetter(self.sample_field.replace("__", "."))(row)
 
     def get_urls(self):
         view = self.admin_site.admin_view
@@ -143,20 +146,10 @@ class ListedAdmin(admin.ModelAdmin):
 
     def get_list_display(self, request):
         """Codes are read from left to right in a Persian list too; an English one shows English names."""
-        names = self._without_unused_sample(request, super().get_list_display(request))
-        return [sample_tag if name == "is_sample" else as_read(self.model, name) for name in names]
+        return [as_read(self.model, name) for name in super().get_list_display(request)]
 
     def get_list_filter(self, request):
-        return self._without_unused_sample(request, super().get_list_filter(request))
-
-    def _without_unused_sample(self, request, names):
-        """A list without sample rows has no "Sample" column or filter. One query for each request."""
-        if "is_sample" not in names:
-            return names
-        known = vars(request).setdefault("models_with_sample", {})
-        if self.model not in known:
-            known[self.model] = self.opts.default_manager.filter(is_sample=True).exists()
-        return [name for name in names if known[self.model] or name != "is_sample"]
+        return [*super().get_list_filter(request), *self.link_filters]
 
     def changelist_view(self, request, extra_context=None):
         if self.is_single and request.method == "GET" and self.has_view_or_change_permission(request):
@@ -169,7 +162,8 @@ class ListedAdmin(admin.ModelAdmin):
 
     def get_list_display_links(self, request, list_display):
         """They name columns that ``get_list_display`` may have replaced."""
-        links = super().get_list_display_links(request, list_display)
+        names = [self.list_name] if self.list_name else self.list_columns or list_display
+        links = super().get_list_display_links(request, names)
         shown = {column.__name__: column for column in list_display if callable(column)}
         return links and [shown.get(link, link) for link in links]
 
@@ -219,11 +213,6 @@ class ListedAdmin(admin.ModelAdmin):
         return queryset.filter(found), False
 
 
-@admin.display(description=_("sample"), ordering="is_sample")
-def sample_tag(row):
-    return format_html('<span class="tag">{}</span>', gettext("Sample")) if row.is_sample else ""
-
-
 def without(fields, name):
     """The lines of a fieldset without one field."""
     lines = [(line,) if isinstance(line, str) else line for line in fields]
@@ -235,13 +224,15 @@ def as_read(model, name):
     write = OWN_ORDER.get(name) if isinstance(name, str) else None
     english = f"{name}_en"
     has_english = get_language() == "en" and english in {field.name for field in model._meta.fields}
-    if not (write or has_english):
+    order = "sort_text" if name == sorted_field(model) else name
+    if not (write or has_english) and order == name:
         return name
-    order = Coalesce(NullIf(english, models.Value("")), name) if has_english else name
+    if has_english:
+        order = Lower(Coalesce(NullIf(english, models.Value("")), name, output_field=models.TextField()))
 
     @admin.display(description=model._meta.get_field(name).verbose_name, ordering=order)
     def shown(row):
-        return write(getattr(row, name)) if write else in_language(getattr(row, name), getattr(row, english))
+        return write(getattr(row, name)) if write else in_language(getattr(row, name), getattr(row, english, ""))
 
     shown.__name__ = name
     return shown
@@ -253,6 +244,7 @@ def column(title, path, write=None, *, order=OF_PATH):
     It is sorted by ``path``, by ``order``, or not at all (None). Where there is nothing stands a dash. An empty path
     is the row itself.
     """
+    write = SHORT_FORMS.get(write, write)
     value_of = attrgetter(path.replace("__", ".")) if path else lambda row: row
 
     @admin.display(description=title, ordering=path or None if order is OF_PATH else order)

@@ -44,6 +44,7 @@ ICONS = {
     "search": "M11 18a7 7 0 100-14 7 7 0 000 14zM16 16l4.5 4.5",
     "settings": "M4 7h9M17 7h3M4 17h3M11 17h9M15 9a2 2 0 100-4 2 2 0 000 4zM9 19a2 2 0 100-4 2 2 0 000 4z",
     "undo": "M9 5L4 10l5 5M4 10h11a4.5 4.5 0 010 9h-3",
+    "up": "M12 19V5M6 11l6-6 6 6",
     "warning": "M12 4l9.5 16h-19zM12 10v4.5M12 17.2v.1",
 }
 CLASSES = {"chevron": "i chev", "external": "i flip", "undo": "i flip"}  # mirrored in right-to-left pages

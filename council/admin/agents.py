@@ -43,6 +43,7 @@ class AgentForm(forms.ModelForm):
 class InstitutionAgentAdmin(CouncilAdmin, admin.ModelAdmin):
     form = AgentForm
     list_display = ["user", "institution", "position", "joined_at", "left_at", "is_sample"]
+    list_details = ["position"]
     list_filter = ["institution", ("left_at", admin.EmptyFieldListFilter)]
     list_select_related = ["user", "institution"]
     search_fields = ["user__full_name", "institution__name"]

@@ -202,6 +202,7 @@ class ProgramYearAdmin(CouncilAdmin, admin.ModelAdmin):
     """A year is approved, started and closed on the page of its plans; here it is only entered."""
 
     list_display = ["shown_year", "shown_ordinal", "state", "start", "end", "approved_on", "is_sample"]
+    list_details = ["shown_ordinal"]
     list_filter = ["state"]
     fields = [
         ("year", "ordinal"),

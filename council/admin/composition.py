@@ -41,6 +41,7 @@ class InstitutionAdmin(CouncilAdmin, admin.ModelAdmin):
     form = InstitutionForm
     readonly_fields = ["shown_logo"]
     list_display = ["name", "short_name", "kind", "is_support_institution", "is_reported", "is_sample"]
+    list_details = ["short_name"]
     list_filter = ["kind", "is_support_institution", "is_reported", "is_sample"]
     search_fields = ["name", "name_en", "short_name", "key"]
     fields = ["key", ("name", "name_en"), "short_name", ("kind", "is_support_institution"), "website"]
@@ -102,6 +103,7 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
     )
     import_help = "calling"
     list_display = ["person", "shown_role", "affiliation", "is_voting", "valid_from", "valid_to", "is_sample"]
+    list_details = ["affiliation"]
     list_filter = [
         choice_filter(pgettext_lazy("of a seat", "held"), "held", HELD),
         ("role", RoleFilter),

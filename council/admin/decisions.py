@@ -6,6 +6,7 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 
 from accounts.replaced_forms import ReplacedFormAdmin, asked_row
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import choice_filter, column, jalali_year_filter
 from core.governance import gettext_lazy as _
 from council.admin import ballots, pages, revoking
@@ -23,14 +24,16 @@ WaitsFilter = choice_filter(_("pending"), "waits", WAITS)
 @admin.register(Decision)
 class DecisionAdmin(ReplacedFormAdmin):
     list_display = ["shown_name", "meeting", "text", "state", "adopted_on", "is_sample"]
+    list_name = "text"
+    list_details = ["meeting"]
+    list_tones = {"adopted": "fine", "proposed": "run", "rejected": "stop", "deferred": "stop", "withdrawn": "stop"}
     list_filter = [
         choice_filter(_("pending"), "waits", WAITS),
         jalali_year_filter("agenda_item__meeting__held_on"),
-        "state",
+        ("state", ChoiceTabs),
         "is_sample",
     ]
     list_select_related = ["agenda_item__meeting__year", "source"]
-    list_per_page = 50
     search_fields = ["number", "text", "text_en"]
     offered, offered_as = staticmethod(newest_adopted), staticmethod(adopted_label)
     fields = ["agenda_item", ("text", "text_en"), ("supersedes", "confidential_until")]

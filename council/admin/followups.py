@@ -7,6 +7,7 @@ from django.contrib import admin, messages
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
 from core.forms.errors import refusal_told
 from council import services
@@ -38,10 +39,14 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
 
     working_days = ("due_on",)
     list_display = ["shown_number", "text", "owner", "due_on", "state", "shown_late", "report"]
+    list_name = "text"
+    list_details = ["owner"]
+    list_phone = ["due_on"]
+    list_tones = {"done": "fine", "cancelled": "stop"}
     list_display_links = ["shown_number", "text"]
     list_filter = [
         DueFilter,
-        "state",
+        ("state", ChoiceTabs),
         "institution",
         jalali_year_filter("meeting__held_on"),
     ]

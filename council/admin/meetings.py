@@ -8,6 +8,7 @@ from django.urls import path, reverse
 from django.utils.translation import gettext_lazy as _
 
 from accounts.replaced_forms import ReplacedFormAdmin
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
 from core.db.pagination import how_many
 from council import services
@@ -70,9 +71,11 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     form = MeetingForm
     working_days = ("held_on",)
     list_display = ["shown_name", "held_on", "place", "state", "shown_decisions", "is_sample"]
-    list_filter = [jalali_year_filter("held_on"), "state", "is_sample"]
+    list_details = ["place"]
+    list_numbers = ["shown_decisions"]
+    list_tones = {"published": "fine", "draft": "draft", "cancelled": "stop"}
+    list_filter = [jalali_year_filter("held_on"), ("state", ChoiceTabs), "is_sample"]
     list_select_related = ["year"]
-    list_per_page = 30
     search_fields = ["place", "agenda__title"]
     fields = [("held_on", "starts_at", "ends_at"), "place", "place_en", ("number", "call")]
     actions = None
@@ -165,7 +168,6 @@ class AgendaItemAdmin(ReplacedFormAdmin):
     list_display = ["title", "shown_meeting", "shown_order", "kind"]
     list_filter = ["kind", jalali_year_filter("meeting__held_on")]
     list_select_related = ["meeting__year"]
-    list_per_page = 50
     search_fields = ["title", "text"]
     offered, offered_as = staticmethod(newest_held), staticmethod(item_label)
     readonly_fields = ["meeting"]

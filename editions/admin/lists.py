@@ -81,6 +81,8 @@ class ToPublishFilter(WaitsFilter):
 @admin.register(YearEdition)
 class YearEditionAdmin(ReadOnlyAdmin):
     list_display = ["shown_name", "state", "as_of", "frozen_at", "published_at", "shown_hash", "is_sample"]
+    list_details = ["as_of"]
+    list_tones = {"published": "fine", "draft": "draft", "superseded": "stop"}
     list_filter = [ToPublishFilter, "state", "is_sample"]
     list_select_related = ["year"]
     fields = [

@@ -93,6 +93,8 @@ def assess_one(request, pk):
 @admin.register(Assessment)
 class AssessmentAdmin(ReadOnlyAdmin):
     list_display = ["criterion", "shown_day", "score", "by", "note"]
+    list_details = ["note"]
+    list_phone = ["score"]
     list_filter = ["criterion"]
     list_select_related = ["criterion", "by"]
     fields = ["criterion", "shown_day", "score", "note", "by", "at"]
@@ -133,6 +135,7 @@ class CriterionAdmin(ClosingAdmin, FigureAdminMixin, CouncilAdmin):
         | {models.PositiveSmallIntegerField: {"form_class": WholeNumberField, "widget": WholeNumberInput}}
     )
     list_display = ["text", "shown_weight", "must_have", "shown_threshold", "shown_score", "shown_state", "is_sample"]
+    list_details = ["must_have"]
     list_filter = ["must_have", ("confirmed_by", admin.EmptyFieldListFilter)]
     list_select_related = ["confirmed_by"]
     search_fields = ["text", "text_en", "key"]

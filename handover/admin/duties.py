@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_POST, require_safe
 
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import WorkingDaysAdmin, column
 from core.forms.errors import refusal_told
 from council.admin.base import ClosingAdmin, CouncilAdmin
@@ -111,7 +112,9 @@ class NetworkOfficerAdmin(CouncilAdmin, admin.ModelAdmin):
 class DutyAdmin(WorkingDaysAdmin, ClosingAdmin, CouncilAdmin):
     working_days = ("due_on",)
     list_display = ["number", "title", "shown_giver", "receiver", "shown_due", "state", "is_sample"]
-    list_filter = ["state", "receiver"]
+    list_name = "title"
+    list_tones = {"accepted": "fine"}
+    list_filter = [("state", ChoiceTabs), "receiver"]
     list_select_related = ["holder", "holder_seat", "receiver"]
     search_fields = ["title", "title_en"]
     actions = None

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import WorkingDaysAdmin, column, isolated
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
@@ -59,7 +60,7 @@ class WaitsFilter(waiting.WaitsFilter):
     queues = queues.QUEUES
 
 
-class StateFilter(admin.ChoicesFieldListFilter):
+class StateFilter(ChoiceTabs):
     """Only states: what else the address says is no state, and may be a text that the database refuses."""
 
     def queryset(self, request, queryset):
@@ -81,12 +82,12 @@ def weighted_mean():
 @admin.register(Idea)
 class IdeaAdmin(ReadOnlyAdmin, CouncilAdmin):
     list_display = ["shown_title", "state", "shown_submitter", "call", "shown_mean", "shown_time", "is_sample"]
+    list_details = ["shown_submitter", "call"]
+    list_tones = {"converted": "fine", "adopted": "fine", "submitted": "run", "rejected": "stop"}
     list_display_links = None
     list_filter = [WaitsFilter, ("state", StateFilter), ("call", admin.RelatedOnlyFieldListFilter)]
     list_select_related = ["call", "firm"]
     search_fields = ["title", "name", "firm__name"]
-    show_full_result_count = False
-    list_per_page = 50
     own_pages = [
         path("<int:pk>/desk/", desk.idea_desk, name="ideas_idea_desk"),
         path("propose/<int:pk>/", ideas_propose, name="ideas_propose"),

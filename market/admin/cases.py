@@ -14,6 +14,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.pages import read_or_write
 from council.admin.base import CouncilAdmin
@@ -147,10 +148,12 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
         "shown_amount",
         "is_sample",
     ]
-    list_filter = ["state", "winner", "reasons", jalali_year_filter("decided_on")]
+    list_details = ["category", "shown_filer"]
+    list_numbers = ["shown_amount"]
+    list_tones = {"counted": "fine", "submitted": "run", "rejected": "stop"}
+    list_filter = [("state", ChoiceTabs), "winner", "reasons", jalali_year_filter("decided_on")]
     list_select_related = ["category", "buyer", "firm", "institution"]
     search_fields = ["code", "need_number", "buyer_name"]
-    show_full_result_count = False
     own_pages = [path("<int:pk>/correct/", office_case_edit, name="market_case_correct")]
 
     def get_queryset(self, request):

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.models import ActionPlan, IndicatorReading
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.autocomplete import NewestOrFound
 from core.admin.pages import REFUSED, for_who_may
@@ -236,11 +237,21 @@ class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAd
     """Its state is written by services only, so a save touches the columns that were changed, and no other."""
 
     list_display = ["shown_number", "shown_title", "kind", "section", "severity", "state", "identified_on", "is_sample"]
+    list_name = "shown_title"
+    list_details = ["kind", "section"]
+    list_tones = {"closed": "fine", "identified": "run", "rejected": "stop"}
     list_display_links = ["shown_number", "shown_title"]
-    list_filter = [WaitsFilter, "kind", "state", "section", "severity", "origin", jalali_year_filter("identified_on")]
+    list_filter = [
+        WaitsFilter,
+        "kind",
+        ("state", ChoiceTabs),
+        "section",
+        "severity",
+        "origin",
+        jalali_year_filter("identified_on"),
+    ]
     list_select_related = ["section"]
     search_fields = ["title", "title_en", "text", "source_text"]
-    show_full_result_count = False
     actions = None
     fieldsets = [
         (None, {"fields": [("kind", "severity"), "section", ("title", "title_en"), ("text", "text_en")]}),

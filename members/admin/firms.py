@@ -5,10 +5,13 @@ from django.db.models import Q
 from django.http import Http404
 from django.urls import path
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from core.admin.admin import column
+from core.admin.cells import first_and_count
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
+from members.admin.firm_list import CityFilter, FirmList, MemberTabs, SectorFilter, TypeFilter, contact_cell, size_name
 from members.exchange.admin import ExportFirmsMixin
 from members.matching import match_key
 from members.models import Firm
@@ -16,6 +19,7 @@ from members.reviewing import colleagues, views
 from members.services.duplicates import spellings
 from members.staff import merge_views
 from members.staff import views as member
+from members.staff.status import status_badge
 from persian.cities import city_name
 from persian.contacts import mobile_of
 from persian.identifiers import canonical_code
@@ -25,11 +29,17 @@ from persian.text import normalise
 
 @admin.register(Firm)
 class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmin):
-    list_display = ["name", "state", "shown_city", "size", "shown_since", "shown_until", "tracking_code"]
-    list_filter = ["state", "sections", "size", "legal_kind", "city"]
+    list_display = [
+        "name", "status", "shown_city", "shown_size", "joined", "shown_until", "tracking_code", "sector", "contact",
+        "is_sample",
+    ]  # fmt: skip
+    list_columns = ["name", "status", "sector", "contact", "joined"]
+    list_details = ["shown_city", "shown_size"]
+    list_numbers = ["joined"]
+    list_filter = [MemberTabs, ("sections", SectorFilter), ("city", CityFilter), "size", ("legal_kind", TypeFilter)]
+    link_filters = ["state"]
     search_fields = ["name"]
-    search_help_text = _("Name (any spelling), mobile number, tracking code, national ID or licence number")
-    show_full_result_count = False
+    search_help_text = _("Name, mobile, ID or tracking code")
     readonly_fields = ["state", "tracking_code", "shown_applied", "shown_since", "shown_until", "shown_founded"]
     fieldsets = [
         (
@@ -62,6 +72,9 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
 
+    def get_changelist(self, request, **kwargs):
+        return FirmList
+
     def add_view(self, request, form_url="", extra_context=None):
         return member.member_add(request)
 
@@ -84,6 +97,11 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
             found |= Q(name_en__icontains=term)
         return queryset.filter(found), False
 
+    status = column(_("status"), "", status_badge, order="state")
+    sector = column(_("sector"), "sections", lambda sectors: first_and_count(list(sectors.all())), order=None)
+    contact = column(pgettext_lazy("members", "Contact"), "", contact_cell)
+    joined = column(pgettext_lazy("members", "Joined"), "active_since", format_day)
+    shown_size = column(_("size"), "", size_name, order="size")
     shown_applied = column(_("applied at"), "applied_at", format_moment, order=None)
     shown_city = column(_("city"), "city", city_name)
     shown_since = column(_("member since"), "active_since", format_day)

@@ -15,6 +15,8 @@ from persian.numbers import number
 @admin.register(Capability)
 class CapabilityAdmin(CouncilAdmin, admin.ModelAdmin):
     list_display = ["name", "name_en", "parent", "section", "shown_order"]
+    list_details = ["parent"]
+    list_phone = ["section"]
     list_filter = [("parent", admin.RelatedOnlyFieldListFilter), "section"]
     list_select_related = ["parent", "section"]
     search_fields = ["name", "name_en", "key"]
@@ -70,6 +72,7 @@ class NetworkAdmin(CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
     """Which firms the picker finds is what the firms' own page of the desk shows to this person."""
 
     list_display = ["name", "kind", "legal_form", "founded_on", "dissolved_on", "part_of", "is_sample"]
+    list_details = ["legal_form"]
     list_filter = ["kind", "legal_form", "is_sample"]
     list_select_related = ["part_of"]
     search_fields = ["name", "name_en", "key"]

@@ -87,11 +87,3 @@ class ExportFirmsMixin:
         if ending not in ENDINGS:
             raise Http404
         return sending.send_list(request, FIRMS, request.GET.urlencode(), ending)
-
-    def changelist_view(self, request, extra_context=None):
-        extra = {
-            "may_import": request.user.has_perm("members.import_firm"),
-            "may_export": request.user.has_perm("members.export_firm"),
-            "filters": request.GET.urlencode(),
-        }
-        return super().changelist_view(request, extra | (extra_context or {}))

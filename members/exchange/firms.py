@@ -34,7 +34,7 @@ def open_firms(user, query):
 def shown_firms(user, query):
     """What the page would show to this person. Raises ValidationError for filters that it does not know."""
     request = HttpRequest()
-    request.method, request.user, request.GET = "GET", user, QueryDict(query)
+    request.method, request.user, request.GET = "GET", user, QueryDict(f"tab=all&{query}")  # a later tab wins
     try:
         return admin.site.get_model_admin(Firm).get_changelist_instance(request).get_queryset(request)
     except (IncorrectLookupParameters, SuspiciousOperation, MessageFailure) as error:

@@ -9,6 +9,7 @@ from django.utils.timezone import localdate
 from accounts.models import User
 from members.models import Firm, FirmReview, JointAction
 from members.services.membership import left_day
+from members.services.directory import is_stale
 from members.staff import registry
 from members.staff.actions import ACTIONS, EDIT, MERGE, is_own
 from members.staff.registry import Action, Entry, Figure, Kind
@@ -32,9 +33,7 @@ STANDING: dict[str, list[tuple[str, Any]]] = {
 
 def directory_figure(firm: Firm, _user: Any) -> Figure:
     if hasattr(firm, "entry"):
-        until = format_day(firm.confirmed_until) if firm.confirmed_until else ""
-        note = _("Details confirmed until %(day)s") % {"day": until} if until else ""
-        return Figure(_("Public directory"), _("Listed"), note=note)
+        return Figure(_("Public directory"), _("Listed"))
     if not firm.is_listed:
         why = _("No consent has been given")
     else:
@@ -54,11 +53,14 @@ def menu_of(firm: Firm, user: User) -> list[Action]:
         return found
     for name, action in ACTIONS.items():
         if user.has_perm(action.permission) and action.is_possible(firm):
-            found.append(Action(action.title, reverse("admin:members_firm_action", args=[firm.pk, name])))
+            url = reverse("admin:members_firm_action", args=[firm.pk, name])
+            is_next = name == "confirm" and is_stale(firm)
+            found.append(Action(action.title, url, "check" if is_next else "", is_next, action.is_dangerous))
     if user.has_perms([EDIT, MERGE]):
         found.append(Action(_("Merge with another record"), reverse("admin:members_firm_merge", args=[firm.pk])))
     for act, label in STANDING.get(firm.state, ()) if user.has_perm("members.suspend_firm") else ():
-        found.append(Action(label, reverse("admin:members_firm_standing", args=[firm.pk, act])))
+        url = reverse("admin:members_firm_standing", args=[firm.pk, act])
+        found.append(Action(label, url, is_destructive=act in ("suspend", "leave")))
     return found
 
 

@@ -31,6 +31,7 @@ class Action:
     url: str
     icon: str = ""
     is_default: bool = False
+    is_destructive: bool = False
 
 
 @dataclass(frozen=True)

@@ -1,5 +1,6 @@
 """A member's page in the admin, adding a member, and entering its survey answers."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.contrib import messages
@@ -27,6 +28,7 @@ from persian.digits import localised
 from persian.jalali import format_day, year_of
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, released
+from members.staff.status import status_badge
 from post.outcome import Outcome
 from spreadsheets.export.spreadsheets import csv_response
 
@@ -36,12 +38,6 @@ TABS = {
     "documents": (gettext_lazy("Documents"), "members.review_firm", tabs.documents),
     "surveys": (gettext_lazy("Annual surveys"), "members.view_firmreturn", tabs.surveys),
     "history": (gettext_lazy("History"), "members.view_firm", tabs.history),
-}
-TONES: dict[str, str] = {
-    State.ACTIVE: "ok",
-    State.APPLIED: "run",
-    State.MORE_INFORMATION: "run",
-    State.SUSPENDED: "risk",
 }
 frame = framed(Firm)
 
@@ -97,11 +93,10 @@ def show(request: Any, firm: Firm, *, may_edit: bool, form: EditMemberForm | Non
         request,
         title=str(firm),
         firm=firm,
-        tone=TONES.get(firm.state, "stop"),
+        status=status_badge(firm),
         other_name=firm.name_en if str(firm) == firm.name else firm.name,
         since=year_of(firm.active_since) if firm.active_since and firm.state in Firm.MEMBER_STATES else None,
-        buttons=[action for action in actions if action.icon],
-        more_actions=[action for action in actions if not action.icon],
+        **header_actions(actions),
         figures=registry.figures.of(firm, request.user),
         member_tabs=[(key, found[0]) for key, found in allowed.items()],
         tab=tab,
@@ -111,6 +106,18 @@ def show(request: Any, firm: Firm, *, may_edit: bool, form: EditMemberForm | Non
         **allowed[tab][2](request, firm),
     )
     return render(request, "admin/members/member/page.html", context, status=REFUSED if form else 200)
+
+
+def header_actions(actions: list[registry.Action]) -> dict[str, list[registry.Action]]:
+    """One filled button (the last to ask for it) and at most two plain ones. The rest go in the menu."""
+    filled = [action for action in actions if action.icon and action.is_default][-1:]
+    plain = [action for action in actions if action.icon and action not in filled][:2]
+    rest = [action for action in actions if action not in filled + plain]
+    return {
+        "buttons": [*(replace(action, is_default=False) for action in plain), *filled],
+        "more_actions": [action for action in rest if not action.is_destructive],
+        "destructive_actions": [action for action in rest if action.is_destructive],
+    }
 
 
 @released()

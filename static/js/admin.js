@@ -1,4 +1,4 @@
-/* The admin frame: menus that close, lists that fit the screen, and the sidebar's badges. Pages work without it. */
+/* The admin frame: menus that close, and the sidebar's badges. Pages work without it. */
 "use strict";
 (() => {
   const BADGES = "admin-badges";
@@ -15,23 +15,6 @@
     target.closest?.("details.menu[open]")?.querySelector("summary").focus();
     closeMenus(null);
   });
-
-  const table = document.querySelector("#result_list:not(.cards)");
-  if (table) {
-    const labels = [...table.tHead.rows[0].cells].map(cell => cell.textContent.trim());
-    for (const row of table.tBodies[0].rows) {
-      for (const cell of row.cells) {
-        if (labels[cell.cellIndex]) cell.dataset.label = labels[cell.cellIndex];
-      }
-    }
-    const fit = () => {
-      table.classList.remove("stacked");
-      table.classList.toggle("stacked", table.offsetWidth > table.parentElement.clientWidth + 1);
-    };
-    fit();
-    document.fonts.ready.then(fit);
-    window.addEventListener("resize", fit);
-  }
 
   // Counting what is pending takes dozens of queries, so pages do not wait for it and the tab remembers the result.
   const sidebar = document.querySelector("#nav-sidebar");

@@ -97,9 +97,9 @@ def columns_seen_from(model):
 
 def test_codes_and_telephones_of_a_list_keep_their_order(client, staff):
     send_later(channel="sms", to="+989161234567", subject="", body="متن", key="sms-1", kind=ALERT)
-    firm(tracking_code="8887-CSXE-2RWB")
+    firm(contact_email="1st@firm.example")
     client.force_login(staff)
 
-    assert ">\u20668887-CSXE-2RWB\u2069<" in client.get("/admin/members/firm/").text
+    assert ">\u20661st@firm.example\u2069<" in client.get("/admin/members/firm/").text
     assert ">۰۹۱۶۱۲۳۴۵۶۷<" in client.get("/admin/post/message/").text
     assert client.get("/admin/members/firm/?o=7").status_code == 200

@@ -236,4 +236,4 @@ def test_the_english_member_list_translates_cities(client, staff):
     build_firms.firm(city="اهواز")
     client.force_login(staff)
 
-    assert '<td class="field-shown_city">Ahvaz</td>' in client.get("/en/admin/members/firm/").text
+    assert "<bdi>Ahvaz</bdi>" in client.get("/en/admin/members/firm/").text

@@ -9,6 +9,8 @@ from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
+from core.admin.cells import Link
+from core.admin.tabs import ChoiceTabs
 from core import modules
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
 from core.db.numbering import insert_with_unique
@@ -66,12 +68,12 @@ class CourseAdmin(
     inlines = [SessionInline]
     working_days = ("day", "closes_on")
     list_display = ["shown_title", "state", "shown_day", "shown_places", "shown_waiting", "provider", "is_sample"]
+    list_details = ["provider"]
+    list_tones = {"draft": "draft", "closed": "fine", "cancelled": "stop"}
     list_display_links = None
-    list_filter = ["state", "kind", "provider", jalali_year_filter("starts_on"), WaitsFilter]
+    list_filter = [("state", ChoiceTabs), "kind", "provider", jalali_year_filter("starts_on"), WaitsFilter]
     list_select_related = ["provider"]
-    list_per_page = 30
     search_fields = ["title", "title_en", "teacher", "city"]
-    show_full_result_count = False
     actions = None
     formfield_overrides = CouncilAdmin.formfield_overrides | {
         models.PositiveIntegerField: {"form_class": WholeNumberField, "widget": WholeNumberInput},
@@ -135,10 +137,10 @@ class CourseAdmin(
         waiting = how_many(Enrolment.objects.filter(course=OuterRef("pk"), state=Enrolment.State.WAITING))
         return super().get_queryset(request).annotate(waiting=waiting)
 
-    def get_list_display(self, request):
-        """Who issues certificates finds them beside each course that has ended."""
-        shown = super().get_list_display(request)
-        return [*shown, "shown_certificates"] if request.user.has_perm("trainings.issue_certificate") else shown
+    def row_actions(self, request, row):
+        if row.state != State.CLOSED or not request.user.has_perm("trainings.issue_certificate"):
+            return []
+        return [Link(_("Certificates"), reverse("admin:trainings_course_certificates", args=[row.pk]))]
 
     def get_form(self, request, obj=None, change=False, **kwargs):
         """Institutions and plans are made at their own pages, not from here."""
@@ -230,13 +232,6 @@ class CourseAdmin(
     @admin.display(description=_("places taken"), ordering="taken")
     def shown_places(self, course):
         return _("%(taken)s of %(seats)s") % {"taken": localised(course.taken), "seats": localised(course.seats)}
-
-    @admin.display(description=_("certificates"))
-    def shown_certificates(self, course):
-        if course.state != State.CLOSED:
-            return "—"
-        address = reverse("admin:trainings_course_certificates", args=[course.pk])
-        return format_html('<a href="{}">{}</a>', address, _("Open"))
 
     shown_waiting = column(_("waiting"), "waiting", localised)
 

@@ -6,6 +6,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column
 from filing.admin import ReadOnlyAdmin
 from persian.digits import localised
@@ -19,11 +20,12 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
     """Shows no applicants: only the poster may see them."""
 
     list_display = ["shown_number", "shown_title", "kind", "shown_poster", "state", "shown_day", "is_sample"]
+    list_name = "shown_title"
+    list_details = ["shown_poster"]
     list_display_links = ["shown_number"]
-    list_filter = ["state", "kind"]
+    list_filter = [("state", ChoiceTabs), "kind"]
     list_select_related = ["firm", "institution"]
     search_fields = ["title", "title_en", "firm__name", "institution__name"]
-    show_full_result_count = False
     exclude = ["row_version", "told_up_to", "told_at", "asked_at", "revised_at", "is_paused"]
 
     shown_number = column(_("number"), "number", localised)

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.forms import PseudonymiseForm
 from accounts.personal_data import erasure_notices
+from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column, isolated
 from core.admin.pages import REFUSED, for_who_may
 from core.db.pagination import how_many
@@ -69,10 +70,10 @@ class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
     """To read only: places are given and taken at the course's desk."""
 
     list_display = ["shown_name", "course", "firm", "shown_state", "door", "enrolled_at"]
-    list_filter = ["state", "door", "course__kind"]
+    list_details = ["course"]
+    list_filter = [("state", ChoiceTabs), "door", "course__kind"]
     list_select_related = ["learner", "course", "firm"]
     search_fields = ["learner__full_name", "learner__email", "learner__mobile", "course__title", "course__title_en"]
-    show_full_result_count = False
     fields = [
         "shown_learner",
         "shown_course",
@@ -152,7 +153,6 @@ class LearnerAdmin(SeenAdmin, admin.ModelAdmin):
     list_filter = ["wants_letters", "language", "is_sample"]
     list_select_related = ["added_by_firm"]
     search_fields = ["full_name", "email", "mobile"]
-    show_full_result_count = False
     fields = ["full_name", ("email", "mobile"), ("user", "added_by_firm"), ("language", "wants_letters"), "created_at"]
     readonly_fields = ["email", "mobile", "user", "added_by_firm", "created_at"]
     inlines = [LearnerEnrolments]

@@ -107,6 +107,8 @@ class CertificateAdmin(ReadOnlyAdmin, CouncilAdmin, admin.ModelAdmin):
     """To find one by its code or course. What stands in it is shown by the page that everybody checks it on."""
 
     list_display = ["code", "course", "issued_at", "revoked_at", "page"]
+    list_details = ["course"]
+    list_phone = ["page"]
     list_select_related = ["enrolment__course"]
     search_fields = ["code", "enrolment__course__title"]
     fields = ["code", "course", "issued_at", "issued_by", "sha256", "revoked_at", "revoked_because", "revoked_by"]

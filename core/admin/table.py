@@ -1,0 +1,123 @@
+"""Lays out a changelist's columns as two-line rows, following the ``list_…`` options of ``ListedAdmin``."""
+
+import datetime as dt
+import re
+from collections.abc import Iterator
+from operator import attrgetter
+from typing import Any
+
+from django.contrib.admin.templatetags.admin_list import result_headers
+from django.contrib.admin.templatetags.admin_urls import add_preserved_filters
+from django.contrib.admin.utils import display_for_field, display_for_value, lookup_field
+from django.core.exceptions import ObjectDoesNotExist
+from django.db.models import Model
+from django.http import HttpRequest
+from django.utils.html import conditional_escape, format_html, format_html_join
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from core.admin import cells
+from persian.numbers import DASH
+
+CHECKBOX = "action_checkbox"
+SHORT = 20  # characters
+TAGS = re.compile(r"<[^>]+>")
+STATUS_COLUMNS = ("state", "status", "shown_state", "shown_verdict")
+
+
+def column_name(column: Any) -> str:
+    return column if isinstance(column, str) else column.__name__
+
+
+def wrapping(html: str) -> str:
+    """A class that keeps a date or short name on one line, or lets an overlong word break."""
+    text = TAGS.sub(" ", html).strip()
+    if len(text) <= SHORT:
+        return "short "
+    return "long " if max(map(len, text.split())) > SHORT else ""
+
+
+class Table:
+    def __init__(self, changelist: Any, request: HttpRequest) -> None:
+        self.changelist = changelist
+        self.admin = admin = changelist.model_admin
+        self.columns = {column_name(column): column for column in changelist.list_display}
+        self.headers: dict[str, Any] = dict(zip(self.columns, result_headers(changelist), strict=True))
+        self.details = [name for name in admin.list_details if name in self.columns]
+        available = [name for name in self.columns if name not in (CHECKBOX, "is_sample", *self.details)]
+        shown = [name for name in admin.list_columns or available if name in available]
+        self.name = admin.list_name or shown[0]
+        others = [name for name in shown if name != self.name]
+        self.on_phone = admin.list_phone or ([name for name in others if name in STATUS_COLUMNS] or others)[:1]
+        self.shown = [CHECKBOX, *shown] if CHECKBOX in self.columns else shown
+        links = changelist.list_display_links
+        self.linked = set() if links is None else {self.name, *map(column_name, links)}
+        self.menus = [
+            sorted(admin.row_actions(request, row), key=attrgetter("is_destructive")) for row in changelist.result_list
+        ]
+        self.has_menus = any(self.menus)
+
+    def head(self) -> list[dict[str, Any]]:
+        return [self.headers[name] | {"classes": self.classes("column", name)} for name in self.shown]
+
+    def rows(self) -> Iterator[dict[str, Any]]:
+        for row, menu in zip(self.changelist.result_list, self.menus, strict=True):
+            html = format_html_join("", "{}", ((self.cell(row, name),) for name in self.shown))
+            yield {"object": row, "cells": html, "menu": menu}
+
+    def classes(self, prefix: str, name: str) -> str:
+        if name == CHECKBOX:
+            return "action-checkbox"
+        marks = ["num"] if name in self.admin.list_numbers else []
+        if name != self.name:
+            marks.append("beside" if name in self.on_phone else "wide-only")
+        return " ".join([*marks, f"{prefix}-{name}"])
+
+    def cell(self, row: Model, name: str) -> str:
+        value = self.value(row, name)
+        if isinstance(value, bool):
+            value = cells.fine(_("Yes")) if value else format_html('<span class="quiet">{}</span>', _("No"))
+        html: str = conditional_escape(value or DASH)
+        if name in self.linked and "<a " not in html:
+            html = self.link(row, html)
+        if name != self.name:
+            return format_html('<td class="{}{}">{}</td>', wrapping(html), self.classes("field", name), html)
+        html = cells.two_lines(html, *self.second_line(row))
+        return format_html('<th scope="row" class="{}">{}</th>', self.classes("field", name), html)
+
+    def second_line(self, row: Model) -> Iterator[Any]:
+        """A flag is written as its heading. A date or number follows its heading, as it says nothing alone."""
+        for name in self.details:
+            value, heading = self.value(row, name), capfirst(self.headers[name]["text"])
+            if isinstance(value, bool):
+                yield heading if value else ""
+            elif value != DASH:
+                yield format_html("{}: {}", heading, value) if value[:1].isdigit() else value
+        if self.changelist.is_mixed and self.value(row, "is_sample"):
+            yield _("Sample")
+
+    def value(self, row: Model, name: str) -> Any:
+        """A column's text, or a bool for a flag."""
+        try:
+            field, _attribute, value = lookup_field(self.columns[name], row, self.admin)
+        except ObjectDoesNotExist:
+            return ""
+        if isinstance(value, bool):
+            return value
+        if isinstance(value, dt.date):
+            return cells.short_datetime(value) if isinstance(value, dt.datetime) else cells.short_date(value)
+        if field is None or field.is_relation:
+            return display_for_value(value, "")
+        text = display_for_field(value, field, "", avoid_link=name in self.linked)
+        if name == "state" and value in self.admin.list_tones:
+            return cells.badge(text, self.admin.list_tones[value])
+        return capfirst(str(text)) if field.choices else text
+
+    def link(self, row: Model, html: str) -> str:
+        changelist = self.changelist
+        context = {"preserved_filters": changelist.preserved_filters, "opts": changelist.opts}
+        url = self.admin.row_url(row) or add_preserved_filters(context, changelist.url_for_result(row))
+        if changelist.is_popup:
+            key = row.serializable_value(changelist.to_field or changelist.pk_attname)
+            return format_html('<a href="{}" data-popup-opener="{}">{}</a>', url, key, html)
+        return format_html('<a href="{}">{}</a>', url, html)

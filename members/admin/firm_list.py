@@ -1,0 +1,104 @@
+"""The members list: its tabs, filters, status and summary."""
+
+from collections.abc import Iterator
+from functools import cached_property
+from typing import Any
+
+from django.contrib import admin
+from django.db.models import Case, Count, Q, When
+from django.http import HttpRequest
+from django.utils.text import capfirst
+from django.utils.translation import gettext, ngettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from core.admin import cells
+from core.admin.changelist import DeclaredList
+from core.admin.tabs import tab_filter
+from members.models import Firm
+from persian.cities import city_name
+from persian.direction import contact
+from persian.jalali import today
+from persian.numbers import number
+from persian.text import sort_key
+
+State = Firm.State
+MemberTabs = tab_filter(
+    "tab",
+    {
+        "current": (pgettext_lazy("members", "Current"), Q(state__in=Firm.MEMBER_STATES)),
+        "applicants": (pgettext_lazy("members", "Applicants"), Q(state__in=[State.APPLIED, State.MORE_INFORMATION])),
+        "former": (pgettext_lazy("members", "Former"), Q(state=State.LEFT)),
+        "rejected": (pgettext_lazy("members", "Rejected"), Q(state=State.REJECTED)),
+    },
+    default="current",
+)
+
+
+class SectorFilter(admin.RelatedFieldListFilter):
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.title, self.empty_value_display = _("sector"), _("No sector")
+
+
+class TypeFilter(admin.ChoicesFieldListFilter):
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.title = _("type")
+
+
+class CityFilter(admin.AllValuesFieldListFilter):
+    """Names and sorts the cities in the reader's language."""
+
+    def choices(self, changelist: Any) -> Iterator[Any]:
+        everything, *cities = super().choices(changelist)
+        yield everything
+        named = [{**city, "display": city_name(str(city["display"]))} for city in cities if city["display"]]
+        yield from sorted(named, key=lambda city: sort_key(city["display"]))
+
+
+class FirmList(DeclaredList):
+    def get_results(self, request: HttpRequest) -> None:
+        super().get_results(request)
+        self.result_list: Any = self.result_list.prefetch_related("sections")
+
+    def get_ordering(self, request: HttpRequest, queryset: Any) -> list[Any]:
+        """Ties are in alphabetical order."""
+        *ordering, unique = super().get_ordering(request, queryset)
+        return [*ordering, self.get_ordering_field(self.list_display[0]), unique]
+
+    def get_ordering_field(self, field_name: Any) -> Any:
+        """Status sorts what needs attention first."""
+        if field_name != "status":
+            return super().get_ordering_field(field_name)
+        first = [Q(state=state) for state in (State.APPLIED, State.MORE_INFORMATION, State.SUSPENDED)]
+        last = [Q(state=state) for state in (State.ACTIVE, State.LEFT, State.REJECTED, State.DRAFT)]
+        ranked = [*first, Q(state=State.ACTIVE, confirmed_until__lt=today()), *last]
+        return Case(*(When(condition, then=rank) for rank, condition in enumerate(ranked)))
+
+    @property
+    def export_query(self) -> str:
+        """Names the tab, because an export without one covers all firms."""
+        return self.get_query_string({"tab": self.selected_tab.key if self.selected_tab else "all"})
+
+    @cached_property
+    def summary(self) -> str:
+        current = self.root_queryset.filter(state__in=Firm.MEMBER_STATES)
+        counts = current.aggregate(members=Count("pk"), cities=Count("city", distinct=True, filter=~Q(city="")))
+        if not counts["cities"]:
+            return ""
+        members = ngettext("%(number)s member", "%(number)s members", counts["members"])
+        cities = ngettext("%(number)s city", "%(number)s cities", counts["cities"])
+        return gettext("%(members)s in %(cities)s") % {
+            "members": members % {"number": number(counts["members"])},
+            "cities": cities % {"number": number(counts["cities"])},
+        }
+
+
+def size_name(firm: Firm) -> str:
+    """“Micro”, without the label's headcount."""
+    return capfirst(firm.get_size_display().partition(":")[0])
+
+
+def contact_cell(firm: Firm) -> str:
+    address = contact(firm.contact_phone or firm.contact_email)
+    return cells.two_lines(firm.contact_person, address) if firm.contact_person else address
