@@ -5,8 +5,8 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin.filters import program_year_filter
 from actionplans.models import Baseline, BaselineActivity, BaselineTarget, MonthLock, Verification
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column
+from core.admin.tabs import ChoiceTabs
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from persian.digits import localised
 from persian.jalali import format_day, month_of_year

@@ -6,8 +6,8 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 
 from accounts.replaced_forms import ReplacedFormAdmin, asked_row
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import choice_filter, column, jalali_year_filter
+from core.admin.tabs import ChoiceTabs
 from core.governance import gettext_lazy as _
 from council.admin import ballots, pages, revoking
 from council.forms import adopted_label, newest_adopted

@@ -7,8 +7,8 @@ from django.contrib import admin, messages
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
+from core.admin.tabs import ChoiceTabs
 from core.forms.errors import refusal_told
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin

@@ -8,8 +8,8 @@ from django.urls import path, reverse
 from django.utils.translation import gettext_lazy as _
 
 from accounts.replaced_forms import ReplacedFormAdmin
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
+from core.admin.tabs import ChoiceTabs
 from core.db.pagination import how_many
 from council import services
 from council.admin import files, meeting_dates, moving, papers, revoking, second_call

@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_POST, require_safe
 
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import WorkingDaysAdmin, column
+from core.admin.tabs import ChoiceTabs
 from core.forms.errors import refusal_told
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from filing.services import record_change

@@ -13,9 +13,9 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import WorkingDaysAdmin, column, isolated
 from core.admin.pages import REFUSED, for_who_may
+from core.admin.tabs import ChoiceTabs
 from core.forms.errors import refusal_in
 from core.governance import gettext as _
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin

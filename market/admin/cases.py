@@ -14,9 +14,9 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.pages import read_or_write
+from core.admin.tabs import ChoiceTabs
 from council.admin.base import CouncilAdmin
 from council.forms import WholeNumberField
 from council.models import Institution

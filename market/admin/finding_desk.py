@@ -13,10 +13,10 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.models import ActionPlan, IndicatorReading
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.autocomplete import NewestOrFound
 from core.admin.pages import REFUSED, for_who_may
+from core.admin.tabs import ChoiceTabs
 from core.db.periods import in_force
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin
 from council.forms import item_label, newest_held

@@ -8,8 +8,8 @@ from django.utils.timezone import localdate
 
 from accounts.models import User
 from members.models import Firm, FirmReview, JointAction
-from members.services.membership import left_day
 from members.services.directory import is_stale
+from members.services.membership import left_day
 from members.staff import registry
 from members.staff.actions import ACTIONS, EDIT, MERGE, is_own
 from members.staff.registry import Action, Entry, Figure, Kind

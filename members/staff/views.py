@@ -24,11 +24,11 @@ from members.staff import registry, tabs
 from members.staff.actions import ACTIONS, EDIT, is_own
 from members.staff.forms import AddMemberForm, EditMemberForm, StaffSurveyForm
 from members.staff.overview import menu_of
+from members.staff.status import status_badge
 from persian.digits import localised
 from persian.jalali import format_day, year_of
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, released
-from members.staff.status import status_badge
 from post.outcome import Outcome
 from spreadsheets.export.spreadsheets import csv_response
 

@@ -9,10 +9,10 @@ from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
-from core.admin.cells import Link
-from core.admin.tabs import ChoiceTabs
 from core import modules
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
+from core.admin.cells import Link
+from core.admin.tabs import ChoiceTabs
 from core.db.numbering import insert_with_unique
 from core.db.pagination import how_many
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin

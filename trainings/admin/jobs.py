@@ -6,8 +6,8 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column
+from core.admin.tabs import ChoiceTabs
 from filing.admin import ReadOnlyAdmin
 from persian.digits import localised
 from persian.jalali import format_day

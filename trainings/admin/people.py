@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy
 
 from accounts.forms import PseudonymiseForm
 from accounts.personal_data import erasure_notices
-from core.admin.tabs import ChoiceTabs
 from core.admin.admin import column, isolated
 from core.admin.pages import REFUSED, for_who_may
+from core.admin.tabs import ChoiceTabs
 from core.db.pagination import how_many
 from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
