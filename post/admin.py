@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
 from core.admin.admin import ListedAdmin, choice_filter, column
+from core.admin.tabs import ChoiceTabs
 from persian.digits import localised
 from persian.direction import contact
 from persian.jalali import format_day, format_moment
@@ -56,7 +57,10 @@ class MessageAdmin(ListedAdmin):
     """No column is sorted, filtered or searched by what it hides."""
 
     list_display = ["shown_created", "shown_kind", "state", "channel", "shown_to", "shown_subject", "attempts"]
-    list_filter = [UndeliveredFilter, "state", "channel", KindFilter]
+    list_columns = ["shown_kind", "state", "shown_to", "attempts", "shown_created"]
+    list_details = ["channel", "shown_subject"]
+    list_tones = {"sent": "fine", "failed": "late", "dropped": "stop"}
+    list_filter = [UndeliveredFilter, ("state", ChoiceTabs), "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
     search_help_text = _("Private messages are excluded from search.")
     actions = ["send_again", "close", "cancel"]
@@ -162,6 +166,8 @@ class SetAsideAdmin(ListedAdmin):
     """What the clock could not do. A row goes by itself once its work was done."""
 
     list_display = ["shown_job", "shown_row", "shown_problem", "tries", "since", "next_try_at"]
+    list_details = ["shown_row", "shown_problem"]
+    list_phone = ["next_try_at"]
     list_display_links = None
     actions = ["try_now"]
     never = ("add", "change", "delete")

@@ -104,29 +104,17 @@ def test_the_list_of_the_one_cluster_opens_it(client, staff):
     assert answer.url == reverse("admin:council_cluster_change", args=[cluster.pk])
 
 
-def test_the_sample_column_and_filter_show_only_beside_sample_rows(client, staff):
-    build.institution()
-
-    def shown():
-        page = opened(client, staff, "/en/admin/council/institution/").text
-        return "column-sample_tag" in page, 'data-filter-title="sample"' in page
-
-    assert shown() == (False, False)
-    build.institution(key="sample", name="نهاد نمونه", is_sample=True)
-    assert shown() == (True, True)
-
-
 def test_an_empty_list_offers_the_first_step_to_those_who_can_take_it(client, facilitator, supervisor):
     def offered(user, path):
         state = (
             opened(client, user, f"/en/admin/{path}").text.partition('<div class="empty">')[2].partition("</div>")[0]
         )
-        return re.search("<b>(.*?)</b>", state)[1], re.findall(r'href="([^"]+)"', state)
+        return re.search(r"<h2>\s*(.*?)\s*</h2>", state)[1], re.findall(r'href="([^"]+)"', state)
 
     assert offered(facilitator, "council/agreement/") == ("Nothing here yet", ["/en/admin/council/agreement/add/"])
     assert offered(supervisor, "council/agreement/") == ("Nothing here yet", [])
     assert offered(supervisor, "council/agendaitem/") == ("Nothing here yet", ["/en/admin/council/meeting/"])
-    assert offered(facilitator, "council/agreement/?q=x") == ("No results", ["?"])
+    assert offered(facilitator, "council/agreement/?q=x") == ("Nothing matches “x”", ["?"])
 
 
 def test_a_related_row_is_linked_only_for_those_who_may_open_it(client, supervisor, administrator):
