@@ -16,6 +16,7 @@ from council.panels import decision_filters
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from persian.jalali import today
+from persian.ordering import by_name
 from persian.text import search_key
 from persian.trigrams import narrowed
 
@@ -41,7 +42,7 @@ class DecisionFilterForm(forms.Form):
         institutions = Institution.objects.visible_to(user).only("key", "name", "name_en")
         self.fields["year"].choices = every + [(str(year), localised(year)) for year in years]
         self.fields["kind"].choices = [*every, *kinds, (PLAIN, _("general resolution"))]
-        self.fields["institution"].choices = every + [(row.key, str(row)) for row in institutions]
+        self.fields["institution"].choices = every + [(row.key, str(row)) for row in sorted(institutions, key=by_name)]
         for one in decision_filters.lists.values():
             self.fields[one.name] = forms.ChoiceField(
                 label=one.label, required=False, choices=every + one.choices(user)

@@ -20,6 +20,7 @@ from council.models import (
 )
 from council.panels import institution_panels
 from persian.jalali import today
+from persian.ordering import by_name
 
 ON_A_PAGE = 20  # views and meetings of an institution
 
@@ -61,7 +62,7 @@ def institution_list(request):
     )
     context = {
         "room": "council",
-        "institutions": list(institutions.order_by("kind", "sort_text", "pk")),
+        "institutions": sorted(institutions, key=lambda row: (row.kind, by_name(row), row.pk)),
         "statements": cooperation(),
     }
     return render(request, "council/institution_list.html", context)

@@ -12,6 +12,7 @@ from council.panels import Panels
 from members.models import Firm
 
 desk_panels = Panels()
+profile_panels = Panels()  # cards on a firm's public page; the subject is its DirectoryEntry
 
 
 def panel_url(firm: Firm, key: str) -> str:

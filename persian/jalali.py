@@ -233,7 +233,7 @@ def format_day(day, style="long", language=None):
 
     Styles: ``long`` «۳۱ شهریور ۱۴۰۳»; ``full`` with its weekday before it; ``daymonth`` «۳۱ شهریور», for a page that is
     about that Jalali year; ``numeric`` «۱۴۰۳/۰۶/۳۱»; ``iso`` «1403-06-31»: Latin digits for addresses, Jalali in both
-    languages.
+    languages; ``month`` «شهریور ۱۴۰۳».
     """
     if day is None:
         return ""
@@ -246,6 +246,8 @@ def format_day(day, style="long", language=None):
 def _day_text(day, style, is_persian):
     if style == "iso":
         return "{:04d}-{:02d}-{:02d}".format(*to_jalali(day))
+    if style == "month":
+        return _day_text(day, "long", is_persian).partition(" ")[2]
     if style == "full":
         return f"{weekday_name(day.weekday(), 'fa' if is_persian else 'en')} {_day_text(day, 'long', is_persian)}"
     return to_persian(_jalali_text(day, style)) if is_persian else _gregorian_text(day, style)

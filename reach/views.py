@@ -19,7 +19,7 @@ from core.db.pagination import how_many
 from core.forms.errors import refusal_in
 from members.models import Firm
 from notices.models import READ, SEND, Notice
-from persian.cities import city_name
+from persian.cities import canonical_city, city_spellings, stored_cities
 from persian.text import normalise
 from reach import services, sources
 from reach.counts import members_not_reached
@@ -70,8 +70,10 @@ def gathering_page(request: Any, pk: int) -> HttpResponse:
 @permission_required(["reach.view_visit", "members.view_firm"], raise_exception=True)
 def not_reached(request: Any) -> HttpResponse:
     query = normalise(request.GET.get("q", ""), one_line=True)[:LONGEST_SEARCH]
-    cities = Firm.objects.order_by().values_list("city", flat=True).distinct() if query else ()
-    in_city = Q(city__in=[city for city in cities if query.casefold() in f"{city}\n{city_name(city)}".casefold()])
+    cities = stored_cities(Firm.objects.all()) if query else []
+    wanted = {query.casefold(), canonical_city(query)}
+    names = {city: "\n".join(city_spellings(city)).casefold() for city in cities}
+    in_city = Q(city__in=[city for city in cities if any(text in names[city] for text in wanted)])
     firms = Firm.objects.filter(Q(name__icontains=query) | Q(name_en__icontains=query) | in_city)
     page = Paginator(members_not_reached(request.user, firms), PER_PAGE).get_page(request.GET.get("page"))
     shown = Firm.objects.in_bulk([pk for pk, _day in page])

@@ -12,6 +12,7 @@ from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Sec
 from market.models import Need
 from members.models import Firm
 from persian.jalali import today
+from persian.ordering import by_name
 from reports.courses_kept import KEPT, Reach
 from reports.reading import YearRows, read_decisions
 from reports.sections import SHOWN, Part, first_of
@@ -83,4 +84,4 @@ def read_partners() -> list[Institution]:
     seated = Exists(Seat.objects.in_force(today()).filter(institution=OuterRef("pk")))
     rows = Institution.objects.annotate(is_host=Exists(Cluster.objects.filter(host_institution=OuterRef("pk"))))
     rows = rows.filter(Q(is_host=True) | Q(is_support_institution=True) | seated)
-    return list(rows.order_by("-is_host", "sort_text", "pk")[:PARTNERS_SHOWN])
+    return sorted(rows, key=lambda row: (not row.is_host, by_name(row)))[:PARTNERS_SHOWN]

@@ -34,7 +34,7 @@ def firm_words(words: list[str]) -> list[str]:
 
 def search_firms(asked: Asked) -> Found:
     """As the directory, without the counts behind its filters, which cost more than the rest. Up to four queries."""
-    rows = list(holding(asked.words, "search_text").order_by().values_list("name_key", "search_order", "pk")[: CAP + 1])
+    rows = list(holding(asked.words, "search_text").order_by().values_list("name_key", asked.order, "pk")[: CAP + 1])
     if len(rows) > CAP:
         return search_many(asked)
     return page_of_ranked(sorted((rank_of(name, asked), order, pk) for name, order, pk in rows), asked, None)
@@ -51,6 +51,6 @@ def firms_with_some(words: list[str], least: int) -> Found:
     told = [word_in(word, "search_text") for word in words]
     held = sum((Case(When(one, then=1), default=0, output_field=IntegerField()) for one in told), Value(0))
     rows = DirectoryEntry.objects.filter(reduce(or_, told)).annotate(held=held).filter(held__gte=min(least, len(words)))
-    rows = rows.annotate(how_many=Window(Count("pk"))).order_by("-held", "search_order", "pk")
+    rows = rows.annotate(how_many=Window(Count("pk"))).order_by("-held", Asked(key=" ".join(words)).order, "pk")
     entries = list(rows[:PER_PAGE])
     return Found(entries, entries[0].how_many if entries else 0, None)

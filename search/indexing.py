@@ -15,7 +15,7 @@ from persian.text import search_key
 from post.tasks.failed_jobs import do_each, do_together
 from search.models import Kind, SearchEntry
 from search.pages import refresh_pages
-from search.rows import code_of, keys_of, titles_of
+from search.rows import code_of, keys_of, more_of, titles_of
 from search.sources import MOVING, SOURCES
 
 BATCH = 500
@@ -64,6 +64,8 @@ def save_entries(changed):
 def digest_of(data, kind=None):
     if kind == Kind.MEETING:  # its title comes from the catalogue, so rewording it must renew the entry
         data = [data, *titles_of(kind, data)]
+    if kind in (Kind.COURSE, Kind.JOB, Kind.NEED):  # their city is indexed in both scripts
+        data = [data, *more_of(data)]
     return hashlib.sha256(json.dumps(data, sort_keys=True, ensure_ascii=False).encode()).hexdigest()
 
 

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import override
 
 from council.models.cluster import in_language
+from persian.cities import city_spellings
 from persian.digits import localised
 from persian.direction import reference
 from persian.text import search_key
@@ -93,6 +94,8 @@ def more_of(data):
         more = data[name]
         if isinstance(more, str):
             more = json.loads(more)
+        if isinstance(more, dict) and more.get("city"):
+            more = more | {"city": BETWEEN.join(city_spellings(more["city"]))}
         found += more.values() if isinstance(more, dict) else more or ()
     return [part for text in found for part in (text or "").split(BETWEEN) if part]
 

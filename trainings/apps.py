@@ -17,13 +17,14 @@ class TrainingsConfig(AppConfig):
         from members import personal_records
         from members.desk import export as firm_export
         from members.exchange import lists
-        from members.panels import desk_panels
+        from members.panels import desk_panels, profile_panels
         from members.start import firms_on_start
         from trainings import merging, queues, start
         from trainings.admin import export
         from trainings.asking.panels import feedback_panel
         from trainings.firm_desk.views import firm_panel
         from trainings.jobs import panels as jobs_panels
+        from trainings.jobs.public import firm_vacancies
         from trainings.models import Enrolment
         from trainings.personal_records import producer_records
         from trainings.public.views import course_panels, institution_courses
@@ -49,6 +50,7 @@ class TrainingsConfig(AppConfig):
         access.register("files of applications", jobs_panels.application_files)
         personal_data.register("applications", applications.erase_person)
         desk_panels.register(25, jobs_panels.firm_panel)
+        profile_panels.register(10, firm_vacancies)
         firm_export.register("jobs", jobs_panels.in_export)
         waiting.register_own_pages(15, jobs_panels.own_pages)
         firms_on_start.register(30, jobs_panels.firm_parts)

@@ -8,12 +8,15 @@ from urllib.parse import quote_plus
 from django.db.models import BigIntegerField, CharField, F, Value
 from django.http import Http404
 from django.urls import reverse
+from django.utils.translation import get_language
 
 from council.models import Section
 from council.models.cluster import in_language
 from members.directory.searching import FILTERS, Asked
 from members.models import Capability, Firm
+from persian.cities import canonical_city
 from persian.digits import to_latin
+from persian.ordering import by_name
 from persian.text import normalise, search_key
 
 LONGEST_TEXT = 100
@@ -32,7 +35,6 @@ class Label:
 
     @cached_property
     def section_page(self):
-        """Twenty firms of a list name the same few sections."""
         return reverse("reports:section_detail", args=[self.key])
 
 
@@ -51,7 +53,10 @@ def read_labels():
     )
     rows = sections.values_list(*columns).union(capabilities.values_list(*columns), all=True)
     labels = {"section": {}, "capability": {}}
-    for kind, pk, key, up, place, _sorted, name, name_en in rows.order_by("place", "sorted", "pk"):
+    rows = list(rows.order_by("place", "sorted", "pk"))
+    if get_language() == "en":
+        rows.sort(key=lambda row: (row[4], by_name(in_language(*row[-2:]))))
+    for kind, pk, key, up, place, _sorted, name, name_en in rows:
         labels[kind][pk] = Label(pk, key or str(place), in_language(name, name_en), up)
     return labels
 
@@ -63,7 +68,7 @@ def asked_of(params, labels):
         key=" ".join(search_key(text_of(params)).split()[:MOST_WORDS]),
         section=number_of(params.get("section", ""), labels["section"]),
         capability=number_of(params.get("capability", ""), labels["capability"]),
-        city=normalise(params.get("city", "")[:LONGEST_TEXT], one_line=True),
+        city=canonical_city(normalise(params.get("city", "")[:LONGEST_TEXT], one_line=True)),
         size=one_of(params.get("size", ""), Firm.Size.values),
         place=place,
         back=back,

@@ -47,6 +47,7 @@ def confirm_context(firm, is_used, error):
     entry = entry_of(firm, Capability.objects.in_bulk())
     return detail_context(entry, read_labels(), []) | {
         "firm": firm,
+        "logo": firm.logo_id if firm.logo_id and hasattr(firm, "entry") else None,  # served only while listed
         "is_used": is_used and not is_stale(firm),
         "error": error,
     }

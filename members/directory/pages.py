@@ -9,12 +9,14 @@ from council.documents.addresses import absolute
 from council.documents.linked_data import linked_data
 from council.models.cluster import in_language
 from members.directory.asking import query_of, written
+from members.directory.cards import HEADCOUNTS, fitting_tags, monogram
 from members.exchange.columns import COLUMNS
 from members.models import Firm
 from persian.cities import city_name
+from persian.ordering import ranked_cities
+from persian.pairs import PERSIAN
 
 LONGEST_ABOUT = 180  # signs of a card
-MOST_TAGS = 6
 MOST_CITIES = 12
 SIZES = dict(Firm.Size.choices)
 PLACED = ("city", "size", "about", "about_en", "website")
@@ -31,7 +33,6 @@ def list_context(found, asked, text, labels):
         "total": found.total,
         "is_capped": found.is_capped,
         "is_filtered": bool(asked.key or any(asked.chosen.values())),
-        "has_sample": any(entry.is_sample for entry in found.entries),
         "kept": [(name, value) for name, value in address.kept().items()],
         "active": active(asked, text, labels, address),
         "filters": filters(found, asked, labels, address),
@@ -72,20 +73,27 @@ class Addresses:
 
 def card(entry, labels):
     """One firm of the list."""
+    name, capabilities = in_language(entry.name, entry.name_en), [label.name for label in leaves(entry, labels)]
+    tags = fitting_tags(capabilities)
     return {
-        "name": in_language(entry.name, entry.name_en),
+        "name": name,
         "url": reverse("members:firm_detail", args=[entry.slug]),
-        "facts": [fact for fact in (city_name(entry.city), SIZES.get(entry.size)) if fact],
+        "city": city_name(entry.city),
+        "size": HEADCOUNTS.get(entry.size, ""),
         "about": shortened(in_language(entry.about, entry.about_en)),
-        "is_persian": in_language(entry.about, entry.about_en) == entry.about,
-        "tags": [label.name for label in leaves(entry, labels)][:MOST_TAGS],
-        "sections": sections_of(entry, labels),
-        "website": entry.website,
-        "host": host_of(entry.website),
+        "is_persian": is_persian(entry),
+        "tags": tags,
+        "more_tags": len(capabilities) - len(tags),
+        "monogram": monogram(name, entry.slug),
         "logo": entry.logo_id,
         "is_stale": entry.is_stale,
         "is_sample": entry.is_sample,
     }
+
+
+def is_persian(entry):
+    """Whether the description that the page shows is in Persian."""
+    return in_language(entry.about, entry.about_en) == entry.about and bool(PERSIAN.search(entry.about))
 
 
 def sections_of(entry, labels):
@@ -124,7 +132,7 @@ def active(asked, text, labels, address):
 def name_of(name, value, labels):
     if name in labels:
         return labels[name][value].name
-    return str(SIZES[value]) if name == "size" else city_name(value)
+    return str(HEADCOUNTS[value]) if name == "size" else city_name(value)
 
 
 def filters(found, asked, labels, address):
@@ -136,7 +144,7 @@ def filters(found, asked, labels, address):
         ("size", _("size"), list(SIZES)),
     ]
     return [
-        {"name": name, "title": title, "options": options}
+        {"name": name, "title": title, "options": options, "is_chosen": bool(asked.chosen[name])}
         for name, title, values in groups
         if (options := options_of(name, values, found, asked, labels, address))
     ]
@@ -185,7 +193,7 @@ def depth_of(key, capabilities):
 
 def cities(found, asked):
     """The cities with the most firms, the chosen one among them; where the counts are not known only that one."""
-    most = [city for city, _count in found.counts["city"].most_common(MOST_CITIES)] if found.counts else []
+    most = ranked_cities(found.counts["city"])[:MOST_CITIES] if found.counts else []
     return most if not asked.city or asked.city in most else [*most, asked.city]
 
 
@@ -196,11 +204,17 @@ def detail_context(entry, labels, memberships):
         "entry": entry,
         "name": in_language(entry.name, entry.name_en),
         "about": in_language(entry.about, entry.about_en),
-        "is_persian": in_language(entry.about, entry.about_en) == entry.about,
+        "is_persian": is_persian(entry),
         "host": host_of(entry.website),
-        "size": SIZES.get(entry.size, ""),
+        "logo": entry.logo_id,
+        "logo_url": absolute("filing:image", entry.logo_id) if entry.logo_id else "",
+        "monogram": monogram(in_language(entry.name, entry.name_en), entry.slug),
+        "size": HEADCOUNTS.get(entry.size, ""),
         "sections": sections_of(entry, labels),
-        "capabilities": [(label.name, query("capability", label.key)) for label in leaves(entry, labels)],
+        "capabilities": [
+            (label.name, labels["capability"].get(label.parent), query("capability", label.key))
+            for label in leaves(entry, labels)
+        ],
         "city_url": query("city", entry.city) if entry.city else "",
         "further": further_facts(entry, {*PLACED, "public_phone"}),
         "memberships": memberships,

@@ -13,6 +13,7 @@ from operator import itemgetter
 
 from django.db.models import Q, TextField
 from django.db.models.functions import Cast
+from django.utils.translation import get_language
 
 from compat.aliases import moved_names
 from members.models import DirectoryCell, DirectoryEntry
@@ -21,12 +22,12 @@ from persian.text import sort_key
 from persian.trigrams import looked_up, stands
 
 CAP = 1000
-PER_PAGE = 20
+PER_PAGE = 21
 SHORT = 3  # a word of fewer letters counts where words begin: no index knows less than three, and it is everywhere
 FILTERS = ("section", "capability", "city", "size")
 COLUMNS = {"section": "sections", "capability": "capabilities", "city": "city", "size": "size"}
-KEYS = ("search_order", "pk", "name_key", "sections_text", "capabilities_text", "city", "size")
-PLACES = dict(zip(FILTERS, range(3, len(KEYS)), strict=True))  # of each filter among these
+KEYS = ("pk", "name_key", "sections_text", "capabilities_text", "city", "size")
+PLACES = dict(zip(FILTERS, range(3, len(KEYS) + 1), strict=True))  # in a row of the sort key and these
 LISTS = {"section", "capability"}  # of which a firm has several
 AS_TEXT = {  # read as JSON only where the rows are counted
     "sections_text": Cast("section_keys", TextField()),
@@ -63,6 +64,8 @@ class Asked:
     @property
     def order(self):
         """The column by which the rows of one rank are walked."""
+        if get_language() == "en":
+            return "sort_text_en"
         return "search_order" if self.key else "sort_text"
 
     @cached_property
@@ -153,7 +156,8 @@ def paged(rows, asked, found):
 # With words ------------------------------------------------------------------
 def search_words(asked):
     """Rows that hold all the words: in the name's beginning, in the name, in the rest, and so ranked."""
-    candidates = list(holding(asked.words, "search_text").order_by().annotate(**AS_TEXT).values_list(*KEYS)[: CAP + 1])
+    matches = holding(asked.words, "search_text").order_by().annotate(**AS_TEXT)
+    candidates = list(matches.values_list(asked.order, *KEYS)[: CAP + 1])
     if len(candidates) > CAP:
         return search_many(asked)
     counts = {name: counted(fitting(candidates, asked.chosen | {name: None}), name) for name in FILTERS}

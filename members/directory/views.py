@@ -21,9 +21,11 @@ from council.documents.addresses import absolute
 from council.models.cluster import in_language
 from members.directory.asking import asked_of, read_labels, text_of
 from members.directory.pages import SIZES, detail_context, further_facts, leaves, list_context
-from members.directory.searching import holding, search, under
+from members.directory.searching import Asked, holding, search, under
 from members.models import DirectoryEntry, Firm, Network, NetworkMember
+from members.panels import profile_panels
 from persian.jalali import format_day, today
+from persian.ordering import by_name
 from persian.wording import as_released, gettext, released
 from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe, taken
@@ -88,7 +90,7 @@ RESERVED = {"register", "desk", "networks", "confirm"}  # never a firm, whatever
 @require_safe
 @public_page
 def firm_list(request):
-    """Listed firms that match, twenty a page. Three queries and the frame's one, for ten firms or 100,000.
+    """Listed firms that match, 21 a page. Three queries and the frame's one, for ten firms or 100,000.
 
     Up to two more where more than 1,000 hold the words.
     """
@@ -101,11 +103,12 @@ def firm_list(request):
 @require_safe
 @public_page
 def firm_detail(request, slug):
-    """What a firm lets the public see. Three queries and the frame's one."""
+    """What a firm lets the public see. Four queries and the frame's one."""
     entry = get_object_or_404(DirectoryEntry.objects.exclude(slug__in=RESERVED), slug=slug)
     memberships = NetworkMember.objects.filter(firm=entry.pk, joined_on__lte=today())
     memberships = memberships.select_related("network").order_by("-joined_on", "pk")
     context = detail_context(entry, read_labels(), list(memberships))
+    context["panels"] = profile_panels.of(entry, request.user)
     context["json_ld"] = mark_safe(context["json_ld"])  # noqa: S308  (its signs are escaped as JSON)
     return render(request, "members/firm_detail.html", context)
 
@@ -116,7 +119,7 @@ def firms_csv(request):
     """The rows that the list shows under the same question, all pages of it, in the order of names."""
     labels = read_labels()
     asked = asked_of(request.GET, labels)
-    entries = holding(asked.words, "search_text").filter(**under(asked)).order_by("sort_text", "pk")
+    entries = holding(asked.words, "search_text").filter(**under(asked)).order_by(Asked().order, "pk")
     response = StreamingHttpResponse(firm_lines(entries, labels), content_type="text/csv; charset=utf-8")
     response.headers["Content-Disposition"] = 'attachment; filename="firms.csv"'
     return response
@@ -130,9 +133,9 @@ def network_list(request):
         Network.objects.visible_to(request.user)
         .select_related("part_of")
         .annotate(firms=how_many(current(today()).filter(network=OuterRef("pk"))))
-        .order_by("-kind", "sort_text", "pk")  # the inclusive one first
     )
-    return render(request, "members/network_list.html", {"room": "members", "networks": list(networks)})
+    networks = sorted(networks, key=lambda network: (network.kind != Network.Kind.INCLUSIVE, by_name(network)))
+    return render(request, "members/network_list.html", {"room": "members", "networks": networks})
 
 
 @require_safe
@@ -151,7 +154,7 @@ def network_detail(request, key):
         "members": Shown.of([row for row in members if row["is_current"]]),
         "former": Shown.of([row for row in members if not row["is_current"]]),
         "actions": list(network.actions.all()),
-        "networks": list(network.networks.order_by("sort_text", "pk")),
+        "networks": sorted(network.networks.all(), key=by_name),
     }
     return render(request, "members/network_detail.html", context)
 
@@ -165,7 +168,7 @@ def read_members(network, day):
     """Days of all who have joined; names of those listed in the directory, as it writes them. One query."""
     return list(
         NetworkMember.objects.filter(network=network, joined_on__lte=day)
-        .order_by(F("firm__entry__sort_text").asc(nulls_last=True), "joined_on", "pk")
+        .order_by(F(f"firm__entry__{Asked().order}").asc(nulls_last=True), "joined_on", "pk")
         .values(
             "joined_on",
             last_day=Coalesce("left_on", "network__dissolved_on"),

@@ -40,6 +40,7 @@ class DirectoryEntry(models.Model):
     name_key = models.CharField(max_length=330, default="")
     search_text = models.TextField(default="")
     sort_text = models.CharField(max_length=300, default="")
+    sort_text_en = models.CharField(max_length=300, default="", db_default="")
     # The order of what a search finds: names that begin alike as a search compares them stand side by side in it.
     search_order = models.CharField(max_length=300, default="")
     changed_at = models.DateTimeField(auto_now=True)
@@ -50,6 +51,7 @@ class DirectoryEntry(models.Model):
         ordering = ["sort_text", "pk"]
         indexes = [
             models.Index(fields=["sort_text", "firm"], name="directoryentry_order"),
+            models.Index(fields=["sort_text_en", "firm"], name="directoryentry_order_en"),
             models.Index(fields=["search_order", "firm"], name="directoryentry_search_order"),
             models.Index(fields=["city", "search_order", "firm"], name="directoryentry_search_in_city"),
         ]

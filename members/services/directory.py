@@ -5,13 +5,13 @@ from contextlib import contextmanager
 from itertools import product
 
 from django.db import transaction
-from django.utils.translation import override
 
 from members.models import Capability, DirectoryEntry, Firm
 from members.search_index import make_search_index
 from members.services.counts import add_to_counts, hold_counts, replace_counts
-from persian.cities import city_name
+from persian.cities import canonical_city, city_spellings
 from persian.jalali import today
+from persian.ordering import english_sort_key
 from persian.text import search_key, sort_key
 from persian.trigrams import make_missing
 
@@ -21,7 +21,7 @@ PARTS = ("sections", "capabilities")
 LINKS = [("sections", "section_keys", "section_id"), ("capabilities", "capability_keys", "capability_id")]
 WRITTEN = [
     "slug", "name", "name_en", *Firm.SHOWN_BY, "member_since", "is_stale", "is_sample", "name_key", "search_text",
-    "sort_text", "search_order", "section_keys", "capability_keys", "logo_id",
+    "sort_text", "sort_text_en", "search_order", "section_keys", "capability_keys", "logo_id",
 ]  # fmt: skip
 
 
@@ -107,6 +107,7 @@ def entry_of(firm, capabilities):
         is_sample=firm.is_sample,
         name_key=search_key(f"{firm.name} {firm.name_en}")[:330],
         sort_text=firm.sort_text[:300],
+        sort_text_en=english_sort_key(firm.name_en or firm.name)[:300],
         section_keys=sorted(section.pk for section in sections),
         capability_keys=sorted(capability.pk for capability in able),
     )
@@ -114,8 +115,8 @@ def entry_of(firm, capabilities):
     words = [entry.name, entry.name_en, entry.city, entry.about, entry.about_en]
     words += [text for item in (*sections, *able) for text in (item.name, item.name_en)]
     words += [capability.other_words for capability in able]
-    with override("en"):
-        words.append(city_name(entry.city))
+    words += city_spellings(entry.city)[1:]
+    entry.city = canonical_city(entry.city)
     entry.search_text = search_key(" ".join(word for word in words if word))
     return entry
 

@@ -26,6 +26,7 @@ from opendata.fields import (
     word,
 )
 from opendata.table import NOBODY, Part, Stored, Table
+from persian.cities import in_city
 from persian.wording import as_released
 from trainings.models import Vacancy
 from trainings.models.vacancy import UNNAMED_POSTER
@@ -70,7 +71,13 @@ JOBS = Table(
     ),
     filters=(
         one_of("kind", Vacancy.Kind, gettext_noop("Only vacancies of this type.")),
-        Filter("city", NAME, gettext_noop("Only vacancies in this city."), "تهران", "city"),
+        Filter(
+            "city",
+            NAME,
+            gettext_noop("Only vacancies in this city."),
+            "تهران",
+            lambda city: in_city(Vacancy.objects.all(), city),
+        ),
         Filter(
             "capability",
             SLUG,

@@ -34,6 +34,7 @@ from opendata.fields import (
 )
 from opendata.table import NOBODY, Part, Stored, Table
 from opendata.tables.council import key_of_meeting
+from persian.cities import canonical_city
 from reports.measures import TRAINED
 from trainings.models import Course, Enrolment
 
@@ -108,7 +109,8 @@ FIRMS = Table(
         Filter("capability", SLUG, gettext_noop("Only firms with this capability or one of its subcategories."), "web",
                "capabilities__key"),
         one_of("size", Firm.Size, gettext_noop("Only firms of this size.")),
-        Filter("city", NAME, gettext_noop("Only firms in this city."), "تهران", "city"),
+        Filter("city", NAME, gettext_noop("Only firms in this city."), "تهران",
+               lambda city: Q(city=canonical_city(city))),
     ),
     source=Stored(
         lambda: DirectoryEntry.objects.exclude(slug__in=RESERVED), find=lambda slug: Q(slug=slug), order="slug",

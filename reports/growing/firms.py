@@ -18,13 +18,14 @@ from members.services.growth import grown_anew
 from members.services.snapshots import publish_opening_snapshot
 from persian.codes import random_code
 from persian.identifiers import is_entity_id
+from persian.ordering import english_sort_key
 from persian.text import search_key, sort_key
 from reports.growing.names import mixed
 from reports.growing.pouring import Book, next_key, pour, write_lines
 
 NAMED = ["id", "name", "name_en", "slug", "tracking_code", "national_id", "licence_number", "match_key", "sort_text"]
 NAMED += ["match_key_en"]
-ENTERED = ["firm_id", "name", "name_en", "slug", "name_key", "search_text", "sort_text", "search_order"]
+ENTERED = ["firm_id", "name", "name_en", "slug", "name_key", "search_text", "sort_text", "search_order", "sort_text_en"]
 OWN_SERIAL = 10_000_000  # national IDs of the sample begin with 99, which no register gives out; these are the copies'
 LONGEST_NAME, LONGEST_KEY, LONGEST_ORDER = 160, 330, 300
 
@@ -133,7 +134,8 @@ def pour_entries(copies: list[Copy], known: list[Firm]) -> None:
             key = search_key(f"{one.name} {one.name_en}")[:LONGEST_KEY]
             texts = key, key + like.search_text[len(told) :], sort_key(one.name)[:LONGEST_ORDER]
             named = one.pk, one.name, one.name_en, one.slug
-            yield *named, *texts, sort_key(key)[:LONGEST_ORDER], *(getattr(like, name) for name in rest)
+            orders = sort_key(key)[:LONGEST_ORDER], english_sort_key(one.name_en or one.name)[:LONGEST_ORDER]
+            yield *named, *texts, *orders, *(getattr(like, name) for name in rest)
 
     pour(DirectoryEntry, [*ENTERED, *rest], rows())
     for part, keys, column in LINKS:

@@ -13,6 +13,7 @@ from members.models import DirectoryCell
 from persian.cities import city_name
 from persian.jalali import year_name
 from persian.numbers import number, percent, rial_in_words, with_percent_sign
+from persian.ordering import ranked_cities
 from reports.prices import change
 from reports.results.figures import Results, YearResults
 from reports.results.wording import Card, Chart, moved, share
@@ -96,7 +97,7 @@ def towns() -> dict[str, Any] | None:
     cells = DirectoryCell.objects.filter(section=0, capability=0, size="", count__gt=0)
     counts = dict(cells.values_list("city", "count"))
     listed = counts.pop("", 0)
-    ranked = sorted(((city_name(city), count) for city, count in counts.items()), key=lambda row: (-row[1], row[0]))
+    ranked = [(city_name(city), counts[city]) for city in ranked_cities(counts)]
     if not ranked:
         return None
     rows, (town, most) = ranked[:MOST_TOWNS], ranked[0]

@@ -68,12 +68,13 @@ def test_filters_and_pages_are_links(visit, firms):
     page = visit(script=False).page
     page.goto("/members/")
     page.get_by_role("link", name="صفحه بعد").click()
-    assert page.locator(".firms > li").count() == 2
+    assert page.locator(".firms > li").count() == 1
     page.get_by_role("link", name="صفحه قبل").click()
-    assert page.locator(".firms > li").count() == 20
+    assert page.locator(".firms > li").count() == 21
 
+    page.locator("summary", has_text="شهر").click()
     page.get_by_role("link", name="بندر ماهشهر").click()
-    assert page.locator("#res").inner_text() == "۱۰ بنگاه"
+    assert page.locator("#res").inner_text() == "۱۰ از ۲۲ بنگاه"
 
 
 def test_a_representative_confirms_on_a_phone(look_over, link):

@@ -58,7 +58,7 @@ def test_the_page_and_its_data_for_machines_hold_what_the_firm_shows(client):
         "address": {"@type": "PostalAddress", "addressLocality": "اهواز"},
         "knowsAbout": ["طراحی وب"],
     }
-    assert "۱۳ فروردین ۱۴۰۳" in page  # 2024-04-01
+    assert "عضو خوشه از فروردین ۱۴۰۳" in page  # 2024-04-01
     assert '<bdi class="long" dir="ltr">karun.example</bdi>' in page
     assert '<h1><bdi class="long">Karun Net</bdi></h1>' in page_of(client, firm, "/en")
 
@@ -119,10 +119,10 @@ def test_a_sample_firm_bears_the_mark(client):
     assert 'class="banner sample' in page_of(client, firm)
 
 
-def test_the_page_takes_four_queries(client, django_assert_num_queries):
+def test_the_page_takes_five_queries(client, django_assert_num_queries):
     firm = build_firms.firm(sections=[build_firms.section()], capabilities=[build_firms.capability()])
 
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(5):
         client.get(f"/members/{firm.slug}/")
 
 

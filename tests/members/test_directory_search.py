@@ -145,7 +145,7 @@ def test_the_counts_follow_the_other_filters(client, four):
         "section": {"نرم‌افزار": 2, "سخت‌افزار": 1},
         "capability": {"شبکه": 2},
         "city": {"اهواز": 2, "دزفول": 2},
-        "size": {"خرد: کمتر از ۱۰ نفر": 1, "کوچک: ۱۰ تا ۴۹ نفر": 1},
+        "size": {"کمتر از ۱۰ نفر": 1, "۱۰ تا ۴۹ نفر": 1},
     }
 
 
@@ -163,7 +163,7 @@ def test_what_is_chosen_can_be_taken_away_one_by_one(client, four):
     assert without == {
         "جست‌وجو: «شبکه»": ["دو"],
         "اهواز": ["دو", "سه"],
-        "کوچک: ۱۰ تا ۴۹ نفر": ["دو", "یک"],
+        "۱۰ تا ۴۹ نفر": ["دو", "یک"],
     }
 
 

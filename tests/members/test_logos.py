@@ -25,7 +25,7 @@ def firm(client, firm_a):
 
 
 def logos(path):
-    return [node.attributes["src"] for node in shown(Client().get(path)).one("main").all("img", class_="logo")]
+    return [node.attributes["src"] for node in shown(Client().get(path)).one("main").all("img")]
 
 
 def page(firm, name="desk_logo"):
@@ -37,6 +37,8 @@ def test_a_logo_is_public_only_while_the_firm_is_listed(client, firm):
 
     (url,) = logos("/members/")
     assert logos(f"/members/{firm.slug}/") == [url]
+    preview = shown(Client().get(f"/members/{firm.slug}/")).one("meta", property="og:image")
+    assert preview.attributes["content"] == f"https://portal.example{url}"
     assert Client().get(url).status_code == 200
     client.post(page(firm, "desk_list"), {"consent": "is_listed", "is_on": "no"})
     assert Client().get(url).status_code == 404
@@ -87,6 +89,8 @@ def test_an_institution_s_logo_is_shown_with_the_council(client, staff):
 
     (url,) = logos("/council/")
     assert logos("/council/institutions/") == logos("/council/institutions/uni/") == [url]
+    preview = shown(Client().get(f"/members/{firm.slug}/")).one("meta", property="og:image")
+    assert preview.attributes["content"] == f"https://portal.example{url}"
     assert Client().get(url).status_code == 200
     client.post(change, fields | {"remove_logo": "on"})
     assert logos("/council/") == []
@@ -95,7 +99,10 @@ def test_an_institution_s_logo_is_shown_with_the_council(client, staff):
 def test_a_firm_s_page_leads_with_how_to_reach_it(client, firm):
     head = shown(client.get(f"/members/{firm.slug}/")).one("main").one("header")
 
-    assert [url for _words, url in head.links()] == [f"/members/{firm.slug}/write/", "https://karun.example"]
+    assert [url for _words, url in head.one(id="contact").links()] == [
+        f"/members/{firm.slug}/write/",
+        "https://karun.example",
+    ]
 
 
 def test_the_home_page_and_the_firm_s_other_pages_share_one_menu(client, firm):

@@ -15,13 +15,16 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
+from accounts.current_user import AnyUser
 from core.cache.caching import public_page
 from council.documents.addresses import absolute
 from council.documents.linked_data import linked_data
 from council.public.feeds import ClusterFeed
-from persian.cities import city_name
+from members.models import DirectoryEntry
+from persian.cities import canonical_city, city_name, in_city
 from persian.jalali import format_day
 from persian.numbers import number
+from persian.ordering import ranked_cities
 from persian.text import normalise
 from trainings.models import Vacancy
 
@@ -41,13 +44,23 @@ def newest_vacancies(count: int = 2) -> list[Vacancy]:
     return list(offered()[:count])
 
 
+def firm_vacancies(entry: DirectoryEntry, _user: AnyUser) -> dict[str, Any] | None:
+    """The card of open vacancies on a firm's public page, by deadline. One query."""
+    vacancies = list(Vacancy.objects.offered().filter(firm=entry.pk).order_by("last_day", "number"))
+    return {"template": "trainings/jobs/firm_card.html", "context": {"vacancies": vacancies}} if vacancies else None
+
+
 @require_safe
 @public_page
 def job_list(request: HttpRequest) -> HttpResponse:
-    """Three queries and one for the base template."""
+    """Three queries, one for a chosen city and one for the base template."""
     asked = {name: normalise(request.GET.get(name, "")[:60], one_line=True) for name in FILTERS}
+    asked["city"] = canonical_city(asked["city"])
     chosen = {name: value for name, value in asked.items() if value}
-    page = Paginator(offered().filter(**chosen), PER_PAGE).get_page(request.GET.get("page"))
+    rows = offered().filter(kind=asked["kind"]) if asked["kind"] else offered()
+    if asked["city"]:
+        rows = rows.filter(in_city(rows, asked["city"]))
+    page = Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
     context = {
         "room": "trainings",
         "page": page,
@@ -61,14 +74,14 @@ def job_list(request: HttpRequest) -> HttpResponse:
 def lists(asked: dict[str, str]) -> list[tuple[str, str, list[tuple[str, str, bool]]]]:
     """The filters as (name, label, options), with a count per option. One query."""
     rows = list(Vacancy.objects.offered().order_by().values_list(*FILTERS))
-    kinds, cities = Counter(kind for kind, _city in rows), Counter(city for _kind, city in rows)
+    kinds, cities = Counter(kind for kind, _city in rows), Counter(canonical_city(city) for _kind, city in rows)
     words = {value: capfirst(label) for value, label in Vacancy.Kind.choices}
     labels = {"kind": _("Kind"), "city": _("City")}
     return [
         (name, labels[name], [(one, f"{write(one)} ({number(count)})", one == asked[name]) for one, count in found])
         for name, write, found in (
             ("kind", lambda kind: words[kind], kinds.most_common()),
-            ("city", city_name, cities.most_common()),
+            ("city", city_name, [(city, cities[city]) for city in ranked_cities(cities)]),
         )
     ]
 

@@ -19,11 +19,12 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from council.models import Institution, Section
-from persian.cities import city_name
+from persian.cities import canonical_city, city_name
 from persian.digits import to_latin
 from persian.jalali import month_of_year, to_jalali
 from persian.numbers import number
-from persian.text import normalise, sort_key
+from persian.ordering import by_name, ranked_cities
+from persian.text import normalise
 from trainings.models import Course
 
 FILTERS = ("open", "kind", "provider", "city", "month")
@@ -65,7 +66,7 @@ def asked_of(params):
         kind=kind,
         section=to_latin(params.get("section", "")[:20]),
         provider=normalise(params.get("provider", "")[:LONGEST_CITY], one_line=True),
-        city=normalise(params.get("city", "")[: 4 * LONGEST_CITY], one_line=True)[:LONGEST_CITY],
+        city=canonical_city(normalise(params.get("city", "")[: 4 * LONGEST_CITY], one_line=True)[:LONGEST_CITY]),
         month=month,
     )
 
@@ -78,7 +79,8 @@ def find(asked, courses, day):
     alike, found, counts = defaultdict(list), [], {name: Counter() for name in FILTERS}
     chosen = [(name, value) for name, value in asked.chosen.items() if name in FILTERS]
     for starts_on, pk, is_past, is_open, kind, provider, city in facts_of(courses, day):
-        alike[is_open, kind, provider, city, month_of(starts_on)].append((bool(is_past), not is_open, starts_on, pk))
+        facts = is_open, kind, provider, canonical_city(city), month_of(starts_on)
+        alike[facts].append((bool(is_past), not is_open, starts_on, pk))
     for facts, rows in alike.items():
         values = dict(zip(FILTERS, facts, strict=True))
         missed = [name for name, value in chosen if values[name] != value]
@@ -117,26 +119,19 @@ def read_sections(asked):
 def lists(asked, counts, sections):
     """The lists of the filter form: (name, label, options); an option is (value, words with its count). One query."""
     keys = [*counts["provider"], asked.provider]
-    names = {row.key: str(row) for row in Institution.objects.filter(key__in=keys).order_by("sort_text", "pk")}
+    names = {row.key: str(row) for row in sorted(Institution.objects.filter(key__in=keys), key=by_name)}
     if asked.provider and asked.provider not in names:
         raise Http404
     values = {
         "kind": [(value, capfirst(label)) for value, label in Course.KINDS.choices()],
         "provider": list(names.items()),
-        "city": [
-            (city, city_name(city)) for city in sorted(counts["city"], key=lambda city: rank_of(city, counts["city"]))
-        ],
+        "city": [(city, city_name(city)) for city in ranked_cities(counts["city"])],
         "month": [(month, month_words(month)) for month in sorted(counts["month"], reverse=True)],
     }
     labels = {"kind": _("Kind"), "provider": _("Provider"), "city": _("City"), "month": _("Start month")}
     found = [(name, label, options(values[name], name, asked, counts)) for name, label in labels.items()]
     of_sections = [(str(row.order), str(row), str(row.order) == asked.section) for row in sections]
     return [*found, ("section", _("Sector"), of_sections)] if sections else found
-
-
-def rank_of(city, counts):
-    """Where more is held stands first; cities of one number by the alphabet."""
-    return -counts[city], sort_key(city)
 
 
 def options(values, name, asked, counts):
