@@ -6,6 +6,7 @@ from django.utils.translation import ngettext
 
 from actionplans.standing import word_of
 from core.governance import gettext as _
+from persian.ordering import by_name
 from reports.pages import charts
 from reports.pages.activities import activities, late
 from reports.pages.addresses import Addresses, as_of_form, decision_url, meeting_number, minutes_url, open_graph
@@ -81,7 +82,9 @@ def facts(rows, words):
     found = {
         "lead": words.name(plan.lead.name, plan.lead.name_en) if plan.lead else "",
         "lead_key": plan.lead.key if plan.lead else "",
-        "partners": [{"name": words.name(row.name, row.name_en), "key": row.key} for row in rows.partners],
+        "partners": [
+            {"name": words.name(row.name, row.name_en), "key": row.key} for row in sorted(rows.partners, key=by_name)
+        ],
         "pillar": sentence(str(plan.get_pillar_display())),
         "sections": [
             {

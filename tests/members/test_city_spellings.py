@@ -47,9 +47,10 @@ def test_admin_filter_merges_spellings(client, facilitator, city):
         build_firms.firm(city=typed)
     client.force_login(facilitator)
 
-    changelist = client.get("/en/admin/members/firm/", {"city": city}).context["cl"]
+    response = client.get("/en/admin/members/firm/", {"city": city})
 
-    assert changelist.result_count == 2
+    assert response.context["cl"].result_count == 2
+    assert "3 members in 2 cities" in response.text
 
 
 @either_script

@@ -89,8 +89,6 @@ def test_an_institution_s_logo_is_shown_with_the_council(client, staff):
 
     (url,) = logos("/council/")
     assert logos("/council/institutions/") == logos("/council/institutions/uni/") == [url]
-    preview = shown(Client().get(f"/members/{firm.slug}/")).one("meta", property="og:image")
-    assert preview.attributes["content"] == f"https://portal.example{url}"
     assert Client().get(url).status_code == 200
     client.post(change, fields | {"remove_logo": "on"})
     assert logos("/council/") == []

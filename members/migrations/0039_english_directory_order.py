@@ -10,7 +10,7 @@ def index_again(_apps, editor):
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("members", "0037_surveys_publish_at_closing"),
+        ("members", "0038_contact_label"),
     ]
 
     operations = [
