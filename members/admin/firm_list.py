@@ -1,6 +1,5 @@
 """The members list: its tabs, filters, status and summary."""
 
-from collections.abc import Iterator
 from functools import cached_property
 from typing import Any
 
@@ -15,11 +14,10 @@ from core.admin import cells
 from core.admin.changelist import DeclaredList
 from core.admin.tabs import tab_filter
 from members.models import Firm
-from persian.cities import city_name
+from persian.cities import canonical_city
 from persian.direction import contact
 from persian.jalali import today
 from persian.numbers import number
-from persian.text import sort_key
 
 State = Firm.State
 MemberTabs = tab_filter(
@@ -44,16 +42,6 @@ class TypeFilter(admin.ChoicesFieldListFilter):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.title = _("type")
-
-
-class CityFilter(admin.AllValuesFieldListFilter):
-    """Names and sorts the cities in the reader's language."""
-
-    def choices(self, changelist: Any) -> Iterator[Any]:
-        everything, *cities = super().choices(changelist)
-        yield everything
-        named = [{**city, "display": city_name(str(city["display"]))} for city in cities if city["display"]]
-        yield from sorted(named, key=lambda city: sort_key(city["display"]))
 
 
 class FirmList(DeclaredList):
@@ -83,7 +71,8 @@ class FirmList(DeclaredList):
     @cached_property
     def summary(self) -> str:
         current = self.root_queryset.filter(state__in=Firm.MEMBER_STATES)
-        counts = current.aggregate(members=Count("pk"), cities=Count("city", distinct=True, filter=~Q(city="")))
+        by_city = dict(current.order_by().values_list("city").annotate(Count("pk")))
+        counts = {"members": sum(by_city.values()), "cities": len({canonical_city(city) for city in by_city if city})}
         if not counts["cities"]:
             return ""
         members = ngettext("%(number)s member", "%(number)s members", counts["members"])

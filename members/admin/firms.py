@@ -11,7 +11,8 @@ from core.admin.admin import column
 from core.admin.cells import first_and_count
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
-from members.admin.firm_list import CityFilter, FirmList, MemberTabs, SectorFilter, TypeFilter, contact_cell, size_name
+from members.admin.city_filter import CityFilter
+from members.admin.firm_list import FirmList, MemberTabs, SectorFilter, TypeFilter, contact_cell, size_name
 from members.exchange.admin import ExportFirmsMixin
 from members.matching import match_key
 from members.models import Firm
@@ -36,7 +37,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     list_columns = ["name", "status", "sector", "contact", "joined"]
     list_details = ["shown_city", "shown_size"]
     list_numbers = ["joined"]
-    list_filter = [MemberTabs, ("sections", SectorFilter), ("city", CityFilter), "size", ("legal_kind", TypeFilter)]
+    list_filter = [MemberTabs, ("sections", SectorFilter), CityFilter, "size", ("legal_kind", TypeFilter)]
     link_filters = ["state"]
     search_fields = ["name"]
     search_help_text = _("Name, mobile, ID or tracking code")
