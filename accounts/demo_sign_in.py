@@ -11,21 +11,23 @@ from urllib.parse import urlsplit
 from django.http import HttpRequest
 from django.utils.functional import Promise
 
+from accounts import roles
 from accounts.loading import address
 from accounts.models import User
+from core import modules
 from core.governance import gettext_lazy as _
 from filing.models import StateChange
 
 DEMO_CREATED, DEMO_REMOVED = "demo created", "demo removed"
 PROXY_HEADERS = ("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP")
 ROLES = {
-    "facilitator": (_("Facilitator"), _("Edits plans, reports progress and prepares meetings. Start here.")),
-    "supervisor": (_("Technical supervisor"), _("Verifies reported progress, or returns it.")),
-    "staff": (_("Council staff"), _("Confirms minutes, admits members and closes the year.")),
-    "council": (_("Council member"), _("Answers invitations, comments on proposals and votes.")),
-    "firm": (_("Member firm"), _("Maintains its profile, bids on tenders and answers the annual survey.")),
-    "buyer": (_("Buyer"), _("Publishes tenders and chooses among the bids.")),
-    "admin": (_("Administrator"), _("Manages accounts, roles and backups.")),
+    "facilitator": (roles.WORDS[roles.FACILITATOR], _("Edits plans, reports progress")),
+    "supervisor": (roles.WORDS[roles.SUPERVISOR], _("Verifies reported progress")),
+    "staff": (roles.WORDS[roles.STAFF], _("Admits members, closes the year")),
+    "council": (roles.WORDS[roles.COUNCIL_MEMBER], _("Comments and votes")),
+    "firm": (roles.WORDS[roles.FIRM_REPRESENTATIVE], _("Manages a member’s profile")),
+    "buyer": (_("Buyer"), _("Posts requests, chooses a bid")),
+    "admin": (roles.WORDS[roles.ADMINISTRATOR], _("Manages accounts and backups")),
 }
 started_by_demo = threading.Event()
 
@@ -67,7 +69,7 @@ def demo_record() -> StateChange | None:
 
 
 def is_demo_request(request: HttpRequest) -> bool:
-    """The one guard of the one-click sign-in, the sample details and the page of printed messages."""
+    """The one guard of the one-click sign-in, Try it, the sample details and the page of printed messages."""
     return started_by_demo.is_set() and is_local(request) and demo_record() is not None
 
 
@@ -80,5 +82,5 @@ def offered_accounts(request: HttpRequest) -> list[SampleAccount]:
     return [
         SampleAccount(key, role, description, by_address[address(key)])
         for key, (role, description) in ROLES.items()
-        if address(key) in by_address
+        if address(key) in by_address and (key != "buyer" or modules.is_on("market"))
     ]

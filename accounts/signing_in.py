@@ -2,24 +2,25 @@
 
 from typing import Any
 
-from allauth.account.utils import perform_login
 from allauth.account.views import LoginView
 from allauth.mfa.base.views import AuthenticateView
 from allauth.mfa.models import Authenticator
 from allauth.mfa.utils import is_mfa_enabled
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
-from django.urls import reverse
 
+from accounts.demo_roles import switch_role
 from accounts.demo_sign_in import offered_accounts
 
 
 class SignInView(LoginView):
     """Asks for a password whether or not the address has an account."""
 
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "sample_account" in request.POST:  # before allauth turns away a user who is signed in
+            return switch_role(request, request.POST["sample_account"], request.POST.get("next", ""))
+        return super().dispatch(request, *args, **kwargs)
+
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if "sample_account" in request.POST:
-            return self.sign_in_sample(request.POST["sample_account"])
         if "password" in request.POST:
             return super().post(request, *args, **kwargs)
         form = self.get_form_class()(request=request, initial={"login": request.POST.get("login", "")})
@@ -31,16 +32,6 @@ class SignInView(LoginView):
         if context["sample_accounts"]:  # the focus would scroll the page past them
             context["form"].fields["login"].widget.attrs.pop("autofocus", None)
         return context
-
-    def sign_in_sample(self, key: str) -> HttpResponse:
-        """An account that may not open the admin goes to its own page instead."""
-        user = next((account.user for account in offered_accounts(self.request) if account.key == key), None)
-        if user is None:
-            raise PermissionDenied
-        target = self.get_success_url()
-        if target and not user.is_staff and target.startswith(reverse("admin:index")):
-            target = reverse("accounts:home")
-        return perform_login(self.request, user, redirect_url=target)
 
 
 class SecondFactorView(AuthenticateView):

@@ -14,6 +14,7 @@ from django.views.i18n import JavaScriptCatalog
 
 from core.admin.autocomplete import Offering
 from core.admin.django_words import OF_THE_SCRIPTS
+from core.sample_marks import remove_admin_marks
 from persian.sample_english import translate_sample_page
 
 
@@ -59,6 +60,7 @@ class PortalAdminSite(admin.AdminSite):
         return super().each_context(request) | {"menu": Menu(request)}
 
     def admin_view(self, view, cacheable=False):
+        from accounts.demo_sign_in import is_demo_request  # noqa: PLC0415  (needs the models)
         from cluster_portal.dashboard.checklist import return_to_checklist  # noqa: PLC0415  (needs the models)
 
         inner = super().admin_view(view, cacheable)
@@ -66,7 +68,10 @@ class PortalAdminSite(admin.AdminSite):
         @wraps(inner)
         def answer(request, *args, **kwargs):
             request.GET = without_nul(request.GET)
+            request.hides_sample_marks = is_demo_request(request)
             response = inner(request, *args, **kwargs)
+            if request.hides_sample_marks:
+                remove_admin_marks(response)
             return_to_checklist(request, response)
             translate_sample_page(response)
             return response

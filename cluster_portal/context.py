@@ -11,8 +11,10 @@ from django.urls import NoReverseMatch, reverse, translate_url
 from django.utils.encoding import escape_uri_path
 from django.utils.functional import cached_property
 from django.utils.http import escape_leading_slashes
+from django.utils.text import capfirst
 from django.utils.translation import get_language, override
 
+from accounts.demo_roles import role_choices
 from accounts.demo_sign_in import is_demo_request
 from actionplans.models import ActionPlan
 from cluster_portal import navigation
@@ -32,7 +34,7 @@ class Portal:
     ``other_language`` and ``today`` cost nothing.
     ``cluster`` takes one query: its row with the host institution and the current year, which ``menu`` links to.
     None at all where the view has put a ``frozen_cluster`` on the request: an edition's page reads no live table.
-    Nothing here depends on who is asking, so that public pages can be cached.
+    Only the demo's role menu depends on who is asking, so that public pages can be cached.
     """
 
     def __init__(self, request):
@@ -49,6 +51,15 @@ class Portal:
     def is_local_demo(self):
         """For links and buttons only: a cached page may show one to others, so each view checks again."""
         return is_demo_request(self._request)
+
+    @cached_property
+    def demo_roles(self):
+        return role_choices(self._request)
+
+    @property
+    def demo_role(self):
+        """The current role's name, or the user's if theirs is not one of the demo's accounts."""
+        return next((capfirst(one.role) for one in self.demo_roles.values() if one.is_current), self._request.user)
 
     @property
     def language(self):

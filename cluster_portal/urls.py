@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 from accounts.urls import code_pages
 from cluster_portal.sitemaps import SITEMAPS
 from cluster_portal.theme import theme
+from cluster_portal.try_it import try_it
 from core.cache.caching import public_page
 from ops import health
 from ops.monitoring.views import metrics
@@ -35,6 +36,7 @@ urlpatterns = [
     path("", include("opendata.fixed_urls")),  # the API and whole tables: the same in every language
     *i18n_patterns(
         path("admin/", admin.site.urls),
+        path("demo/", try_it, name="try_it"),
         path("", include("filing.urls")),
         path("", include("accounts.urls")),
         path("accounts/", include(code_pages)),

@@ -99,7 +99,8 @@ def main():
         print("Starting the demo. The first start takes about a minute; Ctrl-C stops it.", flush=True)
         wait_until_served(port, server)
         household.start(sys.executable, str(ROOT / "manage.py"), "worker")
-        print(welcome(address, secret["SAMPLE_PASSWORD"]), flush=True)
+        has_tours = is_ready(port, "/demo/", timeout=60)  # not in a database that the demo did not create
+        print(welcome(address, secret["SAMPLE_PASSWORD"], has_tours=has_tours), flush=True)
         while household.dead() is None and os.getppid() == parent:
             time.sleep(0.5)
         if household.dead() is not None:
@@ -203,21 +204,22 @@ def wait_until_served(port, server):
     raise DemoError("The portal did not start. See its output above.")
 
 
-def is_ready(port: int) -> bool:
+def is_ready(port: int, path: str = "/readyz", timeout: int = 5) -> bool:
     """Connects directly: urllib would send the request to ``http_proxy``."""
     try:
-        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=5)) as client:
-            client.request("GET", "/readyz")
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=timeout)) as client:
+            client.request("GET", path)
             return client.getresponse().status == 200
     except (OSError, http.client.HTTPException):
         return False
 
 
-def welcome(address, password):
+def welcome(address, password, *, has_tours=True):
     lines = [
         "",
         f"  The portal is open:  {address}          in English: {address}/en/",
         f"  Sign in:             {address}/admin/   in English: {address}/en/admin/",
+        *([f"  Try it (start here): {address}/demo/    in English: {address}/en/demo/"] if has_tours else []),
         "",
         f"  In a new demo one click signs in a sample account. Their password is {password}",
         *[f"    {name}@sample.example" for name in ACCOUNTS],

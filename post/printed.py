@@ -6,6 +6,7 @@ The demo creates the file when it starts and deletes it when it stops. Without t
 import datetime as dt
 import json
 import os
+import re
 from collections import deque
 from contextlib import suppress
 from dataclasses import dataclass
@@ -26,6 +27,12 @@ class PrintedMessage:
     to: str
     subject: str
     body: str
+
+    @property
+    def is_persian(self) -> bool:
+        """By most of its letters, links aside: an English message may quote a Persian name."""
+        letters = [letter for letter in re.sub(r"https?://\S+", "", self.body) if letter.isalpha()]
+        return 2 * sum(letter.isascii() for letter in letters) < len(letters)
 
 
 def path() -> Path:

@@ -194,6 +194,7 @@ def test_the_installed_demo_opens_its_pages_and_makes_pdfs_after_an_interrupted_
     proxy = f"http://127.0.0.1:{free_port()}"
     with begun(program, "demo", "--port", str(port), folder=folder, log=log, http_proxy=proxy) as process:
         until(lambda: "The portal is open" in log.read_text(), process, log)
+        assert f"http://localhost:{port}/en/demo/" in log.read_text()
         with closing(sqlite3.connect(folder / "db.sqlite3")) as database:
             (code,) = database.execute("SELECT code FROM trainings_certificate WHERE revoked_at IS NULL").fetchone()
         assert len(set(re.findall(rb"/progress/1404/plans/(\d)/", get(port, "/progress/1404/plans/")))) == 9

@@ -23,7 +23,7 @@ class BannerNode(template.Node):
         with recording() as seen:
             page: str = self.nodelist.render(context)
         is_mixed = seen == {True, False}
-        if with_sample and not is_mixed:
+        if (with_sample and not is_mixed) or getattr(context.get("portal"), "is_local_demo", False):
             page = without_marks(page)
         with context.push(with_sample=with_sample, is_mixed=is_mixed):
             banner = template.Engine.get_default().get_template("includes/banner.html").render(context)

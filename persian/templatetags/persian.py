@@ -81,6 +81,13 @@ def jyear(value):
 
 
 @register.filter
+def paired_year(value):
+    """A Jalali year with the name that English public pages give it: «۱۴۰۳», “1403 (2024/25)”."""
+    number, name = jyear(value), year_name(value)
+    return number if number == name else f"{number} ({name})"
+
+
+@register.filter
 def titled_year(value):
     """The same in a title, which says in English what the year spans: “1403 (March 2024 – March 2025)”."""
     return _titled_year(int(value))

@@ -3,6 +3,7 @@
 import threading
 
 import pytest
+from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from django.contrib.auth import get_user
 from django.test import Client
 
@@ -18,11 +19,12 @@ from post import printed
 from post.channels import PrintedSms
 from post.delivery import deliver_due
 from tests import build
+from tests.forms import submit_form
 from tests.members import build_firms, registering
-from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/accounts/login/"
+TRY_IT = "/en/demo/"
 MESSAGES, REGISTER = "/en/accounts/demo-messages/", "/en/members/register/"
 
 
@@ -48,6 +50,8 @@ def demo(client):
 
 def assert_no_demo(client, **request):
     assert_not_offered(client, **request)
+    assert client.post(PAGE, {"sample_account": "visitor"}, **request).status_code == 403
+    assert client.get(TRY_IT, **request).status_code == 404
     assert client.get(MESSAGES, **request).status_code == 404
     assert client.post(REGISTER, {"go": "sample"}, **request).status_code == 403
     page = client.get(REGISTER, **request).text
@@ -204,9 +208,91 @@ def test_a_draft_is_not_filled_in_outside_the_demo(client):
     assert client.post(step, {"go": "sample", "seen": "-"}).status_code == 403
 
 
-def test_switching_role_signs_out_and_offers_the_sample_accounts(client, demo):
-    client.post(PAGE, {"sample_account": "facilitator"})
+@pytest.mark.parametrize(
+    ("role", "page", "expected"),
+    [
+        ("Facilitator", "/en/admin/members/firm/?q=a", "/en/admin/members/firm/?q=a"),
+        ("Facilitator", "/en/admin/accounts/user/add/", "/en/admin/"),
+        ("Firm representative", "/en/admin/help/", "/en/accounts/"),
+        ("Visitor", "/en/admin/help/", "/en/"),
+    ],
+)
+def test_switching_keeps_permitted_page(client, demo, role, page, expected):
+    build.cluster()
+    client.force_login(User.objects.create_superuser("owner@example.org", full_name="Owner"))
 
-    page = client.post("/en/admin/logout/", form_with(client.get("/en/admin/"), "next"), follow=True)
+    landed = submit_form(client, page, button=role)
 
-    assert ('value="supervisor"' in page.text, get_user(client).is_authenticated) == (True, False)
+    assert landed.url == expected
+    assert f"<b>{role}</b></span></span>" in client.get(TRY_IT).text
+
+
+@pytest.mark.parametrize(
+    "target", ["/en/missing/", "//[", "//elsewhere.example/en/admin/help/", "/en/accounts/logout/"]
+)
+def test_unusable_target_is_ignored(client, demo, target):
+    assert client.post(PAGE, {"sample_account": "staff", "next": target}).url == "/en/admin/"
+
+
+def test_switching_needs_csrf_token(demo):
+    client = Client(headers={"Host": "localhost:8000"}, enforce_csrf_checks=True)
+
+    assert client.post(PAGE, {"sample_account": "staff"}).status_code == 403
+
+
+def test_switching_keeps_second_factor(client, demo):
+    TOTP.activate(User.objects.get(email="staff@sample.example"), generate_totp_secret())
+
+    response = client.post(PAGE, {"sample_account": "staff", "next": TRY_IT})
+
+    assert response.url == "/en/accounts/2fa/authenticate/"
+
+
+def test_buyer_needs_market_module(client, demo, monkeypatch):
+    monkeypatch.setattr(demo_sign_in.modules, "is_on", lambda key: key != "market")
+
+    assert_not_offered(client, "buyer")
+
+
+def test_public_page_stays_cacheable(client, demo):
+    build.cluster()
+
+    anonymous = client.get("/en/members/")
+    client.force_login(User.objects.get(email="firm@sample.example"))
+
+    assert TRY_IT in anonymous.text
+    assert "public" in anonymous["Cache-Control"]
+    assert not anonymous.cookies
+    assert client.get("/en/members/").text == anonymous.text
+
+
+@pytest.mark.parametrize("page", ["/en/council/institutions/", "/en/admin/council/institution/"])
+def test_only_demo_drops_sample_labels(client, demo, page):
+    build.cluster()
+    build.institution(is_sample=True)
+    build.institution()
+    client.post(PAGE, {"sample_account": "staff"})
+
+    assert ">Sample<" not in client.get(page).text
+    demo_sign_in.started_by_demo.clear()
+    assert ">Sample<" in client.get(page).text
+
+
+def test_only_sample_recipients_change_language(client, demo):
+    User.objects.create_user("own@example.org", full_name="Own")
+
+    submit_form(client, TRY_IT, button="Facilitator")
+
+    assert set(User.objects.values_list("is_sample", "language")) == {(True, "en"), (False, "fa")}
+
+
+def test_english_page_folds_persian_messages(client, demo, monkeypatch, tmp_path):
+    monkeypatch.setattr(printed, "path", lambda: tmp_path / "printed")
+    printed.start()
+    printed.record(to="a@example.org", body="جلسه فردا است http://localhost/council/meetings/")
+    printed.record(to="b@example.org", body="Dear آرش نمونه‌کار, the meeting is tomorrow.")
+
+    page = client.get(MESSAGES).text
+
+    assert page.count("A message in Persian") == 1
+    assert "Dear Arash" in page

@@ -116,7 +116,7 @@ def test_past_reviews_say_who_verifies(client, facilitator, supervisor):
     for user in (facilitator, supervisor):
         client.force_login(user)
         page = client.get("/en/admin/actionplans/verification/").text
-        assert ("Only the supervisor can verify" in page, "Switch demo role" in page) == (user == facilitator, False)
+        assert ("Only the supervisor can verify" in page, "Switch to" in page) == (user == facilitator, False)
 
 
 def test_a_recent_enrolment_names_its_learner_to_those_who_may_view_it(facilitator):

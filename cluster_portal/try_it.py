@@ -1,0 +1,75 @@
+"""The demo's Try it page. Its tours are chosen from today's data, so that each step can be followed as written."""
+
+import datetime as dt
+from typing import Any
+
+from django.contrib.auth.models import AnonymousUser
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_safe
+
+from accounts.demo_sign_in import is_demo_request
+from actionplans.editing.workspace import first_day, last_day, open_meetings, pending_proposal
+from actionplans.figures import year_progress
+from actionplans.models import ActionPlan, Evidence, PlanProposal
+from council.models import Meeting, ProgramYear
+from persian.jalali import today, year_of
+from reports.pages.addresses import Addresses
+from reports.pages.plan_list import plan_row
+from reports.pages.words import Words
+from reports.reading import is_late
+
+EXAMPLE_DELAY = dt.timedelta(days=30)
+
+
+@never_cache
+@require_safe
+def try_it(request: HttpRequest) -> HttpResponse:
+    if not is_demo_request(request):
+        raise Http404
+    context = {"edit": edit_tour(), "evidence": evidence_tour(), "sample": True, "has_role_menu": True}
+    return render(request, "demo/try_it.html", context)
+
+
+def furthest_behind_first(year: ProgramYear) -> list[Any]:
+    rows = [row for row in year_progress(year, user=AnonymousUser()).plans if row.figures]
+    return sorted(rows, key=lambda row: (not is_late(row.figures), row.figures.gap))
+
+
+def edit_tour() -> dict[str, Any] | None:
+    """The plan furthest behind among those that the council can amend today."""
+    year = ProgramYear.objects.filter(year=year_of(today()), state=ProgramYear.State.RUNNING).first()
+    for row in furthest_behind_first(year) if year else []:
+        plan = row.plan
+        pending = pending_proposal(plan)
+        is_blocked = pending and pending.act != PlanProposal.Act.AMEND
+        if plan.is_in_progress and not is_blocked and first_day(plan) <= today() <= last_day(plan):
+            activity = plan.activities.earliest("finish")
+            later = activity.finish + EXAMPLE_DELAY
+            return {"plan": plan, "activity": activity, "later": later, "meeting": meeting_stage(plan)}
+    return None
+
+
+def meeting_stage(plan: ActionPlan) -> str:
+    """Where the meeting that the plan editor suggests stands: "later", or its state if it is today."""
+    meeting = open_meetings(plan).filter(held_on__gte=today()).first()
+    if meeting is None:
+        return "later" if today() < last_day(plan) else Meeting.State.DRAFT
+    return "later" if today() < meeting.held_on else str(meeting.state)
+
+
+def evidence_tour() -> dict[str, Any] | None:
+    """The plan furthest behind that has verified public evidence. Early in a year, that is one of last year."""
+    evidence = Evidence.objects.visible_to(AnonymousUser()).filter(entry__verifications__percent__isnull=False)
+    plans = set(evidence.values_list("entry__activity__plan", flat=True))
+    for year in ProgramYear.objects.filter(plans__in=plans).distinct().order_by("-year"):
+        for place, row in enumerate(furthest_behind_first(year)):
+            if row.plan.pk in plans and row.figures.has_verification:
+                is_current = year.year == year_of(today())
+                return {
+                    "year": year.year,
+                    "plan": plan_row(row, Addresses(year, None), Words()),
+                    "is_furthest_behind": is_current and place == 0 and is_late(row.figures),
+                }
+    return None
