@@ -273,9 +273,9 @@ def test_only_demo_drops_sample_labels(client, demo, page):
     build.institution()
     client.post(PAGE, {"sample_account": "staff"})
 
-    assert ">Sample<" not in client.get(page).text
+    assert ">Sample</span>" not in client.get(page).text
     demo_sign_in.started_by_demo.clear()
-    assert ">Sample<" in client.get(page).text
+    assert ">Sample</span>" in client.get(page).text
 
 
 def test_only_sample_recipients_change_language(client, demo):

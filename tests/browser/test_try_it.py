@@ -78,9 +78,10 @@ class Tourist(Hand):
 
     def hold_meeting(self, label):
         self.press("meeting", ".messagelist")
-        self.press(label)
         if label == "Hold it today":
-            self.press("Move to today and start")
+            self.tick(f"text={label}")
+            label = "Move to today and start"
+        self.press(label)
         self.press("Mark the rest present")
         self.vote()
 
