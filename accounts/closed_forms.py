@@ -10,6 +10,7 @@ from django.utils.cache import add_never_cache_headers
 from django.utils.functional import Promise
 
 from accounts.kept.forms import LONGEST, OF_THE_PAGE, SECRET
+from core.admin.pages import admin_layout
 
 # Hidden inputs and buttons, which nobody typed.
 TECHNICAL_NAME = re.compile(r"^_|(^|[-_])(key|seen|version|next|action|act|step|once|kept|link|FORMS)$")
@@ -31,6 +32,8 @@ def closed_form(
     ``back`` is the URL of the subject's page. With ``form``, bound or not, each value is shown under its label.
     """
     context = {"reason": reason, "back": back, "typed_form": form}
+    if request.resolver_match and request.resolver_match.app_name == "admin":
+        context |= admin_layout(request)
     response = render(request, "accounts/closed_form.html", context, status=status)
     add_never_cache_headers(response)
     return response

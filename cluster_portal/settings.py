@@ -135,6 +135,7 @@ TEMPLATES = [
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
                 "cluster_portal.context.portal",
+                "cluster_portal.menu.shared_pages.staff_layout",
             ],
             "builtins": [
                 "accounts.templatetags.kept_forms",  # each form says whose page it stands on

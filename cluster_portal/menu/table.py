@@ -158,7 +158,6 @@ MARKET = Group(
         rows(_("Buyer requests"), "market.need", _("Buyers’ requests to the cluster’s members appear here.")),
         rows(_("Bids"), "market.needanswer", _("Members’ bids for buyer requests appear here.")),
         view(_("Buyer applications"), "admin:market_buyer_applications", "council.add_institutionagent"),
-        view(_("Post and manage requests"), "market:need_desk_list", "market.post_need"),
     ),
     Entry(
         rows(_("Outside purchases"), "market.procurementcase", _("Purchases made outside the province appear here.")),

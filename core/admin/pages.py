@@ -6,6 +6,7 @@ from typing import Any
 from django.contrib import admin
 from django.contrib.auth.decorators import permission_required
 from django.db.models import Model
+from django.http import HttpRequest
 from django.views.decorators.http import require_http_methods
 
 REFUSED = 422  # the form is shown again with its input
@@ -21,3 +22,8 @@ def for_who_may(permission: str | Iterable[str]) -> Callable[[View], View]:
 def framed(model: type[Model]) -> Callable[..., dict[str, Any]]:
     """Return ``frame(request, **context)``, which builds the context of an admin page for this model."""
     return lambda request, **context: admin.site.each_context(request) | {"opts": model._meta} | context
+
+
+def admin_layout(request: HttpRequest) -> dict[str, Any]:
+    """The context that shows a child of ``private.html`` in the admin's layout."""
+    return admin.site.each_context(request) | {"staff_layout": "admin/shared_page.html"}

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.template import Context, Engine, Library
 from django.template.defaultfilters import stringfilter
+from django.urls import resolve
 from django.utils.safestring import SafeString
 
 from core import governance, modules
@@ -43,7 +44,11 @@ def typed_reason(context: Context, action: str = "") -> str:
 @register.simple_tag(takes_context=True)
 def breadcrumb(context: Context, *pairs: str) -> SafeString:
     """Takes alternating labels and URLs; the current page's URL is empty."""
-    return drawn(context, "breadcrumb", crumbs=list(zip(pairs[::2], pairs[1::2], strict=True)))
+    crumbs = list(zip(pairs[::2], pairs[1::2], strict=True))
+    if context.get("staff_layout"):  # the admin's own lists replace the crumbs that are not records
+        records = [(label, url) for label, url in crumbs if not url or resolve(url).kwargs]
+        return drawn(context, "admin_breadcrumb", crumbs=records)
+    return drawn(context, "breadcrumb", crumbs=crumbs)
 
 
 @register.simple_block_tag(takes_context=True)

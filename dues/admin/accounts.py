@@ -103,6 +103,10 @@ class AccountPage:
                 messages.info(self.request, _("This has already been done."))
         return form is None or not form.errors
 
+    def is_open(self, receipt: Receipt) -> bool:
+        """Whether it is pending, or somebody else decided it while its form was being filled in."""
+        return receipt.state == Receipt.State.PENDING or self.posted in (f"reject{receipt.pk}", f"split{receipt.pk}")
+
     def receipt_row(self, receipt: Receipt) -> tuple[Receipt, Any, str, str, Payment | None, Any]:
         is_pending = receipt.state == Receipt.State.PENDING
         obstacle = obstacle_to_confirming(self.account, receipt) if is_pending else ""
@@ -127,7 +131,8 @@ class AccountPage:
             "payments": [
                 (one, self.form(f"reverse{one.pk}", is_possible=not one.is_reversed)) for one in self.account.payments
             ],
-            "receipts": [self.receipt_row(one) for one in self.receipts],
+            "pending": [self.receipt_row(one) for one in self.receipts if self.is_open(one)],
+            "receipts": [one for one in self.receipts if not self.is_open(one)],
         }
         status = REFUSED if self.request.method == "POST" else 200
         return render(self.request, "admin/dues/account.html", frame(self.request, **context), status=status)
@@ -160,7 +165,8 @@ def course_list(request: HttpRequest) -> HttpResponse:
     courses = Course.objects.filter(has_money).exclude(state=Course.State.DRAFT).order_by("-starts_on", "-pk")
     learners = Count("enrolments", filter=Q(enrolments__state__in=OWES_COURSE_FEE))
     courses = courses.annotate(learners=learners, received=sum_of(received))
-    return render(request, "admin/dues/courses.html", frame(request, title=_("Course fees"), courses=courses))
+    context = frame(request, title=_("Course fees"), courses=courses, is_sample=all(one.is_sample for one in courses))
+    return render(request, "admin/dues/courses.html", context)
 
 
 @for_who_may(MAY_SEE_COURSE_FEES)

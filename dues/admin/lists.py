@@ -4,6 +4,8 @@ from typing import Any
 
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied
+from django.db.models import Q
+from django.db.models.functions import Coalesce
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import path, reverse
@@ -13,6 +15,8 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.current_user import signed_in_user
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
+from core.admin.cells import badge, fine, short_date, two_lines
+from core.admin.tabs import tab_filter
 from dues import services
 from dues.admin import accounts, pages
 from dues.admin.forms import FeeScheduleForm
@@ -22,25 +26,27 @@ from dues.models import Charge, FeeSchedule, Payment, Receipt
 from dues.services.charges import missing_charges
 from filing.versions import VersionedAdmin
 from members.models import Firm, Network
+from members.name_order import FirmName
 from persian.digits import localised
 from persian.forms import JalaliYearField, RialOrZeroField
-from persian.jalali import format_day, today, year_of
-from persian.numbers import number
+from persian.jalali import today, year_of
+from persian.numbers import DASH, number
 from spreadsheets.importing.admin import ImportingAdmin
 from trainings.fee_change import FeeChangeAdmin
 
 READ_ONLY = ("add", "change", "delete")
 FIRM_SEARCH = ("name", "name_en", "national_id", "licence_number", "contact_phone")
 STATUSES = {
-    "overdue": (_("In arrears"), lambda rows: rows.filter(pk__in=Charge.objects.overdue().values("pk"))),
     "open": (_("Not fully paid"), lambda rows: rows.filter(balance__gt=0)),
+    "overdue": (_("In arrears"), lambda rows: rows.filter(pk__in=Charge.objects.overdue().values("pk"))),
     "settled": (_("Settled"), lambda rows: rows.filter(balance__lte=0)),
 }
 KINDS = {
-    "payment": (_("Payments"), lambda rows: rows.filter(is_waiver=False, amount__gt=0)),
-    "refund": (_("Refunds"), lambda rows: rows.filter(amount__lt=0)),
-    "waiver": (_("Waived"), lambda rows: rows.filter(is_waiver=True)),
+    "payment": (_("Received"), Q(is_waiver=False, amount__gt=0)),
+    "refund": (_("Refunds"), Q(amount__lt=0)),
+    "waiver": (_("Waived"), Q(is_waiver=True)),
 }
+RECEIPT_STATES = {state: (label, Q(state=state)) for state, label in Receipt.State.choices}
 RECORDERS = {"own": (_("Recorded by own representative"), lambda rows: rows.filter(is_self_recorded=True))}
 
 
@@ -56,26 +62,36 @@ class YearFilter(admin.SimpleListFilter):
 
 
 def status_of(charge: Any) -> str:
+    owes = gettext("Owes %(amount)s") % {"amount": number(charge.balance)} if charge.balance > 0 else ""
     if charge.has_pending_receipt:
-        look, word = "run", gettext("Receipt to confirm")
-    elif charge.balance < 0 < charge.paid:
-        look, word = "run", gettext("Refund due")
-    elif charge.balance <= 0:
-        look, word = "done", gettext("Settled")
-    elif charge.due_on < today():
-        look, word = "late", gettext("In arrears")
-    else:
-        look, word = "draft", gettext("Not due yet")
-    note = "" if charge.firm.state == Firm.State.ACTIVE else charge.firm.get_state_display()
-    return format_html('<span class="status {}">{}</span> {}', look, word, note)
+        return two_lines(badge(gettext("Receipt to confirm"), "run"), owes)
+    if charge.balance < 0 < charge.paid:
+        return badge(f"{gettext('Refund due')} {number(min(-charge.balance, charge.paid))}", "risk")
+    if not owes:
+        return fine(gettext("Settled"))
+    return badge(owes, "late") if charge.due_on < today() else two_lines(owes, gettext("Not due yet"))
+
+
+def purpose_of(payment: Payment) -> Any:
+    return payment.subject.schedule if payment.charge_id else payment.subject.course
+
+
+def payment_status(payment: Any) -> str:
+    status = badge(payment.status, "stop" if payment.is_reversed else "fine")
+    return two_lines(status, payment.is_self_recorded and gettext("Recorded by own representative"))
 
 
 @admin.register(Charge)
 class ChargeAdmin(ListedAdmin):
     never = READ_ONLY
     change_list_template = "admin/dues/charge_list.html"
-    list_display = ("member", "year", "fee", "paid", "waived", "balance", "status")
-    list_filter = (YearFilter, choice_filter(_("status"), "status", STATUSES))
+    list_display = ("member", "year", "fee", "paid", "waived", "balance", "status", "membership", "is_sample")
+    list_columns = ("member", "status", "fee", "paid", "waived")
+    list_details = ("year", "membership")
+    list_numbers = ("fee", "paid", "waived")
+    list_filter = (tab_filter("status", STATUSES, default="open"), YearFilter)
+    sample_field = "schedule__is_sample"
+    ordering = ("-schedule__year", FirmName("firm"), "pk")
     search_fields = tuple(f"firm__{name}" for name in FIRM_SEARCH)
     own_pages = [
         path("add-charges/", pages.add_charges, name="dues_add_charges"),
@@ -86,20 +102,23 @@ class ChargeAdmin(ListedAdmin):
         path("enrolments/<int:pk>/", accounts.enrolment_page, name="dues_enrolment"),
     ]
 
-    member = column(_("member"), "firm", isolated, order="firm__sort_text")
-    year = column(_("year"), "schedule__year", localised)
+    member = column(_("member"), "firm", isolated, order=FirmName("firm"))
+    year = column(_("year"), "schedule", str, order="schedule__year")
     fee = column(_("fee (rials)"), "fee", number)
     paid = column(_("paid (rials)"), "paid", number)
-    waived = column(_("waived (rials)"), "waived", number)
+    waived = column(_("waived (rials)"), "waived", lambda amount: number(amount) if amount else DASH)
     balance = column(_("balance (rials)"), "balance", number)
-    status = column(_("status"), "", status_of)
+    status = column(_("status"), "", status_of, order="balance")
+    membership = column("", "firm", lambda firm: "" if firm.state == Firm.State.ACTIVE else firm.get_state_display())
 
     def get_queryset(self, request: HttpRequest) -> Any:
         return Charge.objects.visible_to(request.user).with_balance().select_related("schedule", "firm")
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         begun = (year for year in year_totals() if year.schedule.starts_on <= today())
-        return super().changelist_view(request, {"totals": next(begun, None)} | (extra_context or {}))
+        totals = next(begun, None)
+        needs_fee = totals is None or totals.schedule.ends_on < today()
+        return super().changelist_view(request, {"totals": totals, "needs_fee": needs_fee} | (extra_context or {}))
 
     def change_view(self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
         response: HttpResponse = accounts.charge_page(request, object_id)
@@ -124,21 +143,33 @@ class OpensAccount(ListedAdmin):
 
 @admin.register(Receipt)
 class ReceiptAdmin(OpensAccount):
-    list_display = ("dues", "rials", "day", "reference", "state")
-    list_filter = ("state",)
+    list_display = ("dues", "rials", "day", "reference", "state", "year", "is_sample")
+    list_columns = ("dues", "state", "reference", "rials", "day")
+    list_details = ("year",)
+    list_numbers = ("rials", "day")
+    list_phone = ("rials",)
+    list_tones = {"pending": "run", "confirmed": "fine", "rejected": "late"}
+    list_filter = (tab_filter("state__exact", RECEIPT_STATES, default=Receipt.State.PENDING),)
+    sample_field = "charge__schedule__is_sample"
     search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
     list_select_related = ("charge__firm", "charge__schedule")
 
-    dues = column(_("dues"), "charge", isolated, order="charge__firm__sort_text")
+    dues = column(_("member"), "charge__firm", isolated, order=FirmName("charge__firm"))
+    year = column(_("year"), "charge__schedule", str)
     rials = column(_("amount (rials)"), "amount", number)
-    day = column(_("paid on"), "paid_on", format_day)
+    day = column(_("paid on"), "paid_on", short_date)
 
 
 @admin.register(Payment)
 class PaymentAdmin(ImportingAdmin, OpensAccount):
-    list_display = ("paid_for", "rials", "day", "reference", "status")
-    list_filter = (choice_filter(_("type"), "kind", KINDS), choice_filter(_("recorded by"), "recorded", RECORDERS))
+    list_display = ("paid_for", "rials", "day", "reference", "status", "payer", "is_sample")
+    list_columns = ("payer", "status", "reference", "rials", "day")
+    list_details = ("paid_for",)
+    list_numbers = ("rials", "day")
+    list_phone = ("status", "rials")
+    list_filter = (tab_filter("kind", KINDS), choice_filter(_("recorded by"), "recorded", RECORDERS))
     search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
+    sample_field: Any = Coalesce("charge__schedule__is_sample", "enrolment__course__is_sample")
     change_list_template = "admin/dues/payment_list.html"
     import_permission = accounts.MAY_RECORD
     import_title = _("Import dues payments")
@@ -148,10 +179,12 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
     )
     import_help = "dues"
 
-    paid_for = column(_("paid for"), "subject", isolated, order=None)
+    payer = column(_("name"), "", lambda row: isolated(row.subject.firm if row.charge_id else row.subject.learner))
+    paid_for = column(_("paid for"), "", lambda row: str(purpose_of(row)))
     rials = column(_("amount (rials)"), "amount", number)
-    day = column(_("paid on"), "paid_on", format_day)
-    status = column(_("status"), "status", order=None)
+    day = column(_("paid on"), "paid_on", short_date)
+    status = column(_("status"), "", payment_status)
+    is_sample = column(_("sample"), "", lambda row: purpose_of(row).is_sample)
 
     def get_queryset(self, request: HttpRequest) -> Any:
         return Payment.objects.visible_to(request.user).with_subject().with_self_recorded()
@@ -183,7 +216,7 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
     list_display = ("__str__", "network", "due", "is_sample")
     list_select_related = ("network",)
 
-    due = column(_("due date"), "due_on", format_day)
+    due = column(_("due date"), "due_on", short_date)
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         if db_field.name in Firm.Size.values:

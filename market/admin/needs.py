@@ -1,28 +1,54 @@
-"""The needs at the desk of staff: to be read; what happens is done on the pages of the needs themselves."""
+"""The admin's lists of buyer requests and bids. Their rows open the request's page."""
 
 from django.contrib import admin
+from django.db.models import Q
+from django.http import Http404
+from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils import timezone
-from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
-from core.admin.admin import choice_filter, column
+from core.admin.admin import column, isolated
+from core.admin.cells import short_datetime
+from core.admin.tabs import ChoiceTabs, tab_filter
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
 from market.admin.buyer_applications import buyer_applications
 from market.models import Need, NeedAnswer
 from market.models.need import POST
+from market.needs.mine.reading import with_activity, works_in_admin
+from market.needs.status import request_status
 from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
+from members.name_order import FirmName
 from persian.digits import localised
-from persian.jalali import format_moment
+from persian.numbers import DASH, number
 from spreadsheets.importing.admin import ImportingAdmin
 
-WAITS = {"outcome": (_("past the deadline, with no outcome"), lambda rows: rows.without_outcome(timezone.now()))}
+ENDED = Q(state__in=[Need.State.DECIDED, Need.State.WITHDRAWN])
+TABS = {
+    "current": (pgettext_lazy("buyer requests", "Current"), ~ENDED),
+    "outcome": (_("Awaiting outcome"), lambda rows: rows.without_outcome(timezone.now())),
+    "drafts": (pgettext_lazy("buyer requests", "Drafts"), Q(state=Need.State.DRAFT)),
+    "ended": (pgettext_lazy("buyer requests", "Ended"), ENDED),
+}
+
+
+class OpensRequest(ReadOnlyAdmin, CouncilAdmin):
+    """A role that may only read requests keeps the read-only record."""
+
+    def change_view(self, request, object_id, *args, **kwargs):
+        if request.method == "POST" or not (works_in_admin(request.user) and self.has_view_permission(request)):
+            return super().change_view(request, object_id, *args, **kwargs)
+        row = self.get_object(request, object_id)
+        if row is None:
+            raise Http404
+        return redirect(self.request_url(row))
 
 
 @admin.register(Need)
-class NeedAdmin(ImportingAdmin, ReadOnlyAdmin, CouncilAdmin):
+class NeedAdmin(ImportingAdmin, OpensRequest):
     """Needs as a list, which a spreadsheet of state purchases may fill."""
 
     import_permission = POST
@@ -31,25 +57,36 @@ class NeedAdmin(ImportingAdmin, ReadOnlyAdmin, CouncilAdmin):
     import_help = "market"
     own_pages = [path("buyer-applications/", buyer_applications, name="market_buyer_applications")]
 
-    list_display = ["shown_number", "shown_title", "institution", "state", "shown_deadline", "outcome", "is_sample"]
-    list_display_links = ["shown_number"]
-    list_filter = [choice_filter(_("pending"), "waits", WAITS), "state", "outcome", "institution"]
+    list_display = ["shown_number", "title", "institution", "state", "shown_deadline", "outcome", "is_sample"]
+    list_display += ["status", "buyer", "bids"]
+    list_columns = ["shown_number", "title", "status", "bids", "shown_deadline"]
+    list_name = "title"
+    list_details = ["buyer"]
+    list_numbers = ["bids", "shown_deadline"]
+    list_filter = [tab_filter("waits", TABS, default="current"), "institution", "outcome"]
+    link_filters = ["state"]
+    change_list_template = "admin/market/need/list.html"
     list_select_related = ["institution"]
-    search_fields = ["title", "title_en", "institution__name"]
-    show_full_result_count = False
+    search_fields = ["title", "title_en", "institution__name", "buyer_name", "setad_number"]
     exclude = ["row_version"]
 
     def get_queryset(self, request):
-        return super().get_queryset(request).visible_to(request.user)
+        return with_activity(super().get_queryset(request).visible_to(request.user))
+
+    def request_url(self, need):
+        return reverse("market:need_desk", args=[need.number])
 
     shown_number = column(_("number"), "number", localised)
+    shown_deadline = column(_("bid deadline"), "deadline", short_datetime)
+    status = column(_("status"), "", request_status, order="state")
+    buyer = column(_("buyer"), "buyer", order=None)
 
-    @admin.display(description=_("buyer request"))
-    def shown_title(self, need):
-        """Leads to the page where it is worked at."""
-        return format_html('<a href="{}"><bdi>{}</bdi></a>', reverse("market:need_desk", args=[need.number]), need)
-
-    shown_deadline = column(_("bid deadline"), "deadline", format_moment)
+    @admin.display(description=_("bids"), ordering="answer_count")
+    def bids(self, need):
+        """A tender's bids are not known here."""
+        if need.is_state_purchase:
+            return _("In Setad")
+        return number(need.answer_count) if need.opened_at else DASH
 
     def importer(self, request):
         host = Institution.objects.filter(pk__in=Cluster.objects.values("host_institution"))
@@ -60,14 +97,25 @@ class NeedAdmin(ImportingAdmin, ReadOnlyAdmin, CouncilAdmin):
 
 
 @admin.register(NeedAnswer)
-class NeedAnswerAdmin(ReadOnlyAdmin, CouncilAdmin):
+class NeedAnswerAdmin(OpensRequest):
     """Sealed here as everywhere: before the deadline staff meet no row of it."""
 
-    list_display = ["need", "firm", "price", "state", "filed_at"]
+    list_display = ["need", "bidder", "rials", "state", "filed_at", "is_sample"]
+    list_columns = ["bidder", "state", "rials", "filed_at"]
+    list_details = ["need"]
+    list_numbers = ["rials", "filed_at"]
+    list_tones = {"chosen": "fine"}
+    list_filter = [("state", ChoiceTabs)]
+    sample_field = "need__is_sample"
     list_select_related = ["need", "firm"]
     search_fields = ["need__title", "firm__name"]
-    show_full_result_count = False
     exclude = ["row_version"]
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
+
+    def request_url(self, bid):
+        return f"{reverse('market:need_desk', args=[bid.need.number])}#a{bid.pk}"
+
+    bidder = column(_("firm"), "firm", isolated, order=FirmName("firm"))
+    rials = column(_("price in rials"), "price", number)

@@ -21,6 +21,7 @@ from filing.idempotency import claim_post
 from market.models import Need
 from market.models.need import POST
 from market.needs.explaining import is_too_often
+from market.needs.mine.reading import works_in_admin
 from market.needs.mine.views import buyers_of, filer_of, for_buyers, own_need, refused_page, show
 from market.needs.reporting import report_announcement, report_change
 from market.purchases.forms import PurchaseForm, TenderCorrectionForm, WonForm, filled
@@ -106,6 +107,8 @@ def purchase_correct(request: HttpRequest, number: int) -> HttpResponse:
 @for_buyers
 def purchase_import(request: HttpRequest) -> HttpResponse:
     """The import wizard for tenders."""
+    if request.method != "POST" and not request.GET and works_in_admin(request.user):
+        return redirect("admin:market_need_import")
     tellers = who_may_tell(request)
     return import_steps(
         request,

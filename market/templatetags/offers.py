@@ -1,4 +1,4 @@
-"""Deadlines on the cards of requests and tenders."""
+"""Deadlines and statuses of requests and tenders."""
 
 import datetime as dt
 
@@ -6,10 +6,12 @@ from django import template
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from market.needs.status import request_status
 from persian.digits import localised
 from persian.jalali import day_and_month, today
 
 register = template.Library()
+register.filter(request_status)
 
 
 @register.filter

@@ -40,7 +40,7 @@
   for (const panel of document.querySelectorAll(".panel")) {
     if (panel.querySelector(".err, .conflict, details.card[open]")) panel.classList.add("shown");
   }
-  reveal(document.querySelector("dialog :is(.err, .conflict)") ?? named(location.hash));
+  reveal(document.querySelector("dialog :is(.err, .conflict, #errors)") ?? named(location.hash));
   /* With the fragment gone, the browser leaves the focus in the dialog, and reloading does not open it again. */
   if (named(location.hash)?.matches("dialog")) history.replaceState(null, "", location.pathname + location.search);
   window.panels = {reveal, go, named};

@@ -163,6 +163,8 @@ DONE = {
 @for_buyers
 def need_desk_list(request):
     """All needs of one's buyers, those without an outcome marked. Five queries at any size."""
+    if reading.works_in_admin(request.user):
+        return redirect("admin:market_need_changelist")
     page = Paginator(reading.needs_of(request.user), ON_A_PAGE).get_page(request.GET.get("page"))
     for need in page.object_list:
         need.waits = reading.waits(need)
@@ -228,7 +230,7 @@ def form_page(request, form, need=None):
 
 def own_need(request, number):
     return get_object_or_404(
-        reading.needs_of(request.user).select_related("institution", "file", "case"), number=number
+        reading.needs_of(request.user).select_related("institution", "file", "case", "posted_by"), number=number
     )
 
 
@@ -256,6 +258,9 @@ def need_page(request, need, status=200, **forms):
         context |= said_of(need, need.questions.answered()) | {"replies": replies(need, forms.get("reply"))}
     if need.state == State.DECIDED and not has_case(need):
         context |= {"may_report": True, "is_whole": is_whole(need), "key": uuid.uuid4().hex}
+    if reading.works_in_admin(request.user):
+        context |= {"need": need, "answers": answers}
+        return render(request, "admin/market/need/page.html", context, status=status)
     return show(request, "need", status=status, need=need, answers=answers, **context)
 
 

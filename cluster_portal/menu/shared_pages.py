@@ -1,0 +1,49 @@
+"""Pages that staff share with buyers, firms or council members. Staff see them in the admin's layout."""
+
+from typing import Any
+
+from django.http import HttpRequest
+
+from accounts import roles
+from accounts.access import can_open_admin
+from core.admin.pages import admin_layout
+
+# A page of the admin menu, and the views outside the admin that belong under it.
+SHARED_PAGES = {
+    "admin:market_need_changelist": (
+        "market:need_new",
+        "market:need_desk",
+        "market:need_edit",
+        "market:need_act",
+        "market:need_case",
+        "market:need_write",
+        "market:purchase_new",
+        "market:purchase_import",
+        "market:purchase_correct",
+        "market:purchase_won",
+    ),
+    "admin:trainings_vacancy_changelist": ("trainings:job_desk", "trainings:job_edit", "trainings:job_close"),
+    "ideas:scoring_list": ("ideas:scoring_list", "ideas:scoring_idea"),
+    "notices:list": (
+        "notices:list",
+        "notices:new",
+        "notices:notice",
+        "notices:correct",
+        "notices:door",
+        "notices:buying",
+    ),
+}
+PARENTS = {view: parent for parent, views in SHARED_PAGES.items() for view in views}
+
+
+def staff_layout(request: HttpRequest) -> dict[str, Any]:
+    """Context processor: the admin's layout, for a user whose menu has the page that this view belongs under."""
+    parent = PARENTS.get(request.resolver_match.view_name) if request.resolver_match else None
+    if parent is None or not can_open_admin(request.user):
+        return {}
+    if request.user.get_all_permissions() <= roles.ROLES[roles.COUNCIL_MEMBER]:
+        return {}
+    context = admin_layout(request)
+    menu = context["menu"]
+    menu.here = next((place for place in menu.places if place.tab.page.view == parent), None)
+    return context if menu.here else {}
