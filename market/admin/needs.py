@@ -2,7 +2,6 @@
 
 from django.contrib import admin
 from django.db.models import Q
-from django.http import Http404
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils import timezone
@@ -39,12 +38,10 @@ class OpensRequest(ReadOnlyAdmin, CouncilAdmin):
     """A role that may only read requests keeps the read-only record."""
 
     def change_view(self, request, object_id, *args, **kwargs):
-        if request.method == "POST" or not (works_in_admin(request.user) and self.has_view_permission(request)):
-            return super().change_view(request, object_id, *args, **kwargs)
-        row = self.get_object(request, object_id)
-        if row is None:
-            raise Http404
-        return redirect(self.request_url(row))
+        is_redirected = request.method != "POST" and works_in_admin(request.user) and self.has_view_permission(request)
+        if is_redirected and (row := self.get_object(request, object_id)):
+            return redirect(self.request_url(row))
+        return super().change_view(request, object_id, *args, **kwargs)
 
 
 @admin.register(Need)

@@ -217,3 +217,9 @@ def look(look_over, agent, firm, need):
     }  # fmt: skip
     for user, addresses in paths.items():
         look_over(*addresses, user=user)
+
+
+def test_staff_pages_are_accessible(look_over, staff):
+    need = build_needs.need("closed")
+    build_needs.answer(need, build_needs.firm_of(), price=5_000_000)
+    look_over("/admin/market/need/", f"/market/needs/mine/{need.number}/", "/market/needs/mine/new/", user=staff)

@@ -42,7 +42,7 @@ def balances():
     return list(Charge.objects.with_balance().values_list("balance", flat=True))
 
 
-def test_a_year_of_dues(visit, person_in):
+def test_a_year_of_dues(visit, person_in, axe):
     person_in("staff")
     build_dues.switch_on()
     build_dues.network()
@@ -52,6 +52,7 @@ def test_a_year_of_dues(visit, person_in):
     office, member = visit(), visit()
     office.sign_in(Client(), user)
     member.sign_in(Client(), build_firms.representative(firm).user)
+    office.forgive("422")  # the amount that is no number
     member.forgive("422")  # the receipt that is sent twice
     treasurer, owner = office.page, member.page
     treasurer.set_viewport_size({"width": 1280, "height": 900})
@@ -59,6 +60,9 @@ def test_a_year_of_dues(visit, person_in):
     treasurer.goto("/en/admin/")
     set_fee(treasurer, year, micro="1000000", small="2000000", medium="4000000", large="8000000")
     open_dues(treasurer)
+    follow(treasurer, "Record a payment")
+    submit(treasurer, "Record a payment", **{"pay-amount": "none"})
+    assert axe(treasurer) == []
     submit(treasurer, "Record a payment", **{"pay-amount": "800000"})
     assert balances() == [1_200_000]
 
@@ -75,7 +79,8 @@ def test_a_year_of_dues(visit, person_in):
     submit(treasurer, "Confirm this receipt")
     assert balances() == [700_000]
 
-    treasurer.locator("summary", has_text="Reverse this entry").last.click()
+    treasurer.locator(".row-actions summary").last.click()
+    follow(treasurer, "Reverse this entry")
     submit(treasurer, "Reverse this entry", reason="Wrong member")
     assert balances() == [1_500_000]
 

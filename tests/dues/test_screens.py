@@ -44,6 +44,6 @@ def test_english_list_sorts_english_names(treasurer):
     build_firms.firm("آب", name_en="Water")
     build_firms.firm("یخ", name_en="ice")
     build_dues.fees(1404)
-    for query, expected in (({}, ["ice", "Water"]), ({"o": "-1"}, ["Water", "ice"])):
+    for query, expected in (({}, ["ice", "Water"]), ({"o": "-0"}, ["Water", "ice"])):
         names = texts(open_page(treasurer.user, "admin:dues_charge_changelist", **query), "//tbody//th/a")
         assert [name for name in names if name in expected] == expected

@@ -255,7 +255,7 @@ def test_staff_act_on_behalf_of_every_buyer(client, staff):
     build_needs.need("closed")
     client.force_login(staff)
 
-    assert client.get("/market/needs/mine/").context["page"].paginator.count == 1
+    assert client.get("/market/needs/mine/", follow=True).context["cl"].result_count == 1
     with time_machine.travel(MEHR_1, tick=False):
         client.post("/market/needs/mine/new/", draft_data())
     assert Need.objects.latest("pk").posted_by == staff

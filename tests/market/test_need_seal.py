@@ -131,7 +131,7 @@ def doors_that_tell(client, cast, answer):
     for name in KNOCKING:
         client.force_login(cast[name])
         for door, address in DOORS.items():
-            response = client.get(address(answer))
+            response = client.get(address(answer), follow=name == "staff")
             content = b"".join(response.streaming_content) if response.streaming else response.content
             if SECRET.encode() in content or content == PDF:
                 found.add((name, door))
@@ -144,7 +144,7 @@ def test_no_door_tells_a_sealed_answer_and_after_the_deadline_only_the_buyer_s_d
 
     build_needs.past(sealed.need)
     told = {(name, door) for name in ("buyer", "staff") for door in ("buyer's page", "file")}
-    assert doors_that_tell(client, cast, sealed) == own | told | {("staff", "admin, answer")}
+    assert doors_that_tell(client, cast, sealed) == own | told | {("staff", "admin, answer"), ("staff", "admin, need")}
 
 
 def test_the_buyer_sees_how_many_answered_while_they_are_sealed(client, cast, sealed):
