@@ -47,17 +47,13 @@ def notice(year, words):
     if not rows:
         return None
     current = next((row for row in rows if row["state"] == PUBLISHED), rows[0])
-    title = _(
-        "This year is closed. Its figures are in version %(number)s of the final annual report, published on %(day)s."
-    )
-    numbers = {"number": words.digits(current["number"]), "day": words.day(day_of(current["published_at"]))}
+    is_final = year.state == CLOSED or dt.date.fromisoformat(current["as_of"]) == year.end
     return {
         "template": "editions/of_year.html",
-        "is_final": year.state == CLOSED,
-        "title": title % numbers,
-        "text": _("This page shows the latest information and may differ from the report."),
+        "pdf": reverse("editions:report_pdf", args=[year.year, current["number"]]) if is_final else "",
+        "published_on": words.day(day_of(current["published_at"])),
         "url": address(year, current),
-        "link": _("Final annual report, version %(number)s") % numbers,
+        "link": _("Final annual report, version %(number)s") % {"number": words.digits(current["number"])},
         "list_url": reverse("editions:edition_list", args=[year.year]),
         "sample": any(row["is_sample"] for row in rows),
         "editions": [edition_row(row, year, words) for row in rows],

@@ -38,7 +38,8 @@ def year_photos(rows: YearRows) -> list[dict[str, Any]]:
     words, addresses, cards = Words(), Addresses(rows.year, rows.day), []
     for photo in newest_photos(list(plans), rows.day):
         plan = plans[photo["plan"]]
-        cards.append(card(photo, words.name(plan.title, plan.title_en), addresses.plan(plan.number, "#photos"), words))
+        name, url = words.name(plan.title, plan.title_en), addresses.plan(plan.number, "#photos")
+        cards.append(card(photo, name, url, words) | {"plan": words.digits(plan.number)})
     return cards
 
 

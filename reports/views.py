@@ -22,6 +22,7 @@ from reports.exports import firms_csv_response, money_csv_response, year_csv_res
 from reports.home_reading import read_home
 from reports.photos import plan_photos, year_photos
 from reports.plan_reading import read_plan
+from reports.year_results import read_results
 from trainings.models import Course
 
 COURSES_ON_A_PAGE = 50
@@ -73,7 +74,8 @@ of_a_day_without_counts = partial(of_a_day, counted=False)
 @of_a_day
 def year_detail(request, year, years, day):
     rows = reading.read_year_page(year, years, user=request.user, day=day)
-    context = pages.year_context(rows) | {"photos": year_photos(rows), "run_by": run_by(rows.day)}
+    context = pages.year_context(rows, read_results(rows.progress))
+    context |= {"photos": year_photos(rows), "run_by": run_by(rows.day)}
     return render(request, "reports/year_detail.html", context | pending(request, year, rows.day))
 
 

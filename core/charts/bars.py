@@ -1,6 +1,6 @@
 """Horizontal bars. They follow the text direction and are hidden from screen readers: print the figures beside them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from decimal import Decimal
 from fractions import Fraction
 
@@ -9,6 +9,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import get_language_bidi
 
 Number = int | float | Decimal | Fraction
+MOST_SEGMENTS = 30
 
 
 def length(value: Number, scale: Number) -> str:
@@ -25,12 +26,15 @@ def meter(
     target: Number | None = None,
     track: Number | None = None,
     thick: bool = False,
+    baseline: Number | None = None,
 ) -> SafeString:
     """A bar from zero. All amounts share one unit, and ``scale`` fills the width: give a whole list the same one.
 
     ``pending`` is drawn lighter behind the value, ``target`` as a tick, ``track`` as the grey ground (0 for none).
+    ``baseline`` is where the value started; the shorter of the two is drawn in front.
     """
-    layers = [("track", scale if track is None else track), ("pending", pending), ("fill", value)]
+    front = sorted([("baseline", baseline), ("fill", value)], key=lambda layer: -float(layer[1] or 0))
+    layers = [("track", scale if track is None else track), ("pending", pending), *front]
     rects = format_html_join(
         "",
         '<rect class="{}" width="{}%" height="100%" rx="2"/>',
@@ -38,6 +42,20 @@ def meter(
     )
     tick = format_html('<line x1="{0}%" x2="{0}%" y1="-25%" y2="125%"/>', length(target, scale)) if target else ""
     return format_html('<svg class="meter{}" aria-hidden="true">{}{}</svg>', " thick" if thick else "", rects, tick)
+
+
+def segments(parts: Sequence[tuple[str, int]]) -> SafeString:
+    """A count by (CSS class, how many): one segment per item, or per class where they would be too thin to see."""
+    total = sum(count for _css, count in parts)
+    if total <= MOST_SEGMENTS:
+        parts = [(css, 1) for css, count in parts for _item in range(count)]
+    gap, start, drawn = min(total / 80, 0.4), 0, []
+    for css, count in parts:
+        if count:
+            drawn.append((css, length(start, total - gap), length(count - gap, total - gap)))
+        start += count
+    rects = format_html_join("", '<rect class="{}" x="{}%" width="{}%" height="100%" rx="2"/>', drawn)
+    return format_html('<svg class="meter" aria-hidden="true">{}</svg>', rects)
 
 
 def stacked_bar(parts: Iterable[tuple[str, Number, str]]) -> SafeString:

@@ -1,7 +1,7 @@
 """The chart of planned, reported and verified progress through a year, its heading and its table."""
 
 import datetime as dt
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from itertools import pairwise
@@ -20,6 +20,7 @@ from reports.pages.words import Words
 
 STYLES = {"planned": "context", "reported": "second", "verified": "main"}
 WIDE_HEIGHT, NARROW_HEIGHT = 336, 208  # pixels, as in charts.css
+COMPACT_HEIGHT = 184  # on a wide screen, as in year.css
 WIDE_GAP, NARROW_GAP = 21, 30  # pixels between labels of one line, and of two
 NOTE_MARGIN = 14  # percent of the width that a note keeps from the edge and from the labels
 NOTE_LENGTH = 22  # percent of the height
@@ -159,11 +160,20 @@ class ProgressChart:
                 pairs = zip(self.series, values, strict=True)
                 plot.line([(0, 0), *((self.x(point.day), value) for point, value in pairs)])
         self._lines(plot, STYLES)
-        self._labels(plot)
+        self._labels(plot, STYLES, WIDE_HEIGHT)
         if self.known:
             with plot.group("wide-only"):
                 self._notes(plot, event)
         return plot.render(self._description())
+
+    def compact(self) -> dict[str, Any]:
+        """A lower chart without notes, for a closed year. Reported progress is drawn only if it differs from verified."""
+        differs = any(point.reported != point.verified for point in self.series)
+        kinds = [kind for kind in STYLES if kind != "reported" or differs]
+        plot = self._axes((0, 50, 100), every_month=False)
+        self._lines(plot, kinds)
+        self._labels(plot, kinds, COMPACT_HEIGHT)
+        return {"heading": self.heading(), "svg": plot.render(self._description()), "rows": self.table(())}
 
     def small(self) -> SafeString:
         """Planned and verified only, for years side by side."""
@@ -222,12 +232,12 @@ class ProgressChart:
                 plot.line(self.points(kind))
                 plot.dot(*self.ends()[kind])
 
-    def _labels(self, plot: Plot) -> None:
+    def _labels(self, plot: Plot, drawn: Container[str], height: int) -> None:
         """Each line is named beside its last known point, on one line of text on a wide screen and two on a phone."""
         ends, names = self.ends(), {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
-        kinds = sorted(ends, key=lambda kind: -ends[kind][1])
+        kinds = sorted((kind for kind in ends if kind in drawn), key=lambda kind: -ends[kind][1])
         heights = [plot.y(ends[kind][1]) / 100 for kind in kinds]
-        wide, narrow = offsets(heights, WIDE_HEIGHT, WIDE_GAP), offsets(heights, NARROW_HEIGHT, NARROW_GAP)
+        wide, narrow = offsets(heights, height, WIDE_GAP), offsets(heights, NARROW_HEIGHT, NARROW_GAP)
         if self.day < self.year.end and heights[-1] < 3 / 4:  # clear of the planned line, which goes on rising
             wide, narrow = [dy + 8 for dy in wide], [dy + 14 for dy in narrow]
         for kind, wide_dy, narrow_dy in zip(kinds, wide, narrow, strict=True):

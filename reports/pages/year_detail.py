@@ -1,43 +1,47 @@
 """The yearly page on a few screens: how far and who says so, the plans furthest behind, money, decisions, chart."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.figures import default_day
-from actionplans.money import Sums, grouped
 from core import modules
-from core.charts.bars import meter
 from persian.jalali import format_day
 from persian.numbers import with_percent_sign
 from reports.pages import sums
 from reports.pages.addresses import Addresses, as_of_form
 from reports.pages.badge import year_embedding
+from reports.pages.closed_year import closed_year
 from reports.pages.firms import year_firms
-from reports.pages.money import in_unit, institution_url, paid_of_budget, unit_for
 from reports.pages.plan_list import plan_row
+from reports.pages.progress_chart import ProgressChart
 from reports.pages.remedied import year_remedied
 from reports.pages.status import status_rules, status_word
 from reports.pages.words import Words, status_key
 from reports.pages.year import counts, decisions, downloads, known_note, plans_title, year_frame
+from reports.pages.year_budget import other_plans, year_budget
 from reports.pages.year_notices import notices_of
 from reports.pages.year_plans import reasons, year_chart
 from reports.reading import YearRows, is_late
+from reports.year_results import YearResult
 
 FIRST = 3  # plans that a phone shows unfolded
 Block = dict[str, Any]
 
 
-def year_context(rows: YearRows) -> Block:
+def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
     """The context of ``reports/year_detail.html``. No query."""
     words, progress = Words(year=rows.year.year), rows.progress
     addresses, frame = Addresses(rows.year, rows.day), year_frame(rows, words)
     plans, latest, facts = ranked(rows, addresses, words), decisions(rows, words), year_facts(rows, words)
-    files, others = downloads(rows, addresses, words), len(plans[FIRST:])
+    files, notices = downloads(rows, addresses, words), notices_of(rows.year, words)
+    report = next((notice for notice in notices if notice.get("pdf")), None)
+    is_closed = progress.figures.is_final and "hero" in frame
+    first = min(FIRST, sum(is_late(row.figures) for row in progress.plans)) if is_closed else FIRST
+    title = plans_title(progress.approved_count, words)
     samples = [*(row["is_sample"] for row in latest), *(fact["sample"] for fact in facts)]
-    show_others = ngettext("Show %(count)s more plan", "Show the other %(count)s plans", others)
     return frame | {
         "sample": frame["sample_plans"] or rows.year.is_sample or any(samples),
         "here": addresses.path,
@@ -48,19 +52,22 @@ def year_context(rows: YearRows) -> Block:
         "known": known_note(progress, words),
         "status_rules": status_rules(),
         "tally": tally(rows, words),
-        "plans": plans[:FIRST],
-        "other_plans": plans[FIRST:],
-        "plans_title": plans_title(progress.approved_count, words),
-        "others": show_others % {"count": words.count(others)},
+        "closed": closed_year(rows, results, addresses, words) if is_closed else None,
+        "plans": plans[:first],
+        "other_plans": plans[first:],
+        "plans_heading": _("%(plans_title)s, furthest behind first") % {"plans_title": title} if plans[1:] else title,
+        "others": other_plans(len(plans[first:]), words) if first else _("Show the plans"),
         "total": words.percents(progress.figures)["verified"] if "hero" in frame else "",
         "plans_url": addresses.plans(),
         "curve": linked_chart(rows, addresses, words) if "hero" in frame else None,
-        "money": money_at_a_glance(rows, addresses, words),
+        "money": year_budget(rows, addresses, words),
         "decisions": latest,
         "facts": facts,
         "downloads": files,
         "pdf": next((file["url"] for file in files if file["format"] == "PDF"), ""),
-        "notices": notices_of(rows.year, words),
+        "report": report,
+        "final_pdf": report["pdf"] if report and rows.day == default_day(rows.year) else "",
+        "notices": notices,
         "embedding": year_embedding(rows.year),
     }
 
@@ -108,41 +115,16 @@ def ranked(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
 
 def linked_chart(rows: YearRows, addresses: Addresses, words: Words) -> Block:
     """The year's chart; each past date of its table links to the page for that date."""
-    chart, last = year_chart(rows, words), default_day(rows.year)
+    progress, last = rows.progress, default_day(rows.year)
+    if progress.figures.is_final:
+        chart = ProgressChart(rows.year, rows.day, progress.series, words, figures=progress.figures).compact()
+    else:
+        chart = year_chart(rows, words)
     for row in chart["rows"]:
         if row["date"] <= last:
             row["url"] = f"{addresses.path}?as_of={format_day(row['date'], 'iso')}"
             row["is_day"] = row["date"] == rows.day
     return chart
-
-
-def money_at_a_glance(rows: YearRows, addresses: Addresses, words: Words) -> Block | None:
-    """What was paid of the budget, and by whom; None without a budget."""
-    if not rows.money:
-        return None
-    groups = [(giver, Sums.of(lines)) for giver, lines in grouped(rows.money, lambda line: line.funding.institution)]
-    anchor = f"#money-{rows.year.year}" if rows.money_is_of_today else ""
-    widest = max(given.approved for _giver, given in groups)
-    unit, name = unit_for(widest)
-    title = ngettext("Show %(count)s funder", "Show the %(count)s funders", len(groups))
-    caption = _("Paid and approved up to %(day)s, in %(unit)s")
-    return {
-        **paid_of_budget(Sums.of(rows.money), words),
-        "sample": any(line.funding.plan.is_sample for line in rows.money),
-        "url": addresses.money(),
-        "title": title % {"count": words.count(len(groups))},
-        "caption": caption % {"day": words.day(rows.money_day), "unit": name},
-        "institutions": [
-            {
-                "name": words.name(giver.name, giver.name_en),
-                "url": institution_url(giver, anchor),
-                "paid": in_unit(given.paid, unit, words),
-                "approved": in_unit(given.approved, unit, words),
-                "bar": meter(given.paid, scale=widest, track=given.approved),
-            }
-            for giver, given in sorted(groups, key=lambda pair: (-pair[1].paid, -pair[1].approved))
-        ],
-    }
 
 
 def year_facts(rows: YearRows, words: Words) -> list[Block]:

@@ -7,8 +7,8 @@ _files = []
 def register(notice):
     """``notice(year, words)`` reads what its room counted of a year of ``read_years(counted=True)``.
 
-    It gives None, or a dict: ``template`` for the downloads of the year's page, ``is_final`` (the year is closed and
-    its figures are settled: the page says so on top), ``title``, ``text``, ``url``, ``link``, what the template needs.
+    It gives None, or a dict: ``template`` for the downloads of the year's page, ``url``, ``link`` and what the
+    template needs. With ``pdf`` and ``published_on`` it is the year's final report, which the page offers on top.
     Called in ``AppConfig.ready()``.
     """
     _rooms.append(notice)

@@ -1,0 +1,254 @@
+"""The page of a closed year: what was achieved, the budget, and what is folded."""
+
+from decimal import Decimal
+
+import pytest
+
+from actionplans.models import Baseline, BaselineActivity, Indicator, Verification
+from council.models import ProgramYear, Revocation
+from tests import build
+from tests.market.build_findings import give_back
+from tests.reports.build_year import at, day, even_year
+from tests.reports.shown import bar_of, section, sections, shown, texts
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("year")]
+PAGE = "/en/progress/1403/"
+MILLION = 1_000_000
+
+
+@pytest.fixture
+def year():
+    return build.year(state="closed")
+
+
+def plan_with(*indicators, weight=100, decision=None):
+    """An approved, completed plan. Each indicator is its fields, with ``value`` for a verified reading."""
+    plan = build.plan(weight=Decimal(weight), title_en="Plan")
+    build.activity(plan, verified=100)
+    for fields in indicators:
+        values = {"title_en": "Jobs", "unit_en": "jobs", "target": 20} | fields
+        value = values.pop("value", None)
+        indicator = build.indicator(plan, **values)
+        if value is not None:
+            build.reading(indicator, value + 5, verified=value)
+    build.approve(plan, decision)
+    return plan
+
+
+def amend_target(plan, target):
+    plan.indicators.update(target=target)
+    return build.approve(plan).decision
+
+
+def cards(response):
+    return section(response, "achieved").all(class_="achievement")
+
+
+def featured(response):
+    return texts(shown(response).one(class_="achievements").all("ul")[0], "h3")
+
+
+def key_figures(response):
+    return texts(section(response, "figures"), "li")
+
+
+def test_highest_level_is_featured(client):
+    plan_with(
+        {"title_en": "Output", "value": 20},
+        {"title_en": "Outcome", "level": "outcome", "value": 19},
+        {"title_en": "First impact", "level": "impact", "value": 1},
+        {"title_en": "Second impact", "level": "impact", "value": 30},
+        weight=40,
+    )
+    plan_with({"value": 2}, {"title_en": "No data", "level": "outcome"}, weight=60)
+
+    response = client.get(PAGE)
+
+    assert featured(response) == ["First impact", "No data"]
+    assert key_figures(response)[1] == "2 of 6 targets met 3 missed, 1 with no data"
+    assert texts(section(response, "achieved"), "summary") == [
+        "The other four indicators 2 missed, including Outcome, 19 of 20"
+    ]
+
+
+def test_nine_heaviest_of_38_plans(client, django_assert_num_queries):
+    decision, funder = build.adopted_decision(), build.institution()
+    for number in range(1, 39):
+        plan = plan_with({"title_en": str(number), "value": 20}, weight=5 if number > 30 else 2, decision=decision)
+        build.funding(plan, approved=MILLION, decision=decision, institution=funder)
+
+    with django_assert_num_queries(11):
+        response = client.get(PAGE)
+
+    assert featured(response) == ["1", "31", "32", "33", "34", "35", "36", "37", "38"]
+    assert "each of the nine plans with the most weight" in section(response, "achieved").text
+    assert key_figures(response)[1] == "38 of 38 targets met None missed"
+    assert [len(rows.all("li")) for rows in section(response, "money-plans").all("ul")] == [3, 7, 28]
+
+
+def test_indicator_states(client):
+    plan_with(
+        {"value": 22, "baseline_value": 5},
+        {},
+        {"value": 0},
+        {"value": 6, "target": 5, "baseline_value": 9, "direction": "down"},
+        {"value": 0, "target": 0, "direction": "down"},
+        {"value": 4200 * MILLION, "target": 2000 * MILLION},
+    )
+
+    found = cards(client.get(PAGE))
+
+    assert [card.text.removeprefix("Jobs ").removesuffix(" 1. Plan") for card in found] == [
+        "22 jobs (from 5; target 20) Met",
+        "No data (target 20) Not verified",
+        "0 jobs (target 20) 20 short",
+        "6 jobs (from 9; target at most 5) 1 over Lower is better",
+        "0 jobs (target at most 0) Met Lower is better",
+        "4.2bn jobs (target 2bn) Met",
+    ]
+    empty = {"track": "80%", "target": "80%"}
+    assert [[bar_of(bar) for bar in card.all(class_="meter")] for card in found] == [
+        [empty | {"fill": "88%", "baseline": "20%"}],
+        [empty],
+        [empty],
+        [empty | {"fill": "96%"}],
+        [],
+        [empty | {"fill": "100%"}],
+    ]
+
+
+def test_values_match_plan_page(client):
+    indicator = plan_with({"value": 17}).indicators.get()
+    build.reading(indicator, 3, day(3, 1), verified=3)
+    give_back(build.reading(indicator, 99, day(8, 1), verified=99))
+    build.reading(indicator, 50, day(9, 1))
+    Indicator.objects.update(target=77)  # not approved
+
+    (card,) = cards(client.get(PAGE))
+
+    assert card.one(class_="figure").text == "17 jobs (target 20)"
+    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["17 of 20 jobs"]
+
+
+def test_amended_target_links_its_decision(client):
+    plan = plan_with({"value": 17})
+    amend_target(plan, 18)
+    decision = amend_target(plan, 15)
+    amend_target(plan, 15)
+    Revocation.objects.create(decision=amend_target(plan, 10), reason="Mistake", by=build.user())
+
+    (card,) = cards(client.get(PAGE))
+
+    assert card.one(class_="figure").text == "17 jobs (target 15)"
+    assert card.links()[1] == ("Target amended from 20", f"/en/council/decisions/{decision.number.replace('/', '-')}/")
+
+
+def test_retired_indicator_is_not_counted(client):
+    plan = plan_with({"title_en": "Old", "level": "impact", "value": 1}, {"title_en": "Never read"}, {"value": 20})
+    second = Baseline.objects.create(
+        plan=plan, version=2, weight=100, decision=build.adopted_decision(), in_force_on=day(8, 1)
+    )
+    second.activities.create(**BaselineActivity.objects.values("activity_id", "weight", "start", "finish").get())
+    second.targets.create(indicator=plan.indicators.get(number=3), target=20)
+
+    response = client.get(PAGE)
+
+    assert [card.text for card in cards(response)][1:] == ["Old 1 job (target 20) Retired 1. Plan"]
+    assert texts(section(response, "achieved"), "summary") == ["One more indicator"]
+    assert key_figures(response)[1] == "1 of 1 target met None missed"
+
+
+def test_draft_is_not_counted(desk):
+    plan_with({"value": 20})
+    build.indicator(build.plan())
+
+    assert len(cards(desk.get(PAGE))) == 1
+
+
+def test_unknown_is_not_zero(client):
+    plan = build.plan()
+    build.activity(plan, reported=40)
+    build.indicator(plan)
+    build.approve(plan)
+
+    response = client.get(PAGE)
+
+    assert key_figures(response) == [
+        "— No work was verified 1 plan not verified Reported 40.0%",
+        "— target met 1 with no data",
+    ]
+    assert "last verified" not in section(response, "figures").text
+
+
+def test_date_is_last_verification(client):
+    plan = build.plan()
+    build.verification(build.entry(build.activity(plan)), percent=50, at=at(day(1, 4, 1404)))
+    reading = build.reading(build.indicator(plan), 5)
+    build.approve(plan)
+    assert section(client.get(PAGE), "figures").text.endswith("on 24 March 2025")
+
+    Verification.objects.create(reading=reading, verdict="verified", value=5, by=build.user(), at=at(day(1, 6, 1404)))
+
+    assert section(client.get(PAGE), "figures").text.endswith("on 26 March 2025")
+
+
+def test_empty_blocks_are_omitted(client):
+    plan_with()
+
+    response = client.get(PAGE)
+
+    assert sections(response) == ["figures", "plans", "scurve", "decisions"]
+    assert key_figures(response) == ["100% of the work done and verified 1 plan completed"]
+
+
+def test_reported_shows_only_when_different(client):
+    activity = plan_with().activities.get()
+    same = client.get(PAGE)
+    build.entry(activity, 100, day(8, 1), verified=90)
+    different = client.get(PAGE)
+
+    for response, expected in ((same, False), (different, True)):
+        assert ("Reported" in section(response, "figures").text) is expected
+        assert ("Reported" in section(response, "plans").text) is expected
+        assert ("Reported" in texts(section(response, "scurve"), "text")) is expected
+        assert "Reported" in section(response, "months").rows()[0]
+
+
+@pytest.mark.parametrize(("verified", "folded"), [([100, 97, 99, 100], 4), ([100, 97, 85, 100], 3), ([50] * 4, 1)])
+def test_phone_shows_three_shortfalls(client, verified, folded):
+    even_year([25] * 4, verified)
+
+    assert len(section(client.get(PAGE), "plans").one("details").all("li")) == folded
+
+
+def test_past_day_and_reopened_year(client):
+    build.funding(plan_with({"value": 20}), approved=MILLION)
+    running = ["figures", "plans", "paid", "decisions", "scurve", "money"]
+    assert sections(client.get(PAGE)) == ["figures", "achieved", "money", "plans", "scurve", "decisions"]
+    assert sections(client.get(f"{PAGE}?as_of=1403-08-30")) == running
+
+    ProgramYear.objects.update(state="running")
+
+    assert sections(client.get(PAGE)) == running
+
+
+@pytest.mark.parametrize(("unit", "name"), [(MILLION, "billion"), (1000, "million")])
+def test_budget_shares_scale_and_unit(client, unit, name):
+    funder = build.institution(name_en="Host")
+    for approved, paid in ((900, 2), (600, 500), (500, 0)):
+        line = build.funding(plan_with(weight=30), approved * unit, pledged=approved * unit, institution=funder)
+        if paid:
+            build.payment(line, paid * unit)
+
+    budget = section(client.get(PAGE), "money")
+
+    assert f"in {name} rials" in budget.text
+    assert texts(budget, "h3") == ["99% went to Plan", "100% came from Host"]
+    assert texts(budget, "li") == ["Plan 0.50 of 0.60", "Plan 0.002 of 0.90", "Plan 0 of 0.50", "Host 0.50 of 2.00"]
+    assert [bar_of(bar)["track"] for bar in budget.all(class_="meter")] == ["30%", "45%", "25%", "100%"]
+
+
+def test_unpaid_budget_names_no_leader(client):
+    build.funding(plan_with(), approved=MILLION)
+
+    assert texts(section(client.get(PAGE), "money"), "h3") == ["No payments are recorded"] * 2
