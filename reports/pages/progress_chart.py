@@ -167,7 +167,7 @@ class ProgressChart:
         return plot.render(self._description())
 
     def compact(self) -> dict[str, Any]:
-        """A lower chart without notes, for a closed year. Reported progress is drawn only if it differs from verified."""
+        """A lower chart without notes, for a closed year. Reported progress is drawn only if it differs."""
         differs = any(point.reported != point.verified for point in self.series)
         kinds = [kind for kind in STYLES if kind != "reported" or differs]
         plot = self._axes((0, 50, 100), every_month=False)

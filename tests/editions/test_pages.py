@@ -7,15 +7,19 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.contrib.auth.models import AnonymousUser
 from django.core.management import CommandError, call_command
 from django.db import transaction
 
 from actionplans.models import ActionPlan
 from council.documents.canonical import canonical
 from council.models import Cluster, Decision, Institution, ProgramYear, Seat
+from editions import year_editions
 from editions.models import EditionFile, YearEdition
 from editions.services import freeze_edition
 from editions.sums import sha256_of
+from reports.pages.words import Words
+from reports.reading import list_years
 from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
@@ -362,11 +366,13 @@ def test_nothing_can_be_sent_to_what_only_shows(client, path):
 
 
 def test_the_yearly_page_and_the_list_of_years_tell_of_editions(client, django_assert_num_queries):
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(14):
         year, index = client.get("/en/progress/1403/"), client.get("/en/progress/")
 
     (notice,) = year.context["notices"]
-    assert notice["title"].startswith("This year is closed. Its figures are in version 2 of the final annual report")
+    assert f'<a class="btn" href="/en{TWO}report.pdf">' in year.text
+    assert f'<a href="/en{TWO}">final report of' in year.text
+    assert "state.pdf" in year.text
     told = [(row["url"], row["is_current"]) for row in notice["editions"]]
     assert told == [(f"/en{TWO}", True), (f"/en{ONE}", False)]
     assert f'href="/en{TWO}"' in index.text
@@ -374,12 +380,21 @@ def test_the_yearly_page_and_the_list_of_years_tell_of_editions(client, django_a
         assert THREE not in page.text
 
 
-def test_a_year_that_is_not_closed_has_no_notice_on_top(client):
+def test_past_day_downloads_its_own_report(client):
+    page = client.get("/en/progress/1403/?as_of=1403-06-31").text
+
+    assert '<a class="btn" href="/en/progress/1403/state.pdf?as_of=1403-06-31">' in page
+
+
+def test_open_year_needs_year_end_report(client):
     ProgramYear.objects.update(state=ProgramYear.State.RUNNING)
+    response = client.get("/en/progress/1403/")
+    assert "Download final report" in response.text
 
-    page = client.get("/en/progress/1403/").text
+    year = next(year for year in list_years(AnonymousUser()) if year.year == 1403)
+    year.editions_published = [row | {"as_of": "2024-09-21"} for row in year.editions_published]
 
-    assert ("The year is closed" in page, "Final annual report, version 2" in page) == (False, True)
+    assert year_editions.notice(year, Words())["pdf"] == ""
 
 
 def test_the_map_of_the_site_names_published_editions(client):

@@ -96,14 +96,15 @@ def test_the_year_sums_what_was_approved_and_paid_by_institution_and_by_plan(cli
 
 
 def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(client, paid):
-    part = section(client.get(YEAR), "money")
+    response = client.get(YEAR)
+    part = section(response, "money-funders")
 
-    assert texts(part, "p") == ["۱٬۲۰۰ ریال پرداخت شده است", "۳۰٫۰٪ از ۴٬۰۰۰ ریال مصوب"]
+    assert texts(section(response, "paid"), "p") == ["۱٬۲۰۰ ریال پرداخت شده است", "۳۰٫۰٪ از ۴٬۰۰۰ ریال مصوب"]
     assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰"]
     assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
         {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},
     ]  # fmt: skip
-    assert part.links()[-1] == ("همه تعهدات و پرداخت‌ها به ریال", MONEY)
+    assert section(response, "money").links()[0] == ("مبالغ دقیق", MONEY)
 
 
 def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(client, paid):
@@ -137,7 +138,7 @@ def test_a_year_and_a_plan_without_money_have_no_such_block(client):
     for path in (YEAR, PLAN, "/council/institutions/host/", "/council/decisions/1403-01-01/"):
         page = shown(client.get(path))
         assert page.all("section", id="money") == []
-        assert ("منابع مالی", "#money") not in page.links()
+        assert page.all("a", href="#money") == []
     assert "money.csv" not in client.get(YEAR).content.decode()
 
 

@@ -58,7 +58,8 @@ class FigureInvariants:
         assert are_close([api[None]["verified"]], [verified])
         if verified:
             page = self.browser().open(f"/en/progress/{year.year}/", {"as_of": day}).text
-            shown = Decimal(page.partition("% of the year")[0].split()[-1])
+            words = "% of the work done" if year.state == "closed" and day == year.end else "% of the year"
+            shown = Decimal(page.partition(words)[0].split()[-1])
             assert abs(float(shown) - verified) < 0.1, f"The page says {shown} for {float(verified)}"
 
     def compare_freshness(self, plan, day, row):
