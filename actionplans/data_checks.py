@@ -114,7 +114,7 @@ def register_checks() -> None:
     for name, title, find in (
         ("copied_twice", gettext_lazy("Plans that may have been copied twice"), copied_twice),
         ("wrong_starts", gettext_lazy("Indicators with the wrong starting value"), wrong_starts),
-        ("changed_during_ballots", gettext_lazy("Plans and pledges changed during a vote"), changed_during_ballots),
+        ("changed_during_ballots", gettext_lazy("Plans and budgets changed during a vote"), changed_during_ballots),
         ("lost_corrections", gettext_lazy("Corrections undone by a revocation"), lost_corrections),
         ("stranded", gettext_lazy("Proposed plans with no pending decision"), stranded),
     ):

@@ -45,7 +45,7 @@ class FundingProposalForm(forms.Form):
     """Which pledges go to one proposed decision."""
 
     fundings = forms.ModelMultipleChoiceField(
-        Funding.objects.none(), label=_("Pledges not included in a decision"), widget=forms.CheckboxSelectMultiple
+        Funding.objects.none(), label=_("Budget lines not included in a decision"), widget=forms.CheckboxSelectMultiple
     )
 
     def __init__(self, *args, year, **kwargs):

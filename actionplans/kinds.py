@@ -42,7 +42,7 @@ def funding_url(decision):
 
 ACCEPT_FUNDING = Kind(
     "accept_funding",
-    _("approval of a pledge"),
+    _("approval of a budget"),
     Q(Exists(Funding.objects.filter(decision=OuterRef("pk")))),
     funding_url,
 )

@@ -24,7 +24,7 @@ PAGES = {
     "changes": gettext_lazy("Editing and stopping plans"),
     "recording": gettext_lazy("Recording monthly progress"),
     "verifying": gettext_lazy("Verification and visits"),
-    "money": gettext_lazy("Pledges and payments"),
+    "money": gettext_lazy("Budget and payments"),
     "minutes": gettext_lazy("Minutes, corrections and action items"),
     "slips": gettext_lazy("Revoking and correcting"),
     "members": gettext_lazy("Adding, editing and merging members"),

@@ -183,7 +183,7 @@ def money_meetings_and_visits(found: OpenInYear, visits: str) -> list[Kind]:
             ],
         ),
         Kind(
-            _("Pledges not approved by a decision"),
+            _("Budget lines not approved by a decision"),
             _("They lapse when the year closes. Enter them again for one of next year’s plans."),
             [(funding_label(row), f"{money}{row.pk}/change/") for row in found.pledged],
         ),

@@ -51,7 +51,7 @@ def funding_propose(request, pk):
     carried = list(decision.fundings.select_related("plan__year", "institution").order_by("plan__number", "pk"))
     context = frame(
         request,
-        title=_("Propose pledges to the council"),
+        title=_("Propose budget lines to the council"),
         decision=decision,
         meeting=decision.agenda_item.meeting,
         is_proposed=editable_proposals().filter(pk=decision.pk).exists(),
@@ -70,7 +70,7 @@ def propose(request, decision, form):
             for funding in form.cleaned_data["fundings"]:
                 services.propose_funding(funding=funding, decision=decision, by=request.user)
         messages.success(
-            request, _("The pledges have been proposed. They will be approved when the decision is adopted.")
+            request, _("The budget lines are proposed. They will be approved when the decision is adopted.")
         )
         return True
     return False
@@ -85,7 +85,7 @@ def funding_withdraw(request, pk):
     with refusal_told(request):
         services.withdraw_funding(funding=funding, by=request.user)
         if funding.raised_from is None:
-            messages.success(request, _("The pledge was removed from the decision. It remains a pledge only."))
+            messages.success(request, _("The budget line was removed from the decision. It remains pledged."))
         else:
             messages.success(request, _("The increase was withdrawn."))
     if decision is None:

@@ -119,11 +119,11 @@ class RowForm(forms.Form):
         if kind != PLAN and can_add_rows(kind, mode) and row.get(STATUS) not in (APPROVED, LOCKED):
             self.fields[DELETE] = forms.BooleanField(label=_("Remove"), required=False, initial=row.get(REMOVED))
         if mode == Mode.AMEND and row.get(STATUS) == OPEN:
-            label = _("Send this pledge to the council")
+            label = _("Send this line to the council")
             self.fields[PROPOSE] = forms.BooleanField(label=label, required=False, initial=row[PROPOSE])
         is_new_line = kind == BUDGET and STATUS not in row
         if is_new_line and mode == Mode.AMEND:
-            label = _("Do not send this pledge to the council yet")
+            label = _("Do not send this line to the council yet")
             self.fields[PLEDGE_ONLY] = forms.BooleanField(label=label, required=False, initial=row.get(PLEDGE_ONLY))
         elif is_new_line and mode == Mode.DETAILS:
             self.row = row | {PLEDGE_ONLY: True}

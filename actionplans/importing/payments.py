@@ -100,7 +100,7 @@ class Commitments:
         if not (said or number or title):
             if is_from_bank:
                 return self.suggested(line, year)
-            line.refuse("funding", _("Identify the pledge being paid by giving its plan and institution."))
+            line.refuse("funding", _("Identify the budget line being paid by giving its plan and institution."))
             return None
         fitting = (self.by_natural_key.get(plain(said)) if FUNDING_KEY.fullmatch(plain(said)) else None) or []
         fitting = fitting or self.by_title.get(head_key(said), [])
@@ -177,7 +177,7 @@ class Payments(PaymentRecords):
             raise ValidationError({"amount": text % {"left": rial(left)}})
         self.paid[funding.pk] += amount
         if amount * IMPLAUSIBLE < funding.approved:
-            line.warn(_("The amount is less than a thousandth of the pledge. Check the unit."))
+            line.warn(_("The amount is less than a thousandth of the budget line. Check the unit."))
 
     def shown(self, record: Transfer) -> list[str]:
         payment, text = record.payments[0], self.statement(record.line).description(record.line)

@@ -193,13 +193,13 @@ class Payment(models.Model):
         if self.funding.approved is None:
             raise ValidationError(
                 _(
-                    "This pledge has not been approved. Propose it to the council first, as only approved pledges can "
+                    "This budget line is not approved. Propose it to the council first, as only approved lines can "
                     "be paid."
                 )
             )
         if self.funding.ended_on is not None:
             raise ValidationError(
-                _("Payments on this pledge have been stopped: %(why)s Resume payments first.")
+                _("Payments on this budget line have been stopped: %(why)s Resume payments first.")
                 % {"why": self.funding.ended_because}
             )
         errors = {}

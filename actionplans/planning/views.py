@@ -84,7 +84,7 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
             if form.cleaned_data["plans"]:
                 done = _("The plans have been proposed. They will be approved when the decision is adopted.")
             else:
-                done = _("The pledges have been proposed. They will be approved when the decision is adopted.")
+                done = _("The budget lines are proposed. They will be approved when the decision is adopted.")
             messages.success(request, done)
             is_from_year = form.cleaned_data["decision"] and "decision" not in request.GET
             return redirect("admin:actionplans_year", year) if is_from_year else back_to_meeting(decision)

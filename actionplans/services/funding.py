@@ -28,7 +28,7 @@ def propose_funding(*, funding, decision, by):
     meeting, decision = lock(decision)
     if decision.state != Decision.State.PROPOSED:
         raise ValidationError(
-            _("Pledges can be added only to a proposed decision. This one is %(state)s.")
+            _("Budget lines can be added only to a proposed decision. This one is %(state)s.")
             % {"state": decision.get_state_display()}
         )
     funding = held(funding)
@@ -85,7 +85,7 @@ def accept_funding(*, funding, decision, by):
     require_open(funding)
     if funding.plan.approved_by_id is None:
         raise ValidationError(
-            _("%(plan)s is not approved. Pledges can be approved only with or after their plan.")
+            _("%(plan)s is not approved. Budget lines can be approved only with or after their plan.")
             % {"plan": funding.plan}
         )
     if funding.raised_from is not None:
@@ -134,7 +134,7 @@ def end_funding(*, funding, reason, by):
     """No more is paid of an approved commitment, with the reason; what was paid stays. Raises ValidationError."""
     funding = held(funding)
     if funding.approved is None or funding.ended_on is not None or funding.left() <= 0:
-        raise ValidationError(_("There is nothing outstanding on this pledge."), code="decided")
+        raise ValidationError(_("There is nothing outstanding on this budget line."), code="decided")
     if not normalise(reason):
         raise ValidationError({"reason": _("Give a reason for stopping payments.")})
     return write_end(funding, by=by, old=APPROVED, new=ENDED, why=reason, ended_on=today(), ended_because=reason)
@@ -145,7 +145,7 @@ def resume_funding(*, funding, reason, by):
     """It is paid after all. Raises ValidationError."""
     funding = held(funding)
     if funding.ended_on is None:
-        raise ValidationError(_("This pledge is being paid as approved."), code="decided")
+        raise ValidationError(_("This budget line is being paid as approved."), code="decided")
     if not normalise(reason):
         raise ValidationError({"reason": _("Give a reason for undoing this.")})
     return write_end(funding, by=by, old=ENDED, new=APPROVED, why=reason, ended_on=None, ended_because="")

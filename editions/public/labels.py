@@ -26,7 +26,7 @@ SECTIONS = {
     "activities": _("Activities"),
     "entries": _("Reports"),
     "readings": _("Indicator readings"),
-    "money": _("Money"),
+    "money": _("Budget"),
     "trainings": pgettext_lazy("editions", "Courses"),
     "firms": _("Firms and jobs"),
     "results": _("Results for firms"),

@@ -113,11 +113,11 @@ def money_groups(rows, words):
 
     current = lines(lambda amount, _year: amount)
     if prices.base is None:
-        return [{"title": _("Money"), "lines": current}]
-    title = _("Money at constant %(year)s prices") % {"year": words.year_name(prices.base)}
+        return [{"title": _("Budget"), "lines": current}]
+    title = _("Budget at constant %(year)s prices") % {"year": words.year_name(prices.base)}
     return [
         {"title": title, "lines": lines(prices.constant)},
-        {"title": _("Money at current prices"), "lines": current},
+        {"title": _("Budget at current prices"), "lines": current},
     ]
 
 

@@ -77,7 +77,10 @@ def of_current_year(rows: HomeRows, words: Words) -> Iterator[Block]:
         count = len({line.funding.institution_id for line in money if line.paid})
         note = ngettext("from %(count)s partner in %(year)s", "from %(count)s partners in %(year)s", count)
         note %= {"count": words.count(count), "year": words.year_name(year.year)}
-        title, sample = _("%(unit)s in funding") % {"unit": name}, any(line.funding.plan.is_sample for line in money)
+        title, sample = (
+            _("%(unit)s of budget paid") % {"unit": name},
+            any(line.funding.plan.is_sample for line in money),
+        )
         yield fact("", in_unit(paid, unit, words), title, note, addresses.money(), sample=sample)
     if plans := [row.plan for row in rows.year_rows.progress.plans if row.figures]:
         title, sample = ngettext("approved plan", "approved plans", len(plans)), any(plan.is_sample for plan in plans)

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from django.urls import reverse
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import ngettext
 
 from actionplans.facts import Status, Unrated
 from actionplans.figures import default_day
@@ -173,7 +173,7 @@ def downloads(rows, addresses, words):
         files.append({"format": "CSV", "title": title, "detail": detail_now, "url": addresses.firms_csv()})
     if rows.money:
         day, url = words.day(rows.money_day), addresses.money_csv()
-        title = pgettext("reports", "Pledges and payments")
+        title = _("Budget and payments")
         files.append({"format": "CSV", "title": title, "detail": detail % {"day": day}, "url": url})
     return files
 

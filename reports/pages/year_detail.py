@@ -6,6 +6,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from actionplans.facts import PlanFigures, Unrated
 from actionplans.figures import default_day
 from core import modules
 from persian.jalali import format_day
@@ -39,7 +40,7 @@ def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
     files, notices = downloads(rows, addresses, words), notices_of(rows.year, words)
     report = next((notice for notice in notices if notice.get("pdf")), None)
     is_closed = progress.figures.is_final and "hero" in frame
-    first = min(FIRST, sum(is_late(row.figures) for row in progress.plans)) if is_closed else FIRST
+    first = min(FIRST, sum(map(fell_short, progress.figures.plans))) if is_closed else FIRST
     title = plans_title(progress.approved_count, words)
     samples = [*(row["is_sample"] for row in latest), *(fact["sample"] for fact in facts)]
     return frame | {
@@ -56,7 +57,7 @@ def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
         "plans": plans[:first],
         "other_plans": plans[first:],
         "plans_heading": _("%(plans_title)s, furthest behind first") % {"plans_title": title} if plans[1:] else title,
-        "others": other_plans(len(plans[first:]), words) if first else _("Show the plans"),
+        "others": other_plans(plans, first, words),
         "total": words.percents(progress.figures)["verified"] if "hero" in frame else "",
         "plans_url": addresses.plans(),
         "curve": linked_chart(rows, addresses, words) if "hero" in frame else None,
@@ -70,6 +71,10 @@ def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
         "notices": notices,
         "embedding": year_embedding(rows.year),
     }
+
+
+def fell_short(figures: PlanFigures) -> bool:
+    return bool(is_late(figures)) or figures.display_status == Unrated.UNVERIFIED
 
 
 def tabs(rows: YearRows, words: Words) -> list[Block]:

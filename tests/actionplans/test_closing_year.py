@@ -56,7 +56,7 @@ def test_the_page_lists_what_is_open_and_what_happens_to_each(client, facilitato
         ("Reports awaiting verification", 1),
         ("Returned reports", 1),
         ("Approved amounts not yet paid", 1),
-        ("Pledges not approved by a decision", 1),
+        ("Budget lines not approved by a decision", 1),
         ("Supervision visits due", 5),
     ]
     assert [(one.number, ends) for one, ends in context["unfinished"]] == [(1, False), (3, False)]

@@ -58,7 +58,7 @@ def test_money_for_a_draft_plan_refuses_the_whole_adoption(facilitator):
     decision = build_money.proposed(build.funding(build.plan(1, title="برنامه")), by=facilitator)
 
     assert refusal(adopt_decision, decision=decision, by=facilitator) == [
-        "1. برنامه is not approved. Pledges can be approved only with or after their plan."
+        "1. برنامه is not approved. Budget lines can be approved only with or after their plan."
     ]
     assert stays_proposed(decision)
     assert Funding.objects.get().approved is None
@@ -98,7 +98,7 @@ def test_a_decided_decision_takes_no_pledge(facilitator):
     decision = build.adopted_decision()
 
     assert refusal(services.propose_funding, funding=build.funding(), decision=decision, by=facilitator) == [
-        "Pledges can be added only to a proposed decision. This one is adopted."
+        "Budget lines can be added only to a proposed decision. This one is adopted."
     ]
 
 

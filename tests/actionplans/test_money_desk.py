@@ -101,7 +101,7 @@ def test_an_approved_commitment_is_only_read(desk, funding):
     page = desk.get(address(CHANGE, funding))
     response = desk.post(address(CHANGE, funding), pledge(funding.plan, funding.institution, "9", row_version="0"))
 
-    assert "شورا این تعهد را تصویب کرده است و امکان ویرایش آن وجود ندارد." in text_of(page)
+    assert "شورا این ردیف بودجه را تصویب کرده است و امکان ویرایش آن وجود ندارد." in text_of(page)
     assert 'name="pledged"' not in page.content.decode()
     assert response.status_code == 409
     funding.refresh_from_db()

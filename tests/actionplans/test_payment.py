@@ -61,7 +61,7 @@ def test_nothing_is_paid_without_an_adopted_decision(facilitator):
 
     assert refused(funding, 1, facilitator) == {
         "__all__": [
-            "This pledge has not been approved. Propose it to the council first, as only approved pledges can be paid."
+            "This budget line is not approved. Propose it to the council first, as only approved lines can be paid."
         ]
     }
     assert not Payment.objects.exists()

@@ -1,11 +1,7 @@
 """A closed year's page in a browser."""
 
-import pytest
-
 from tests import build
 from tests.reports.build_year import small_year
-
-pytestmark = pytest.mark.browser
 
 
 def unfold(page):

@@ -115,7 +115,7 @@ def test_the_figures_and_plans_are_those_of_the_running_year(client, facilitator
 
     assert words(page, '<div class="module figures">', '<div id="next-meeting">') == (
         "Verified progress, 1403 40.0% Update overdue Planned by 20 March 2025: 100.0% "
-        "Budget paid 0.5 of 2 billion rials 25.0% of the funding approved from 1 institution"
+        "Budget paid 0.5 of 2 billion rials 25.0% of the budget approved from 1 institution"
     )
     assert words(page, "<tbody>", "</tbody>") == "1 Skills 40.0% Update overdue"
     assert page.context["daily_work"].view == "admin:actionplans_progress_desk"

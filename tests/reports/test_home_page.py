@@ -62,7 +62,7 @@ def test_key_figures_without_data_are_left_out(client):
     build.payment(funding, 2_500_000)
 
     assert texts(shown(client.get("/en/")).one(class_="figures"), "li") == [
-        "1 member firm", "2.5 million rials in funding from one partner in 2024/25", "2 approved plans in 2024/25",
+        "1 member firm", "2.5 million rials of budget paid from one partner in 2024/25", "2 approved plans in 2024/25",
     ]  # fmt: skip
 
 

@@ -232,10 +232,10 @@ def test_the_comparison_of_years_leads_with_constant_prices(client):
 
     response = client.get("/en/progress/compare/")
 
-    money = [group for group in response.context["groups"] if group["title"].startswith("Money")]
+    money = [group for group in response.context["groups"] if group["title"].startswith("Budget")]
     assert [(group["title"], [cell["words"] for cell in group["lines"][0]["cells"]]) for group in money] == [
-        ("Money at constant 2024/25 prices", ["2.9 billion rials", "2 billion rials"]),
-        ("Money at current prices", ["2 billion rials", "2 billion rials"]),
+        ("Budget at constant 2024/25 prices", ["2.9 billion rials", "2 billion rials"]),
+        ("Budget at current prices", ["2 billion rials", "2 billion rials"]),
     ]
     assert "Price index for 2023/24: 100. Source: SCI. The price index is sample data." in response.text
 
