@@ -51,7 +51,7 @@ PLANS = Group(
         rows(
             pgettext_lazy("menu", "Budget"),
             "actionplans.funding",
-            _("What institutions pledge to each plan appears here."),
+            _("Each plan’s budget lines appear here."),
         ),
         rows(_("Payments"), "actionplans.payment", _("Payments are recorded on an approved budget line.")),
     ),
