@@ -34,6 +34,8 @@ class WaitingItem:
     urgent: bool = False
     is_task: bool = True  # False for what is only good to know: no letter speaks of it
     kind: Kind = Kind.REST
+    icon: str = "task"  # a name in ``core.icons``, for pages outside the admin
+    names: str = ""  # of its first rows; unlike the hint, never sent by email
 
 
 @dataclass(frozen=True)

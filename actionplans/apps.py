@@ -46,13 +46,16 @@ class ActionplansConfig(AppConfig):
         # Part of ready(): these modules need the models to be loaded.
         from actionplans import kinds
         from actionplans import subjects as linked
+        from actionplans.decision_links import plan_links
         from actionplans.dependents import refuse_dependents
         from actionplans.services import accept_fundings, run_plan_proposals
         from actionplans.services.earlier_approval import undo_earlier_approval
         from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
         from council import effects, redating, subjects
+        from council.panels import decision_links
 
+        decision_links.register(plan_links)
         effects.register(
             "plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans, guard=refuse_dependents
         )

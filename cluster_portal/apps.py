@@ -11,7 +11,8 @@ class ClusterPortalConfig(AppConfig):
     def ready(self):
         # The scheduler (post) and the audit log (filing) share a layer, so they are connected here.
         from accounts import waiting
-        from cluster_portal import data_review
+        from cluster_portal import data_review, message_links
+        from cluster_portal.dashboard import member_cards
         from core import modules
         from core.admin import list_filters
         from core.cache.data_version import prune_changes
@@ -25,6 +26,8 @@ class ClusterPortalConfig(AppConfig):
         clock.register(gettext_noop("clean up the page cache"), prune_changes)
         labels.REASONS.update({f"module {key}": module.title for key, module in modules.registered().items()})
         list_filters.register()
+        member_cards.register()
+        message_links.register()
         waiting.register(94, data_review.waiting_items)
 
 

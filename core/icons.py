@@ -9,6 +9,7 @@ PATHS = {
     "arrow": "M5 12h14M13 6l6 6-6 6",
     "award": "M12 3a6 6 0 100 12 6 6 0 000-12zM8.5 14L7 21l5-2 5 2-1.5-7",
     "bag": "M5 8h14l1 12H4zM9 11V7a3 3 0 0 1 6 0v4",
+    "ballot": "M4 14h16v6H4zM7 14V4h10v10M9.5 9l2 2 3-4",
     "bell": "M6 17v-6a6 6 0 0 1 12 0v6l2 1H4zM10 21h4",
     "briefcase": "M3 8h18v12H3zM9 8V4h6v4M3 13h18",
     "calendar": "M4 6h16v14H4zM4 10h16M8 3v4M16 3v4",

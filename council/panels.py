@@ -60,6 +60,27 @@ class DecisionFilters:
         self.links.append(link)
 
 
+class DecisionLinks:
+    """``register(find)``: ``find(decisions, user)`` yields (decision's ID, title, URL) for what they act on."""
+
+    def __init__(self):
+        self._finders = []
+
+    def register(self, find):
+        self._finders.append(find)
+
+    def of(self, decisions, user):
+        """Pairs of title and URL by decision, for those in force. A query for each finder, if there are any."""
+        adopted, links = [one for one in decisions if one.is_in_force], {}
+        for find in self._finders if adopted else []:
+            for pk, title, url in find(adopted, user):
+                links.setdefault(pk, []).append((title, url))
+        return links
+
+
+decision_links = DecisionLinks()
+member_panels = Panels()  # cards of a council member's dashboard; the subject is None
+member_record_panels = Panels()  # folds under “My record” there
 decision_panels = Panels(is_record=True)
 fee_panels = Panels()  # what joining costs; the subject is a size of firm, or "" for all
 institution_panels = Panels()

@@ -3,10 +3,9 @@
 from django.urls import reverse
 from django.utils.http import urlencode
 
-from accounts import roles
 from accounts.waiting import Kind, WaitingItem, desks_of
 from core.governance import gettext as _
-from council.desk.reading import seats_of
+from council.desk.reading import is_member_only, seats_of
 from council.models import ActionItem, Decision, Meeting
 from council.papers import missing_papers, next_meeting
 from persian.jalali import format_day, today
@@ -106,9 +105,8 @@ def meetings_with(state):
 
 
 def landing(user):
-    """A member of the council with no other role works on the member's own page, which needs a seat. Two queries."""
-    is_member_only = set(user.groups.values_list("name", flat=True)) == {roles.COUNCIL_MEMBER}
-    return reverse("council:desk") if is_member_only and seats_of(user).exists() else None
+    """A member with no other work in the admin uses the member's dashboard, which needs a seat. One query."""
+    return reverse("council:desk") if is_member_only(user) and seats_of(user).exists() else None
 
 
 def desks(user):

@@ -8,6 +8,7 @@ from accounts.waiting import Kind, Queue, WaitingItem, items_of
 from core.governance import gettext_lazy
 from ideas.models import Idea, IdeaScore
 from ideas.services.scoring import FEWEST
+from persian.sample_english import sample_english
 
 State = Idea.State
 
@@ -70,8 +71,10 @@ def waiting_items(user):
     """The queues of this room, for who runs ideas; one's own scores for who scores. A query each."""
     items = items_of(QUEUES, user, "admin:ideas_idea_changelist")
     if user.has_perm("ideas.score_idea"):
-        count = IdeaScore.objects.waiting().filter(scorer=user).count()
+        scores = IdeaScore.objects.waiting().filter(scorer=user).order_by("pk")
+        titles = list(scores.values_list("idea__title", flat=True))
         hint = _("You were asked to score these ideas. No one sees your scores until everyone has scored.")
         url = reverse("ideas:scoring_list")
-        items.append(WaitingItem(count, _("Ideas for you to score"), url, hint, kind=Kind.PERSON))
+        title, names = _("Ideas for you to score"), _("; ").join(sample_english(one) or one for one in titles[:3])
+        items.append(WaitingItem(len(titles), title, url, hint, kind=Kind.PERSON, icon="idea", names=names))
     return items

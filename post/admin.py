@@ -19,7 +19,7 @@ from persian.digits import localised
 from persian.direction import contact
 from persian.jalali import format_day, format_moment
 from persian.numbers import DASH
-from post import kinds
+from post import kinds, related
 from post.delivery import close, try_again
 from post.models import Message, SetAside
 from post.privacy import error_for_staff
@@ -90,7 +90,26 @@ class MessageAdmin(ListedAdmin):
 
     @admin.display(description=_("subject"))
     def shown_subject(self, message):
+        if link := getattr(message, "link", None):
+            url, title = link
+            return format_html('<a href="{}">{}</a>', url, (message.is_staff_readable and message.subject) or title)
         return (message.subject or DASH) if message.is_staff_readable else _("Private")
+
+    @admin.display(description=_("related to"))
+    def shown_link(self, message):
+        return format_html('<a href="{}">{}</a>', *message.link)
+
+    def get_changelist_instance(self, request):
+        changelist = super().get_changelist_instance(request)
+        links = related.links_of(changelist.result_list, request.user)
+        for message in changelist.result_list:
+            message.link = links.get(message.pk)
+        return changelist
+
+    def get_object(self, request, object_id, from_field=None):
+        if message := super().get_object(request, object_id, from_field):
+            message.link = related.links_of([message], request.user).get(message.pk)
+        return message
 
     @admin.display(description=_("text"))
     def shown_body(self, message):
@@ -116,6 +135,8 @@ class MessageAdmin(ListedAdmin):
         if obj.is_staff_readable:
             fields[2:2] = ["shown_to", "subject"]
             fields += ["attachment_name", "shown_attachment", "language", "provider_id", "key"]
+        if getattr(obj, "link", None):
+            fields.insert(1, "shown_link")
         return fields
 
     def get_readonly_fields(self, request, obj=None):

@@ -2,8 +2,9 @@
 
 from dataclasses import dataclass
 
-from django.db.models import OuterRef, Prefetch, Subquery
+from django.db.models import F, OuterRef, Prefetch, Q, Subquery
 
+from accounts import roles
 from council.calling.agenda import with_proposals
 from council.models import (
     ActionItem,
@@ -28,6 +29,7 @@ class MemberRows:
     """Everything on the desk of one person."""
 
     seats: list
+    terms: list  # today's seats and those that begin later
     coming: list
     actions: list
     attendances: list
@@ -48,13 +50,22 @@ def seats_of(user):
     return Seat.objects.in_force(today()).filter(user=user)
 
 
+def is_member_only(user):
+    """Whether their rights in the admin are just a council member's. Representing a firm adds none."""
+    if user.is_superuser or not user.has_perm("council.add_comment"):
+        return False
+    return user.get_all_permissions() <= roles.ROLES[roles.COUNCIL_MEMBER]
+
+
 def read_desk(user):
     """Eleven queries at the most, whatever the council did before."""
     day = today()
-    seats = list(seats_of(user).select_related("institution"))
+    terms = list(Seat.objects.overlapping(day).filter(user=user).select_related("institution", "alternate_for"))
+    seats = [seat for seat in terms if seat.is_in_force(day)]
     own = [seat.pk for seat in seats]
     return MemberRows(
         seats=seats,
+        terms=terms,
         papers=open_papers(user, seats),
         paper_minutes=list(PaperMinutes.objects.select_related("decision__revocation")) if seats else [],
         coming=read_coming(user, own, day),
@@ -62,28 +73,45 @@ def read_desk(user):
             ActionItem.objects.open()
             .owned_by(user, day)
             .select_related("meeting__year", "seat", "institution", "reported_by")
-            .order_by("due_on", "pk")
+            .order_by(F("due_on").asc(nulls_last=True), "pk")
         ),
-        attendances=list(
+        attendances=one_per_meeting(
             Attendance.objects.filter(seat__user=user, meeting__state__in=Meeting.AFTER)
             .select_related("meeting__year")
-            .order_by("-meeting__held_on", "-pk")[:PAST_SHOWN]
+            .order_by("-meeting__held_on", "-pk")
         ),
         votes=list(
             Vote.objects.filter(seat__user=user, decision__in=Decision.objects.visible_to(user).adopted())
             .select_related("decision__agenda_item__meeting__year")
-            .order_by("-decision__number")[:PAST_SHOWN]
+            .order_by("-decision__number")[: PAST_SHOWN + 1]
         ),
     )
 
 
+def was_present(attendance):
+    return attendance.status == Attendance.Status.PRESENT and not attendance.by_alternate
+
+
+def one_per_meeting(attendances):
+    """The holder of two seats attends once: the row that has them present counts."""
+    found = {}
+    for row in attendances:
+        other = found.get(row.meeting_id)
+        if other is None or other.status == Attendance.Status.UNRECORDED or was_present(row):
+            found[row.meeting_id] = row
+    return list(found.values())
+
+
 def read_coming(user, seats, day):
-    """Called meetings from today on, with agenda, comments and this person's invitation of the newest round."""
+    """Called meetings and one that is being held, with agenda, comments and this person's newest invitation."""
     comments = Comment.objects.visible_to(user).select_related("seat").order_by("pk")
     agenda = with_proposals(AgendaItem.objects.prefetch_related(Prefetch("comments", comments)))
     newest = Invitation.objects.filter(meeting=OuterRef("meeting")).order_by("-round").values("round")[:1]
     invitations = Invitation.objects.filter(seat__in=seats, round=Subquery(newest)).order_by("pk")
-    meetings = Meeting.objects.filter(state=Meeting.State.CALLED, held_on__gte=day).select_related("year")
+    is_running = Q(state=Meeting.State.HELD, held_on=day, number__gt=0)  # number 0 holds decisions between meetings
+    meetings = Meeting.objects.filter(Q(state=Meeting.State.CALLED, held_on__gte=day) | is_running).select_related(
+        "year"
+    )
     return list(
         meetings.order_by("held_on", "pk").prefetch_related(
             Prefetch("agenda", agenda), Prefetch("invitations", invitations, to_attr="own_invitations")

@@ -17,9 +17,11 @@ from core.forms.errors import refusal_in, refusal_told
 from core.governance import gettext as _
 from council import services
 from council.ballot_messages import shown_subject
+from council.calling.links import takes_answers
+from council.desk.dashboard import dashboard_context
 from council.desk.forms import AnswerForm, CommentForm, ReportForm, VoteForm
 from council.desk.reading import read_desk, seats_of
-from council.models import ActionItem, AgendaItem, BallotPaper, Comment, Invitation, Seat
+from council.models import ActionItem, AgendaItem, BallotPaper, Comment, Invitation, Meeting, Seat
 from council.voters import own_seats
 from persian.jalali import today
 
@@ -43,18 +45,20 @@ def show(request, refused=None):
     if refused and refused not in forms:
         reason = " ".join(refused.non_field_errors()) or _("This is no longer open.")
         return closed_form(request, reason, back=reverse("council:desk"), form=refused, status=422)
-    context = {"room": "council", "rows": rows, "refused": refused, "sample": rows.is_sample}
+    context = {"room": "council", "rows": rows, "refused": refused}
+    context |= dashboard_context(request, rows)
     return render(request, "council/desk.html", context, status=422 if refused else 200)
 
 
 def add_forms(rows, refused):
-    """Give each ballot paper, invitation, agenda item and action item its ``form``, and return them all."""
+    """Give each ballot paper, invitation, agenda item and action item its ``form``, and return the open ones."""
     forms = []
 
-    def add(kind, row, **initial):
+    def add(kind, row, *, is_open=True, **initial):
         is_refused = isinstance(refused, kind) and refused.row == row
         row.form = refused if is_refused else kind(row, initial=initial)
-        forms.append(row.form)
+        if is_open:
+            forms.append(row.form)
 
     for paper in rows.papers:
         paper.decision, paper.linked = paper.ballot.decision.open_to_members(), shown_subject(paper.ballot)
@@ -62,9 +66,16 @@ def add_forms(rows, refused):
     key = uuid.uuid4().hex
     for meeting in rows.coming:
         for invitation in meeting.own_invitations:
-            add(AnswerForm, invitation, answer=invitation.answer, alternate=invitation.alternate)
+            add(
+                AnswerForm,
+                invitation,
+                is_open=takes_answers(meeting),
+                answer=invitation.answer,
+                alternate=invitation.alternate,
+            )
+            invitation.form.fields["alternate"].required = True  # as shown: Yes and No have a form without it
         for item in meeting.agenda.all():
-            add(CommentForm, item, key=key)
+            add(CommentForm, item, is_open=meeting.state == Meeting.State.CALLED, key=key)
     for item in rows.actions:
         add(ReportForm, item, text=item.report)
     return forms

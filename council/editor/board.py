@@ -70,6 +70,7 @@ class DecisionLine:
     votes: list = field(default_factory=list)
     errors: list = field(default_factory=list)
     panels: list = field(default_factory=list)
+    links: list = field(default_factory=list)  # (title, URL) of what it acted on, once adopted
     ties: list = field(default_factory=list)  # (words, address) of the pages that tie an object to it
     is_current: bool = False
     why: str = ""  # the reason that was typed and not used yet

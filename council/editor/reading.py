@@ -28,7 +28,7 @@ from council.models import (
     Seat,
     Vote,
 )
-from council.panels import proposal_panels
+from council.panels import decision_links, proposal_panels
 from council.vacancies import vacant_seats
 
 (PRESENT, *AWAY) = Attendance.Status.choices
@@ -178,9 +178,11 @@ class Reader:
     def add_panels(self, board):
         """Every proposal that can be adopted shows its linked items. Previews are only for the item in work."""
         sent = getattr(self.meeting, "sent", None)
+        linked = [line.decision for item in board.items for line in item.decisions if line.kinds]
+        links = decision_links.of(linked, self.user)
         for item in board.items:
             for line in item.decisions:
-                line.is_current = item.is_current
+                line.is_current, line.links = item.is_current, links.get(line.decision.pk, [])
                 line.decision.has_links = bool(line.kinds)
                 line.sent = sent if line.decision.state == Decision.State.PROPOSED else None
                 if item.is_current and line.is_open and line.kinds:

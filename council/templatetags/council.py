@@ -8,6 +8,7 @@ from council import proposal_links as links
 from council import subjects
 from council.calling.proposals import shown_proposals
 from council.models import Cluster, MailRule
+from council.panels import decision_links
 from council.rule_sentences import MAIL_RULE, MEETING_RULE
 from persian.digits import localised
 from persian.direction import reference
@@ -63,6 +64,11 @@ def file_of(papers, sha256):
 def proposals_of(item, user):
     """What is proposed under an agenda item, as far as this reader may know it."""
     return shown_proposals(item, user)
+
+
+@register.filter
+def links_for(decision, user):
+    return decision_links.of([decision], user).get(decision.pk, [])
 
 
 @register.filter

@@ -27,7 +27,7 @@ def signed_in(user):
 
 
 def opens_admin(user):
-    return signed_in(user).get(ADMIN).status_code == 200
+    return signed_in(user).get(reverse("admin:find")).status_code == 200
 
 
 def change_page(user):

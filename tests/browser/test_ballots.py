@@ -4,6 +4,7 @@ import datetime as dt
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from council import services
 from council.models import Ballot, BallotPaper, ProgramYear, Seat
@@ -28,8 +29,30 @@ def test_the_pages_of_a_ballot_are_accessible(look_over, seats, staff):
     Ballot.objects.update(subject=None)
 
     look_over(reverse("council:ballot_answer", args=[token_of(BallotPaper.objects.first())]), public=True)
-    look_over("/council/desk/", user=seats[0].user, public=True)
     look_over(voting_by_mail.page(decision), reverse("admin:data_review"), user=staff)
+
+
+def test_member_dashboard_is_accessible(look_over, seats):
+    seat, week = seats[0], dt.timedelta(days=7)
+    services.send_ballot(decision=voting_by_mail.proposal(), last_day=today() + week, by=None)
+    activity = build.activity()
+    build.approve(activity.plan)
+    build.entry(activity, verified=40)
+    ProgramYear.objects.update(state="running", approved_on=build.APPROVAL_DAY)
+    build.action_item(held_meeting(seats), seat=seat, due_on=today() - week)
+    for weeks, answer in enumerate(["apology", "coming", ""]):
+        item = build.agenda_item(build.meeting(state="called", held_on=today() + (3 - weeks) * week, place="Hall"))
+        item.meeting.invitations.create(
+            seat=seat, person=seat.person, answer=answer, answered_at=timezone.now() if answer else None
+        )
+    services.write_comment(agenda_item=item, seat=seat, text="Agreed.", by=seat.user)
+    payload = {"activities": [{"number": activity.number, "weight": "100", "finish": "2025-01-31"}]}
+    build.decision(item).plan_proposals.create(plan=activity.plan, act="amend", payload=payload)
+
+    def unfold(page):
+        page.evaluate("document.querySelectorAll('main details').forEach(fold => fold.open = true)")
+
+    look_over("/council/desk/", user=seat.user, public=True, prepare=unfold)
 
 
 def test_the_preview_of_a_corrected_date_is_accessible(look_over, seats, staff):

@@ -23,7 +23,7 @@ from tests.members import build_firms
 from tests.world import make_world
 
 pytestmark = pytest.mark.django_db
-ROLES = ["staff", "facilitator", "supervisor", "administrator", "council_member"]
+ROLES = ["staff", "facilitator", "supervisor", "administrator"]
 
 
 def progress_rows(page, url):

@@ -126,10 +126,10 @@ def test_a_related_row_is_linked_only_for_those_who_may_open_it(client, supervis
     assert [bool(re.search(r"/accounts/user/\d+/change/", page)) for page in pages] == [False, True]
 
 
-def test_the_council_page_is_offered_to_seat_holders_only(client, council_member):
-    assert "/council/desk/" not in opened(client, council_member, "/admin/").text
-    build.seat(user=council_member)
-    assert "/council/desk/" in opened(client, council_member, "/admin/").text
+def test_the_council_page_is_offered_to_seat_holders_only(client, supervisor):
+    assert "/council/desk/" not in opened(client, supervisor, "/admin/").text
+    build.seat(user=supervisor)
+    assert "/council/desk/" in opened(client, supervisor, "/admin/").text
 
 
 def test_the_status_report_is_offered_for_each_year_that_has_begun(client, supervisor):

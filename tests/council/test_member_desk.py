@@ -61,7 +61,7 @@ def test_sample_rows_bear_their_mark_and_the_page_says_so(desk, seat):
     page = desk.get(DESK).text
 
     marked = re.findall(r"<li>.*?</li>", page.partition("<main")[2].partition("<footer")[0], re.DOTALL)
-    assert ['class="mark"' in row for row in marked if "<p>" in row or "/council/meetings/" in row].count(True) == 2
+    assert ['class="mark"' in row for row in marked if "<p " in row or "/council/meetings/" in row].count(True) == 2
     assert [f"/{facts.meeting.key}/" in row for row in marked if 'class="mark"' not in row].count(True) == 1
     assert 'class="banner sample' in page
 
@@ -77,7 +77,7 @@ def test_the_desk_asks_the_same_however_much_stands_on_it(desk, seat, answers, d
         decision = build.adopted_decision()
         Vote.objects.create(decision=decision, seat=seat, choice="for")
 
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(27):
         desk.get(DESK)
 
 
