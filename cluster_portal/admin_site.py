@@ -50,8 +50,11 @@ class PortalAdminSite(admin.AdminSite):
         return can_open_admin(request.user)
 
     def index(self, request, extra_context=None):
+        from accounts.waiting import landing_for  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.views import context_of  # noqa: PLC0415  (models load after the site)
 
+        if (landing := landing_for(request.user)) != reverse("admin:index"):
+            return redirect(landing)
         return super().index(request, context_of(request) | (extra_context or {}))
 
     def each_context(self, request):
