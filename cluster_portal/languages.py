@@ -3,6 +3,9 @@
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
 from django.middleware.locale import LocaleMiddleware
+from django.utils.deprecation import MiddlewareMixin
+
+from persian.sample_english import translate_sample_page
 
 
 class LanguageMiddleware(LocaleMiddleware):
@@ -15,4 +18,12 @@ class LanguageMiddleware(LocaleMiddleware):
             response.headers.pop("Vary", None)
         else:
             response.headers["Vary"] = before
+        return response
+
+
+class SampleEnglishMiddleware(MiddlewareMixin):
+    """Translates the sample's names and texts on a demo's English pages. List it after ``CommonMiddleware``."""
+
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
+        translate_sample_page(response)
         return response

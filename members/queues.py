@@ -8,6 +8,7 @@ from members.directory.confirming import firms_to_ring
 from members.models import Firm, FirmChange, FirmReview
 from persian.jalali import format_moment
 from persian.numbers import number
+from persian.pairs import in_language
 
 
 def waiting_items(user):
@@ -19,7 +20,8 @@ def waiting_items(user):
 
 def firms_item(*, decides):
     """What was checked and passed on waits for those alone who decide, and they hear of it."""
-    waiting = list(Firm.objects.awaiting_review().with_last_act().values_list("name", "applied_at", "last_act"))
+    rows = Firm.objects.awaiting_review().with_last_act().values_list("name", "name_en", "applied_at", "last_act")
+    waiting = [(in_language(name, name_en), since, act) for name, name_en, since, act in rows]
     ready = sum(act == FirmReview.Act.CHECKED for _name, _since, act in waiting)
     if not decides:
         waiting = [row for row in waiting if row[2] != FirmReview.Act.CHECKED]

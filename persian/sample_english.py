@@ -18,7 +18,13 @@ from persian.cities import city_name
 from persian.text import search_key
 
 SHORTEST_EXCERPT = 30  # characters that identify a text which a list has cut short
-TEXT_NODE = re.compile(r"<(textarea|script)\b.*?</\1>|(?<=>)(?P<text>[^<>]+)(?=<)", re.DOTALL)
+SHORTEST_SEARCH = 3
+# Skips the elements whose text is code or a form's value.
+TEXT_NODE = re.compile(
+    r"<(textarea|script|option(?![^>]*value=))\b.*?</\1>|(?P<tag><[^<>]*>)(?P<text>[^<>]*)", re.DOTALL
+)
+LABEL = re.compile(r'(\s(?:aria-label|title|alt|data-label)=")([^"]*)')
+MARKED_PERSIAN = re.compile(r'lang="fa"(\s+dir="rtl")?')
 PERSIAN_RUN = re.compile(r"[\u0600-\u06ff](?:[\u0600-\u06ff\u200c .]*[\u0600-\u06ff.])?")
 
 
@@ -35,15 +41,27 @@ def sample_name(name: str) -> str:
     return html.unescape(PERSIAN_RUN.sub(_translated_run, name)) if settings.DEMO and get_language() == "en" else name
 
 
-def stored_name(typed: str) -> str:
-    """The reverse, for searching a demo: the Persian of a name that was typed in English, or else empty."""
-    persian = {english.lower(): word for word, english in _names().items()} if settings.DEMO else {}
-    parts = [persian.get(word, "") for word in typed.lower().split()]
-    return " ".join(parts) if all(parts) else ""
+def stored_names(typed: str) -> list[list[str]]:
+    """For searching a demo: for each typed word, the Persian names whose English begins with it; or else empty."""
+    if not settings.DEMO or len(typed) < SHORTEST_SEARCH:
+        return []
+    found = [
+        [persian for persian, english in _names().items() if f" {word}" in f" {english.lower()}"]
+        for word in dict.fromkeys(typed.lower().split())
+    ]
+    return found if all(found) else []
+
+
+def stored_texts(typed: str) -> list[str]:
+    """For searching a demo: the sample texts whose English contains every typed word."""
+    if not settings.DEMO or len(typed) < SHORTEST_SEARCH:
+        return []
+    words = typed.lower().split()
+    return [persian for persian, english in _pairs() if all(word in english.lower() for word in words)]
 
 
 def translate_sample_page(response: HttpResponseBase) -> None:
-    """Translate the sample texts of a whole page, as in the admin's lists. Form values stay as they are stored."""
+    """Translate the sample texts of a whole page. Form values stay as they are stored."""
     if not (settings.DEMO and get_language() == "en"):
         return
     if isinstance(response, SimpleTemplateResponse) and not response.is_rendered:
@@ -53,14 +71,23 @@ def translate_sample_page(response: HttpResponseBase) -> None:
 
 
 def _translated_node(found: re.Match[str]) -> str:
-    text = (found["text"] or "").strip()
-    english = "" if text.isascii() else sample_english(html.unescape(text))
+    """A tag and the text after it. Text that is marked as Persian is translated whole or not at all."""
+    if not found["tag"] or not PERSIAN_RUN.search(found[0]):
+        return found[0]
+    tag = LABEL.sub(lambda label: label[1] + _translated_text(label[2]), found["tag"])
+    text = _translated_text(found["text"])
+    if text == found["text"] or (MARKED_PERSIAN.search(tag) and PERSIAN_RUN.search(text)):
+        return tag + found["text"]
+    return MARKED_PERSIAN.sub(lambda mark: 'lang="en" dir="ltr"' if mark[1] else 'lang="en"', tag) + text
+
+
+def _translated_text(markup: str) -> str:
+    text = markup.strip().strip("“”")
+    english = sample_english(html.unescape(text))
     if text.endswith("…") and len(start := search_key(text[:-1])) >= SHORTEST_EXCERPT:
         whole = next((english for key, english in translations().items() if key.startswith(start)), "")
         english = Truncator(whole).chars(len(text))
-    if english:
-        return found[0].replace(text, html.escape(english))
-    return found[0] if text.isascii() else PERSIAN_RUN.sub(_translated_run, found[0])
+    return markup.replace(text, html.escape(english)) if english else PERSIAN_RUN.sub(_translated_run, markup)
 
 
 def _translated_run(found: re.Match[str]) -> str:
@@ -79,8 +106,13 @@ def _names() -> dict[str, str]:
 
 @cache
 def translations() -> dict[str, str]:
+    return {search_key(persian): english for persian, english in _pairs()}
+
+
+@cache
+def _pairs() -> list[list[str]]:
     folder = settings.BASE_DIR / "samples"
     pairs = [line.split("\t") for line in (folder / "english.tsv").read_text(encoding="utf-8").splitlines()]
     live = tomllib.loads((folder / "live-texts.toml").read_text(encoding="utf-8"))
     pairs += [[row["fa"], row["en"]] for row in live["text"]]
-    return {search_key(persian): english for persian, english in pairs}
+    return pairs

@@ -13,6 +13,8 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
+from persian.sample_english import sample_name
+
 NEWEST = 40
 ALL = "all"  # query parameter
 
@@ -71,4 +73,4 @@ class Offering(AutocompleteJsonView):
 
     def serialize_result(self, obj: Any, to_field_name: str) -> dict[str, Any]:
         name = getattr(self.model_admin, "offered_as", str)
-        return {"id": str(getattr(obj, to_field_name)), "text": name(obj)}
+        return {"id": str(getattr(obj, to_field_name)), "text": sample_name(str(name(obj)))}

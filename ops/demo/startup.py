@@ -43,6 +43,8 @@ def prepare(*, samples: list[Path], chosen: Path | None, messages: Path) -> None
         is_new, sample = is_empty(), sample_to_load(samples, chosen)
         with progress("2/4 Loading the sample up to today" if is_new else "2/4 Checking the sample"):
             load_sample(sample, is_new=is_new)
+            if not is_new:  # an earlier release may have written it
+                call_command("rebuild_directory", stdout=io.StringIO())
     except CommandError as error:
         sys.exit(str(error))
     with progress("3/4 Running the scheduled jobs"):
