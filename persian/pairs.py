@@ -7,7 +7,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from persian.sample_english import sample_english
+from persian.sample_english import sample_english, sample_name
 
 PERSIAN = re.compile("[\u0621-\u064a\u0671-\u06d3]")
 
@@ -24,6 +24,6 @@ def shown(name: str) -> property:
 
 def persian_mark(text: str) -> SafeString:
     """The “(in Persian)” label for untranslated text on English pages; otherwise ''."""
-    if get_language() == "fa" or not PERSIAN.search(text) or sample_english(text):
+    if get_language() == "fa" or not PERSIAN.search(sample_name(text)) or sample_english(text):
         return SafeString("")
     return format_html('<small class="muted" lang="en" dir="ltr">{}</small>', _("(in Persian)"))

@@ -19,12 +19,14 @@ from persian.text import search_key
 
 SHORTEST_EXCERPT = 30  # characters that identify a text which a list has cut short
 SHORTEST_SEARCH = 3
-# Skips the elements whose text is code or a form's value.
 TEXT_NODE = re.compile(
-    r"<(textarea|script|option(?![^>]*value=))\b.*?</\1>|(?P<tag><[^<>]*>)(?P<text>[^<>]*)", re.DOTALL
+    r"<(textarea|script|option(?![^>]*value=))\b.*?</\1>"  # code or a form's value, which is skipped
+    r'|(?P<marked><(?P<name>\w+)\b[^<>]*\slang="fa"[^<>]*>)(?P<content>.*?)(?=</(?P=name)>)'
+    r"|(?P<tag><[^<>]*>|^(?!<))(?P<text>[^<>]*)",
+    re.DOTALL,
 )
 LABEL = re.compile(r'(\s(?:aria-label|title|alt|data-label)=")([^"]*)')
-MARKED_PERSIAN = re.compile(r'lang="fa"(\s+dir="rtl")?')
+MARKED_PERSIAN = re.compile(r'\blang="fa"(\s+dir="rtl")?')
 PERSIAN_RUN = re.compile(r"[\u0600-\u06ff](?:[\u0600-\u06ff\u200c .]*[\u0600-\u06ff.])?")
 
 
@@ -71,14 +73,16 @@ def translate_sample_page(response: HttpResponseBase) -> None:
 
 
 def _translated_node(found: re.Match[str]) -> str:
-    """A tag and the text after it. Text that is marked as Persian is translated whole or not at all."""
-    if not found["tag"] or not PERSIAN_RUN.search(found[0]):
+    """A tag and the text after it. An element that is marked as Persian is translated whole or not at all."""
+    if found[1] or not PERSIAN_RUN.search(found[0]):
         return found[0]
-    tag = LABEL.sub(lambda label: label[1] + _translated_text(label[2]), found["tag"])
-    text = _translated_text(found["text"])
-    if text == found["text"] or (MARKED_PERSIAN.search(tag) and PERSIAN_RUN.search(text)):
-        return tag + found["text"]
-    return MARKED_PERSIAN.sub(lambda mark: 'lang="en" dir="ltr"' if mark[1] else 'lang="en"', tag) + text
+    if not found["marked"]:
+        tag = LABEL.sub(lambda label: label[1] + _translated_text(label[2]), found["tag"])
+        return tag + _translated_text(found["text"])
+    content = TEXT_NODE.sub(_translated_node, found["content"])
+    if PERSIAN_RUN.search(content):
+        return found[0]
+    return MARKED_PERSIAN.sub('lang="en" dir="ltr"', found["marked"]) + content
 
 
 def _translated_text(markup: str) -> str:

@@ -5,7 +5,7 @@ A firm that is not listed is counted in its network, never named.
 
 import csv
 import io
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db.models import Exists, F, OuterRef
 from django.db.models.functions import Coalesce
@@ -96,7 +96,10 @@ def firm_list(request):
     """
     labels = read_labels()
     asked, text = asked_of(request.GET, labels), text_of(request.GET)
-    context = list_context(search(asked), asked, text, labels)
+    found = search(asked)
+    if asked.place and not found.entries:  # a position in the other language's order, or of firms that have left
+        found = search(replace(asked, place=None, back=False))
+    context = list_context(found, asked, text, labels)
     return render(request, "members/firm_list.html", context)
 
 

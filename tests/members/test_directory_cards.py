@@ -65,6 +65,12 @@ def test_english_order_across_pages(client, monkeypatch, query, cap):
     assert texts(shown(back), "h3") == ENGLISH_ORDER[:2]
 
 
+def test_page_beyond_the_end_restarts(client):
+    build_firms.firm("آریا")
+
+    assert texts(shown(client.get("/members/?after=0-425-1")), "h3") == ["آریا"]
+
+
 def test_other_firm_lists_in_english_order(client):
     sector = build_firms.section()
     network = Network.objects.create(key="buyers", kind="business", legal_form="consortium", name="خرید")
