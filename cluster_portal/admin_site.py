@@ -15,7 +15,6 @@ from django.views.i18n import JavaScriptCatalog
 from core.admin.autocomplete import Offering
 from core.admin.django_words import OF_THE_SCRIPTS
 from core.sample_marks import remove_admin_marks
-from persian.sample_english import translate_sample_page
 
 
 def without_nul(asked):
@@ -76,7 +75,6 @@ class PortalAdminSite(admin.AdminSite):
             if request.hides_sample_marks:
                 remove_admin_marks(response)
             return_to_checklist(request, response)
-            translate_sample_page(response)
             return response
 
         return answer

@@ -101,6 +101,7 @@ MIDDLEWARE = [
     "cluster_portal.languages.LanguageMiddleware",
     "post.middleware.OneClickUnsubscribeMiddleware",
     "django.middleware.common.CommonMiddleware",
+    "cluster_portal.languages.SampleEnglishMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "accounts.middleware.SecondFactorMiddleware",

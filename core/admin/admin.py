@@ -22,6 +22,7 @@ from django.utils.translation import gettext_lazy as _
 from core.admin.cells import short_date, short_datetime
 from core.admin.changelist import DeclaredList, sorted_field
 from core.admin.deletion import Consequences, consequences_of
+from core.admin.search import matches_translation, with_english_fields
 from core.db.numbering import insert_with_unique
 from core.db.slugs import free_slug
 from persian.contacts import mobile_of
@@ -200,13 +201,17 @@ class ListedAdmin(admin.ModelAdmin):
             part.delete()
         super().delete_queryset(request, queryset)
 
+    def get_search_fields(self, request):
+        return with_english_fields(self.model, super().get_search_fields(request))
+
     def get_search_results(self, request, queryset, search_term):
         """Finds what was typed with Arabic letters, with digits of any script, or as a mobile number is dialled."""
         typed = normalise(search_term, one_line=True)[:LONGEST_SEARCH]
         spellings = dict.fromkeys(filter(None, [typed, to_latin(typed), mobile_of(typed)]))
-        if len(spellings) < 2:
+        translated = matches_translation(self.model, self.get_search_fields(request), typed)
+        if len(spellings) < 2 and not translated:
             return super().get_search_results(request, queryset, typed)
-        found = models.Q()
+        found = models.Q(pk__in=queryset.order_by().filter(translated).values("pk")) if translated else models.Q()
         for spelling in spellings:
             rows, _may_repeat = super().get_search_results(request, queryset.order_by(), spelling)
             found |= models.Q(pk__in=rows.values("pk"))

@@ -64,7 +64,7 @@ def found(page, asked):
     page.fill("#q", asked)
     with page.expect_navigation():
         page.press("#q", "Enter")
-    return page.locator(".firm h3").all_inner_texts()
+    return page.locator(".firm-card h3").all_inner_texts()
 
 
 def jobs(page):

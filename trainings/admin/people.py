@@ -21,7 +21,6 @@ from filing.audit.labels import reason_in_words, state_in_words
 from filing.models import StateChange
 from persian.digits import localised
 from persian.jalali import format_moment
-from persian.sample_english import stored_name
 from trainings.admin.address import learner_address
 from trainings.models import Enrolment, Learner
 from trainings.services.learners import erase_learner
@@ -34,13 +33,6 @@ class SeenAdmin(CouncilAdmin):
 
     def get_queryset(self, request):
         return self.model.objects.visible_to(request.user)
-
-    def get_search_results(self, request, queryset, search_term):
-        """Also by the English name that a demo shows."""
-        found, may_repeat = super().get_search_results(request, queryset, search_term)
-        if name := stored_name(search_term):
-            found |= super().get_search_results(request, queryset, name)[0]
-        return found, may_repeat
 
 
 class LearnerEnrolments(ReadOnlyInline):
