@@ -82,8 +82,8 @@ class AboutObjectsAdmin(ReadOnlyAdmin):
 @admin.register(StateChange)
 class StateChangeAdmin(AboutObjectsAdmin):
     list_display = ["at", "kind", "shown_key", "shown_old", "shown_new", "by", "short_why"]
-    list_columns = ["shown_key", "shown_old", "shown_new", "by", "at"]
-    list_details = ["kind", "short_why"]
+    list_columns = ["kind", "shown_old", "shown_new", "by", "at"]
+    list_details = ["shown_key", "short_why"]
     list_phone = ["shown_new"]
     list_filter = [KindFilter]
     search_fields = ["object_key", "why"]
@@ -122,8 +122,8 @@ class ValueCorrectionAdmin(AboutObjectsAdmin):
     """Every slip that was corrected; the page on which one is corrected hangs below."""
 
     list_display = ["at", "kind", "shown_key", "what", "former", "value", "reason", "by"]
-    list_columns = ["shown_key", "former", "value", "by", "at"]
-    list_details = ["kind", "what", "reason"]
+    list_columns = ["kind", "former", "value", "by", "at"]
+    list_details = ["shown_key", "what", "reason"]
     list_phone = ["value"]
     list_filter = [KindFilter]
     search_fields = ["object_key", "former", "value", "reason"]

@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts.current_user import signed_in_user
 from accounts.models import User
 from core.admin.admin import JalaliModelAdmin, choice_filter, column, isolated, jalali_year_filter
+from core.admin.cells import short_date
 from filing.services import record_change
 from filing.versions import VersionedAdmin
 from members.models import Firm, JointAction
@@ -48,7 +49,7 @@ def follow_up_status(visit: Visit) -> str:
     if visit.followed_up_on:
         return format_html('<span class="status done">{}</span>', gettext("Done"))
     look = "late" if visit.follow_up_on <= today() else "run"
-    return format_html('<span class="status {}">{}</span>', look, format_day(visit.follow_up_on))
+    return format_html('<span class="status {}">{}</span>', look, short_date(visit.follow_up_on))
 
 
 @admin.register(Visit)

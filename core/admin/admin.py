@@ -149,6 +149,10 @@ class ListedAdmin(admin.ModelAdmin):
         """Codes are read from left to right in a Persian list too; an English one shows English names."""
         return [as_read(self.model, name) for name in super().get_list_display(request)]
 
+    def get_sortable_by(self, request):
+        """Django's default calls ``get_list_display`` again, whose new columns would not match those shown."""
+        return self.sortable_by
+
     def get_list_filter(self, request):
         return [*super().get_list_filter(request), *self.link_filters]
 

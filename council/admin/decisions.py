@@ -25,7 +25,8 @@ WaitsFilter = choice_filter(_("pending"), "waits", WAITS)
 class DecisionAdmin(ReplacedFormAdmin):
     list_display = ["shown_name", "meeting", "text", "state", "adopted_on", "is_sample"]
     list_name = "text"
-    list_details = ["meeting"]
+    list_details = ["shown_name"]
+    list_columns = ["text", "state", "meeting", "adopted_on"]
     list_tones = {"adopted": "fine", "proposed": "run", "rejected": "stop", "deferred": "stop", "withdrawn": "stop"}
     list_filter = [
         choice_filter(_("pending"), "waits", WAITS),

@@ -44,6 +44,11 @@ class TypeFilter(admin.ChoicesFieldListFilter):
         self.title = _("type")
 
 
+class SizeFilter(admin.ChoicesFieldListFilter):
+    def choices(self, changelist: Any) -> Any:
+        return ({**choice, "display": size_name(choice["display"])} for choice in super().choices(changelist))
+
+
 class FirmList(DeclaredList):
     def get_results(self, request: HttpRequest) -> None:
         super().get_results(request)
@@ -51,8 +56,8 @@ class FirmList(DeclaredList):
 
     def get_ordering(self, request: HttpRequest, queryset: Any) -> list[Any]:
         """Ties are in alphabetical order."""
-        *ordering, unique = super().get_ordering(request, queryset)
-        return [*ordering, self.get_ordering_field(self.list_display[0]), unique]
+        ordering = [one for one in super().get_ordering(request, queryset) if one not in ("pk", "-pk")]
+        return [*ordering, self.get_ordering_field(self.list_display[0]), "pk"]
 
     def get_ordering_field(self, field_name: Any) -> Any:
         """Status sorts what needs attention first."""
@@ -83,9 +88,9 @@ class FirmList(DeclaredList):
         }
 
 
-def size_name(firm: Firm) -> str:
+def size_name(label: object) -> str:
     """“Micro”, without the label's headcount."""
-    return capfirst(firm.get_size_display().partition(":")[0])
+    return capfirst(str(label).partition(":")[0])
 
 
 def contact_cell(firm: Firm) -> str:

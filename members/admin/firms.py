@@ -12,7 +12,7 @@ from core.admin.cells import first_and_count
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
 from members.admin.city_filter import CityFilter
-from members.admin.firm_list import FirmList, MemberTabs, SectorFilter, TypeFilter, contact_cell, size_name
+from members.admin.firm_list import FirmList, MemberTabs, SectorFilter, SizeFilter, TypeFilter, contact_cell, size_name
 from members.exchange.admin import ExportFirmsMixin
 from members.matching import match_key
 from members.models import Firm
@@ -37,7 +37,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     list_columns = ["name", "status", "sector", "contact", "joined"]
     list_details = ["shown_city", "shown_size"]
     list_numbers = ["joined"]
-    list_filter = [MemberTabs, ("sections", SectorFilter), CityFilter, "size", ("legal_kind", TypeFilter)]
+    list_filter = [MemberTabs, ("sections", SectorFilter), CityFilter, ("size", SizeFilter), ("legal_kind", TypeFilter)]
     link_filters = ["state"]
     search_fields = ["name"]
     search_help_text = _("Name, mobile, ID or tracking code")
@@ -102,7 +102,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     sector = column(_("sector"), "sections", lambda sectors: first_and_count(list(sectors.all())), order=None)
     contact = column(pgettext_lazy("members", "Contact"), "", contact_cell)
     joined = column(pgettext_lazy("members", "Joined"), "active_since", format_day)
-    shown_size = column(_("size"), "", size_name, order="size")
+    shown_size = column(_("size"), "", lambda firm: size_name(firm.get_size_display()), order="size")
     shown_applied = column(_("applied at"), "applied_at", format_moment, order=None)
     shown_city = column(_("city"), "city", city_name)
     shown_since = column(_("member since"), "active_since", format_day)

@@ -16,6 +16,12 @@
     closeMenus(null);
   });
 
+  // On a phone the selected tab may lie beyond the edge.
+  for (const tab of document.querySelectorAll(".tabs > [aria-current]")) {
+    const [own, row] = [tab, tab.parentElement].map(element => element.getBoundingClientRect());
+    tab.parentElement.scrollLeft += Math.max(own.right - row.right, 0) + Math.min(own.left - row.left, 0);
+  }
+
   // Counting what is pending takes dozens of queries, so pages do not wait for it and the tab remembers the result.
   const sidebar = document.querySelector("#nav-sidebar");
   if (!sidebar) return;

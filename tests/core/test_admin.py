@@ -95,7 +95,7 @@ def test_a_list_shows_jalali_days_and_its_filter(two_meetings, client, facilitat
     )
     with translation.override("en"):
         page = client.get(reverse("admin:council_meeting_changelist"), {"held_on_year": "1403"}).text
-    assert "20 March 2024" in page
+    assert "20 Mar 2024" in page
 
 
 @pytest.mark.django_db
@@ -175,7 +175,7 @@ def test_a_list_and_a_history_say_how_much_they_hold(client, staff):
         form_with(client.get(reverse("admin:council_cluster_change", args=[cluster.pk])), "years") | {"years": "۷"},
     )
 
-    assert "۱ قاعده رأی‌گیری جلسات" in words_of(client.get(reverse("admin:council_councilrule_changelist")))
+    assert "۱ تا ۱ از ۱" in words_of(client.get(reverse("admin:council_councilrule_changelist")))
     assert "۱ مورد" in words_of(client.get(reverse("admin:council_cluster_history", args=[cluster.pk])))
 
 

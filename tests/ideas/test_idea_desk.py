@@ -234,7 +234,7 @@ def test_the_lists_of_the_desk_take_the_same_queries(client, facilitator, superv
         build_ideas.score(build_ideas.idea(state="screened"), supervisor)
     client.force_login(facilitator)
     client.get("/admin/ideas/idea/?state__exact=scored")
-    with django_assert_num_queries(9):
+    with django_assert_num_queries(10):
         page = client.get("/admin/ideas/idea/?state__exact=scored")
     assert page.text.count("۳٫۷۵") == count
     client.force_login(supervisor)

@@ -26,7 +26,7 @@ def get(client, staff):
 
 @pytest.fixture
 def firms():
-    firm("Arvand")
+    firm("Arvand", tracking_code="ZZZZ-ZZZZ-ZZZZ")
     firm("Bastan", confirmed_until=EXPIRED)
     firm("Karun", state="suspended", city="دزفول")
     firm("Sahel", state="rejected")
@@ -68,6 +68,7 @@ def test_names_sort_in_readers_language(get):
     firm("پارس", name_en="Zagros")
     firm("تابان", name_en="eTaban")
     assert texts(get(), NAMES) == ["eTaban", "Zagros"]
+    assert texts(get(link(get(), "Name")), NAMES) == ["Zagros", "eTaban"]
     assert texts(get("?o=0", "/admin/members/firm/"), NAMES) == ["پارس", "تابان"]
 
 
@@ -90,6 +91,7 @@ def test_counts_follow_filters(get, firms):
 def test_released_parameters_still_work(get, firms):
     assert texts(get("?state__exact=rejected"), NAMES) == ["Sahel"]
     assert texts(get("?o=-2"), NAMES) == ["Karun", "Arvand", "Bastan"]
+    assert texts(get("?o=6"), NAMES)[-1] == "Arvand"
     assert texts(get("?o=5"), NAMES) == ["Bastan", "Arvand", "Karun"]
 
 

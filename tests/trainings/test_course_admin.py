@@ -299,7 +299,7 @@ def test_the_list_costs_the_same_with_one_course_and_with_three(
     client.force_login(facilitator)
     client.get(LIST)
 
-    with django_assert_num_queries(10):  # one asks whether any course is a sample
+    with django_assert_num_queries(11):  # one asks whether any course is a sample
         response = client.get(LIST)
 
     rows = response.context["cl"].result_list

@@ -1,0 +1,41 @@
+"""Admin lists in a browser."""
+
+from playwright.sync_api import expect
+
+from tests import build
+from tests.members.build_firms import firm
+
+MEMBERS = "/admin/members/firm/"
+
+
+def test_members_pages_pass_axe(look_over, staff):
+    member = firm(state="suspended", contact_person="رضا", contact_phone="09161234567")
+    empty = f"{MEMBERS}?tab=former&size__exact=small"
+    look_over(MEMBERS, empty, f"{MEMBERS}{member.pk}/change/", user=staff)
+
+
+def test_phone_drops_columns(visit, client, staff):
+    firm()
+    browser = visit(360, 800)
+    browser.sign_in(client, staff)
+    browser.page.goto(f"/en{MEMBERS}?tab=all")
+    expect(browser.page.get_by_role("columnheader")).to_have_text(["Name", "Status"])
+    expect(browser.page.locator(".list-tabs [aria-current]")).to_be_in_viewport()
+
+
+def test_selection_shows_bulk_actions(desk_of):
+    build.plan()
+    page = desk_of("facilitator").page
+    page.goto("/en/admin/actionplans/actionplan/")
+    expect(page.locator(".actions")).to_be_hidden()
+    page.locator(".action-select").check()
+    expect(page.get_by_text("1 of 1 selected")).to_be_visible()
+
+
+def test_default_criteria_button_submits(visit, client, staff):
+    build.cluster()
+    browser = visit()
+    browser.sign_in(client, staff)
+    browser.page.goto("/en/admin/handover/criterion/")
+    browser.page.get_by_role("button", name="Add the default criteria").click()
+    expect(browser.page.locator("#result_list tbody tr")).to_have_count(10)
