@@ -112,7 +112,14 @@ MEMBERS = Group(
         rows(_("Members"), "members.firm", _("The cluster’s companies and individual producers appear here.")),
         title=_("All members"),
     ),
-    Entry(view(_("Applications"), "admin:members_review_queue", "members.review_firm")),
+    Entry(
+        view(
+            _("Applications"),
+            "admin:members_review_queue",
+            "members.review_firm",
+            also=("admin:members_review", "admin:members_change_review"),
+        )
+    ),
     Entry(
         rows(_("Visits"), "reach.visit", _("Record a visit here or on a member’s page.")),
         view(_("Gatherings"), "admin:reach_gathering_list", "notices.view_notice"),
@@ -198,7 +205,9 @@ REPORTS = Group(
 MESSAGES = Group(
     _("Messages"),
     "messages",
-    Entry(view(pgettext_lazy("menu", "New message"), "notices:list", "notices.send_notice")),
+    Entry(
+        view(_("Notices to members"), "notices:list", "notices.send_notice"), title=pgettext_lazy("menu", "New message")
+    ),
     Entry(rows(_("Outbox"), "post.message", _("Every email and SMS that the portal sends appears here."))),
 )
 

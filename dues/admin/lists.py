@@ -42,7 +42,7 @@ STATUSES = {
     "settled": (_("Settled"), lambda rows: rows.filter(balance__lte=0)),
 }
 KINDS = {
-    "payment": (_("Received"), Q(is_waiver=False, amount__gt=0)),
+    "payment": (_("Payments"), Q(is_waiver=False, amount__gt=0)),
     "refund": (_("Refunds"), Q(amount__lt=0)),
     "waiver": (_("Waived"), Q(is_waiver=True)),
 }

@@ -10,7 +10,7 @@ from django.utils.translation import pgettext_lazy
 
 from core.admin.admin import column, isolated
 from core.admin.cells import short_datetime
-from core.admin.tabs import ChoiceTabs, tab_filter
+from core.admin.tabs import ALL, ChoiceTabs, TabFilter
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
@@ -32,6 +32,14 @@ TABS = {
     "drafts": (pgettext_lazy("buyer requests", "Drafts"), Q(state=Need.State.DRAFT)),
     "ended": (pgettext_lazy("buyer requests", "Ended"), ENDED),
 }
+
+
+class RequestTabs(TabFilter):
+    parameter_name, conditions = "waits", TABS
+
+    def __init__(self, request, *args):
+        super().__init__(request, *args)
+        self.default = ALL if "outcome__exact" in request.GET else "current"  # no current request has an outcome
 
 
 class OpensRequest(ReadOnlyAdmin, CouncilAdmin):
@@ -60,7 +68,7 @@ class NeedAdmin(ImportingAdmin, OpensRequest):
     list_name = "title"
     list_details = ["buyer"]
     list_numbers = ["bids", "shown_deadline"]
-    list_filter = [tab_filter("waits", TABS, default="current"), "institution", "outcome"]
+    list_filter = [RequestTabs, "institution", "outcome"]
     link_filters = ["state"]
     change_list_template = "admin/market/need/list.html"
     list_select_related = ["institution"]

@@ -83,6 +83,8 @@ def review_queue(request):
         **{name: page_of(rows, ON_A_PAGE, request.GET.get(name)) for name, rows in lists.items()},
         asked=Firm.objects.filter(state=Firm.State.MORE_INFORMATION).count(),
     )
+    to_do = (one for one in context["firms"] if request.user.has_perm(DECIDE) or one.last_act != FirmReview.Act.CHECKED)
+    context["first"] = next(to_do, None)
     shown = [*context["firms"], *(change.firm for change in context["changes"]), *context["to_ring"]]
     context["is_sample"] = {firm.is_sample for firm in shown} == {True}
     if request.user.has_perms([DECIDE, "members.import_firm"]):

@@ -28,6 +28,7 @@ def submit(page, button, **fields):
 
 def set_fee(page, year, **fees):
     follow(page, "Dues", "#nav-sidebar")
+    page.click("main .menu summary")
     follow(page, "Set a yearly fee")
     submit(page, "Save", due_on=f"{year}/12/29", **fees)
 

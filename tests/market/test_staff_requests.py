@@ -45,10 +45,11 @@ def test_filled_button_is_next_step(office, case):
 def test_tabs_follow_the_deadline(office):
     build_needs.need()
     build_needs.need(ends_in=-dt.timedelta(hours=1))
-    build_needs.need("decided")
+    ended = build_needs.need("decided")
     status = "//td[contains(@class, 'field-status')]"
     assert texts(office.open(LIST), status) == ["Awaiting outcome", "Open for bids"]
     assert texts(office.open(f"{LIST}?waits=outcome"), status) == ["Awaiting outcome"]
+    assert len(texts(office.open(f"{LIST}?outcome__exact={ended.outcome}"), status)) == 1
 
 
 def test_buyer_urls_lead_to_admin(office):
