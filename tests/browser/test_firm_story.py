@@ -51,7 +51,7 @@ def decide(page, firm, verdict, because="", checks=()):
     page.goto(reverse("admin:members_review", args=[firm.pk]))
     for check in checks:
         page.locator(f'input[name="check-{check}"][value="right"]').check(force=True)
-    page.click("a[href='#decision']")
+    page.click("a[href='#id_verdict']")
     page.locator(f'input[name="verdict"][value="{verdict}"]').check(force=True)
     if because:
         page.get_by_label(because).check()  # its text makes the letter
@@ -76,7 +76,7 @@ def ask(page, firm):
     """From the queue, with the letter that the reason makes, read before it goes."""
     page.goto(reverse("admin:members_review_queue"))
     page.get_by_role("link", name=firm.name).click()
-    page.click("a[href='#decision']")
+    page.click("a[href='#id_verdict']")
     page.locator('input[name="verdict"][value="ask"]').check(force=True)
     page.get_by_label("مدرک خوانا نیست").check()
     press(page, "#content-main p button[value=letter]")
