@@ -4,9 +4,9 @@ from typing import Any
 
 from django.http import HttpRequest
 
-from accounts import roles
 from accounts.access import can_open_admin
 from core.admin.pages import admin_layout
+from council.desk.reading import is_member_only
 
 # A page of the admin menu, and the views outside the admin that belong under it.
 SHARED_PAGES = {
@@ -39,9 +39,7 @@ PARENTS = {view: parent for parent, views in SHARED_PAGES.items() for view in vi
 def staff_layout(request: HttpRequest) -> dict[str, Any]:
     """Context processor: the admin's layout, for a user whose menu has the page that this view belongs under."""
     parent = PARENTS.get(request.resolver_match.view_name) if request.resolver_match else None
-    if parent is None or not can_open_admin(request.user):
-        return {}
-    if request.user.get_all_permissions() <= roles.ROLES[roles.COUNCIL_MEMBER]:
+    if parent is None or not can_open_admin(request.user) or is_member_only(request.user):
         return {}
     context = admin_layout(request)
     menu = context["menu"]

@@ -18,6 +18,7 @@ from council.admin.meetings import MeetingAdmin
 from council.models import Decision, Seat
 from council.proposal_links import proposal_url
 from members.admin import returns
+from members.directory.confirming import RUNG_AFTER
 from members.reviewing import views as reviewing
 from persian.digits import localised
 from persian.jalali import today
@@ -158,6 +159,9 @@ def test_who_may_not_search_gets_a_plain_list_and_the_link_to_all(client, desk):
 def test_what_waits_leads_to_a_place_that_its_page_has(desk):
     build.meeting(state="called", held_on=today())
     person = build.user(is_staff=True, is_superuser=True)
+    application("کارون")
+    overdue = build_firms.firm(confirmed_until=today() - RUNG_AFTER)
+    overdue.changes.create(before={"city": "اهواز"}, after={"city": "دزفول"}, asked_by=person)
     places = [item.url.split("#") for item in items_for(person) if "#" in item.url]
 
     assert len(places) == 4
