@@ -37,7 +37,7 @@ def tally(rows: YearRows, words: Words) -> list[str]:
         amount = words.figure(count)
         if not parts:
             amount = ngettext("%(count)s plan", "%(count)s plans", count) % {"count": amount}
-        parts.append(f"{amount} {status_word(status, final=True).lower()}")
+        parts.append(f"{amount}\u00a0{status_word(status, final=True).lower()}")
     return parts
 
 

@@ -98,7 +98,7 @@ def test_two_screens_of_a_telephone_say_how_far_why_what_it_cost_and_what_was_de
         "#figures .figure": "۷٫۲",
         "#figures .verifier": "مشاور-ناظر فنی",
         "#plans .plan-why": "نماینده معرفی نشد",
-        "#money .note": "۵ ریال مصوب",
+        "#paid .note": "۵ ریال مصوب",
         "#decisions li p": "",
     }
     for place, words in answers.items():

@@ -7,19 +7,15 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
-from django.contrib.auth.models import AnonymousUser
 from django.core.management import CommandError, call_command
 from django.db import transaction
 
 from actionplans.models import ActionPlan
 from council.documents.canonical import canonical
 from council.models import Cluster, Decision, Institution, ProgramYear, Seat
-from editions import year_editions
 from editions.models import EditionFile, YearEdition
 from editions.services import freeze_edition
 from editions.sums import sha256_of
-from reports.pages.words import Words
-from reports.reading import list_years
 from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
@@ -386,15 +382,10 @@ def test_past_day_downloads_its_own_report(client):
     assert '<a class="btn" href="/en/progress/1403/state.pdf?as_of=1403-06-31">' in page
 
 
-def test_open_year_needs_year_end_report(client):
+def test_open_year_offers_year_end_report(client):
     ProgramYear.objects.update(state=ProgramYear.State.RUNNING)
     response = client.get("/en/progress/1403/")
     assert "Download final report" in response.text
-
-    year = next(year for year in list_years(AnonymousUser()) if year.year == 1403)
-    year.editions_published = [row | {"as_of": "2024-09-21"} for row in year.editions_published]
-
-    assert year_editions.notice(year, Words())["pdf"] == ""
 
 
 def test_the_map_of_the_site_names_published_editions(client):

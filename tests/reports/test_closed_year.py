@@ -6,6 +6,8 @@ import pytest
 
 from actionplans.models import Baseline, BaselineActivity, Indicator, Verification
 from council.models import ProgramYear, Revocation
+from editions.year_editions import notice
+from reports.pages.words import Words
 from tests import build
 from tests.market.build_findings import give_back
 from tests.reports.build_year import at, day, even_year
@@ -66,6 +68,8 @@ def test_highest_level_is_featured(client):
 
     assert featured(response) == ["First impact", "No data"]
     assert key_figures(response)[1] == "2 of 6 targets met 3 missed, 1 with no data"
+    segments = section(response, "figures").all(class_="meter")[1].all("rect")
+    assert [rect.attributes["class"] for rect in segments] == ["fill"] * 2 + ["missed"] * 3 + ["track"]
     assert texts(section(response, "achieved"), "summary") == [
         "The other four indicators 2 missed, including Outcome, 19 of 20"
     ]
@@ -158,6 +162,17 @@ def test_retired_indicator_is_not_counted(client):
     assert key_figures(response)[1] == "1 of 1 target met None missed"
 
 
+def test_titles_stay_text(client):
+    text = "<u>{x} %s</u>"
+    plan = plan_with({}, {"title_en": text, "unit_en": text, "value": 2})
+    build.payment(build.funding(plan, approved=MILLION, institution=build.institution(name_en=text)))
+
+    page = section(client.get(PAGE), "main")
+
+    assert f"1 missed: {text}, 2 of 20" in page.text
+    assert page.all("u") == []
+
+
 def test_draft_is_not_counted(desk):
     plan_with({"value": 20})
     build.indicator(build.plan())
@@ -246,6 +261,14 @@ def test_budget_shares_scale_and_unit(client, unit, name):
     assert texts(budget, "h3") == ["99% went to Plan", "100% came from Host"]
     assert texts(budget, "li") == ["Plan 0.50 of 0.60", "Plan 0.002 of 0.90", "Plan 0 of 0.50", "Host 0.50 of 2.00"]
     assert [bar_of(bar)["track"] for bar in budget.all(class_="meter")] == ["30%", "45%", "25%", "100%"]
+
+
+def test_midyear_report_is_not_final(year):
+    report = {"number": 1, "state": "published", "sha256": "", "is_sample": False}
+    year.editions_published = [report | {"as_of": "2024-09-21", "published_at": "2024-10-01T10:00"}]
+    year.state = "running"
+
+    assert notice(year, Words())["pdf"] == ""
 
 
 def test_unpaid_budget_names_no_leader(client):
