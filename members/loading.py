@@ -13,6 +13,7 @@ from council.loading.files import made, noon, rows_of
 from council.loading.removal import delete_with_history
 from council.models import ProgramYear, Section
 from council.services.lists import save_list
+from filing.public_images import LOGO_PIXELS
 from filing.services import record_change
 from members import sales_bands
 from members.aggregates import cell_of
@@ -64,6 +65,7 @@ FIRM = (
     | files.columns(Firm, "active_since? confirmed_until?")
     | {
         "key": files.text,
+        "logo?": files.text,
         "sections?": [files.whole],
         "capabilities?": [files.text],
         "hides?": [files.one_of(Firm.CONSENTS)],
@@ -214,6 +216,7 @@ def made_firm(place, row, loading):
         {"state": State.ACTIVE, "is_listed": is_listed} | shown | row,
         slug=row["key"],
         legal_kind=legal_kind_of(row),
+        logo=loading.context.picture(place.at("logo"), row.get("logo"), LOGO_PIXELS, folder="logos"),
         applied_at=noon(row["applied_on"]),
         is_sample=True,
     )

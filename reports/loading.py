@@ -154,7 +154,8 @@ def load_lists(file, context):
 def load_sample(samples, context, loaded):
     """Accounts and the sample, unless a sample is there: that stays as it is until it is removed."""
     context.accounts, loaded.password = load_accounts()
-    digest = content_hash([file.path for file in samples] + sorted((context.folder / "evidence").glob("*")))
+    attached = sorted(path for name in ("evidence", "logos") for path in (context.folder / name).glob("*"))
+    digest = content_hash([file.path for file in samples] + attached)
     state, there = newest_hash(context.subject, [SAMPLE_LOADED, SAMPLE_REMOVED])
     if state == SAMPLE_LOADED:
         loaded.sample = "same" if there == digest else "other"

@@ -73,6 +73,8 @@ COURSE = (
         "closes_in?": offset,
         "days?": [files.day],
         "days_in?": [offset],
+        "topics?": [files.text],
+        "topics_en?": [files.text],
         "people?": [PERSON],
     }
 )
@@ -134,8 +136,8 @@ def load_learners(rows, loading):
                 with at:
                     learner.clean_fields()
                 loading.learners[person["email"]] = learner
-    Learner.objects.bulk_create(loading.learners.values())
-    loading.context.made[Learner._meta.verbose_name_plural] += len(loading.learners)
+    new = Learner.objects.bulk_create(learner for learner in loading.learners.values() if learner.pk is None)
+    loading.context.made[Learner._meta.verbose_name_plural] += len(new)
 
 
 def load_course(place, row, loading):
@@ -157,8 +159,7 @@ def load_course(place, row, loading):
     loading.context.save(place, course)
     course.capabilities.set(place.find_all(row, "capabilities", loading.capabilities))
     course.sections.set(place.find_all(row, "sections", loading.sections))
-    hours = {"starts_at": row["starts_at"], "ends_at": row["ends_at"]}
-    sessions = CourseSession.objects.bulk_create(CourseSession(course=course, day=day, **hours) for day in days)
+    sessions = CourseSession.objects.bulk_create(sessions_of(place, row, course, days))
     refresh_days(course)
     loading.context.tell(course, way_of(course), by=loading.by)
     people = enrol_people(place, row, course, loading)
@@ -166,6 +167,20 @@ def load_course(place, row, loading):
     give_results(people, course, len(sessions), loading)
     take_feedback(people, course)
     give_certificates(course, len(sessions), loading)
+
+
+def sessions_of(place, row, course, days):
+    """Unsaved sessions, one a day, with their topics if the file has any."""
+    hours = {"starts_at": row["starts_at"], "ends_at": row["ends_at"]}
+    sessions = [CourseSession(course=course, day=day, **hours) for day in days]
+    for key, name in (("topics", "subject"), ("topics_en", "subject_en")):
+        topics = row.get(key, [""] * len(days))
+        if len(topics) != len(days):
+            raise place.at(key).refuse(_("Enter one topic for each session."))
+        with place.at(key):
+            for session, topic in zip(sessions, topics, strict=True):
+                setattr(session, name, CourseSession._meta.get_field(name).clean(topic, session))
+    return sessions
 
 
 def days_of(place, row):

@@ -28,7 +28,7 @@ def take_reading(*, indicator, as_of, by):
     measure = find(indicator.measure)
     if measure is None:
         raise ValidationError(_("This indicator is not counted automatically. Choose what it should count first."))
-    counted = with_live(Indicator.objects.filter(pk=indicator.pk), as_of)
+    counted = with_live(Indicator.objects.filter(pk=indicator.pk), as_of, only=[measure.key])
     value, is_incomplete = counted.values_list("live", "is_incomplete").get()
     if value is None:
         text = _("Nothing was recorded. This total is published after its period closes, with at least five responses.")

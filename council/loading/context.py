@@ -111,11 +111,11 @@ class Context:
                 self.papers[name] = store_file(upload, by=by, is_sample=True)
         return self.papers[name]
 
-    def picture(self, place, name, longest_side=Cluster.PICTURE_PIXELS):
-        """A picture or logo, which lies beside the file that names it; None where it names none."""
+    def picture(self, place, name, longest_side=Cluster.PICTURE_PIXELS, *, folder=""):
+        """A picture or logo, beside the file that names it or in ``folder`` there; None where it names none."""
         if not name:
             return None
-        path = self.folder / name
+        path = self.folder / folder / name
         if path.name != name or not path.is_file():
             raise place.refuse(_("The file does not exist or cannot be read."))
         with place:

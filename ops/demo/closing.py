@@ -29,7 +29,7 @@ def freeze_previous_report(demo: Demo, year: ProgramYear) -> None:
         for task in tasks_of(edition):
             is_behind = task.kind == EditionNote.Kind.BEHIND
             reason = task.proposed.get("obstacle") or demo.text("behind" if is_behind else "unverified")
-            action = demo.text("corrective action") if is_behind else ""
+            action = (task.proposed.get("corrective_action") or demo.text("corrective action")) if is_behind else ""
             write_note(
                 edition=edition, kind=task.kind, subject=task.subject, reason=reason, corrective_action=action, by=by
             )

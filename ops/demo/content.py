@@ -6,27 +6,36 @@ from actionplans.models import Activity, Funding
 from core.paths import PROGRAM
 from council.loading import files
 from market.loading.needs import NEED
+from market.models import Finding
 from members.loading import FIRM
+from ops.demo.indicators import COUNTS
 
 TEXTS_FILE = PROGRAM / "samples" / "live-texts.toml"
 LIVE_FILE = "live.toml"
 
 TEXTS: dict[str, Any] = {"text": [{"key": files.text, "fa": files.text, "en": files.text}]}
 ACTIVITY = files.columns(Activity, "title title_en weight done_when done_when_en") | {"months": [files.whole]}
-INDICATOR = {"follows": files.whole, "gain?": files.amount, "target?": files.amount}
+ACTIVITY |= dict.fromkeys(("begun?", "continued?", "finished?"), files.text)
+INDICATOR = {"follows": files.whole, "gain?": files.amount, "target?": files.amount, "counts?": files.one_of([*COUNTS])}
+GAP = {"plan": files.whole, "activity": files.whole} | files.columns(Finding, "title title_en text text_en")
 FUNDING = files.columns(Funding, "kind subject subject_en") | {"institution": files.text, "amount": files.whole}
 PLAN = {
     "number": files.whole,
     "weight": files.amount,
     "obstacle": files.text,
     "obstacle_en": files.text,
+    "action?": files.text,
+    "action_en?": files.text,
     "activity": [ACTIVITY],
     "indicator": [INDICATOR],
     "funding": [FUNDING],
 }
 LIVE: dict[str, Any] = {
     "sample": files.yes,
+    "towns?": [files.text],
+    "learner_surnames?": [files.text],
     "plan": [PLAN],
+    "gap?": [GAP],
     "photo?": [{"plan": files.whole, "activity": files.whole, "file": files.text, "caption": files.text}],
     "need?": [NEED],
     "applicant?": [{name: rule for name, rule in FIRM.items() if name != "applied_on"}],

@@ -40,6 +40,11 @@ def closing_day(year: int) -> dt.date:
     return day_in(year + 1, 3, 5)
 
 
+def survey_days(year: int) -> tuple[dt.date, dt.date, dt.date]:
+    """When a year's survey opens, is due and closes: in time for its results to be verified before the closing day."""
+    return day_in(year + 1, 1, 20), day_in(year + 1, 2, 24), day_in(year + 1, 2, 28)
+
+
 def report_days(year: int, today: dt.date) -> dict[int, dt.date]:
     """The last day of each reported month that is over. Earlier years have fewer reports, which keeps loading quick."""
     months = {0: MONTHS, 1: QUARTERS}.get(jalali.year_of(today) - year, HALF_YEARS)

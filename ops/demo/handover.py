@@ -26,15 +26,20 @@ def assess_readiness(demo: Demo, year: ProgramYear) -> None:
             assess(criterion=criterion, as_of=day, score=score + gain, note=note, by=demo.user("supervisor"))
 
 
+def accept_duties(demo: Demo, year: ProgramYear) -> None:
+    """The network takes on two duties a year, apart from the last ones."""
+    duties = list(Duty.objects.exclude(state=State.ACCEPTED).order_by("number"))
+    for duty, month in zip(duties[:-LEFT_TO_DO], (3, 8), strict=False):
+        if (day := dates.day_in(year.year, month, 10)) < demo.today:
+            with demo.on(day):
+                hand_over(demo, duty)
+                accept_duty(duty=duty, by=duty.receiver.officers.earliest("pk").user)
+
+
 def move_duties_on(demo: Demo) -> None:
     """The last duties are due with the extended programme, and the first of them waits for the network's answer."""
-    duties = list(Duty.objects.exclude(state=State.ACCEPTED).order_by("number"))
-    for number, duty in enumerate(duties[:-LEFT_TO_DO]):
-        with demo.on(dates.day_in(demo.base.year + 1, 2 + number % 10, 10)):
-            hand_over(demo, duty)
-            accept_duty(duty=duty, by=duty.receiver.officers.earliest("pk").user)
-    for number, duty in enumerate(duties[-LEFT_TO_DO:]):
-        duty.due_on = dates.day_in(demo.years[-1], 3 * (number + 1), 25)
+    for number, duty in enumerate(Duty.objects.exclude(state=State.ACCEPTED).order_by("number")):
+        duty.due_on = dates.day_in(demo.years[-1], min(3 * (number + 1), 12), 25)
         duty.save(update_fields=["due_on"])
         if number == 0:
             with demo.on(demo.days_ago(3)):

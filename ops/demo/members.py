@@ -1,11 +1,11 @@
-"""Annual surveys and membership applications of the live demo."""
+"""Annual surveys, networks and membership applications of the live demo."""
 
 from typing import Any
 
 from council.models import ProgramYear, Section
 from members import loading
 from members.checklist import CHECKS, RIGHT
-from members.models import Capability, Firm, FirmReturn, ReturnRound
+from members.models import Capability, Firm, FirmReturn, Network, NetworkMember, ReturnRound
 from members.models.firm import CONFIRMED_FOR
 from members.sales_bands import limits_of
 from members.services.returns import close_round, file_return, open_round
@@ -16,9 +16,9 @@ from ops.demo.results import give_verdict
 
 
 def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
-    """Open from late Farvardin to early Tir. A survey of the sample's own files is only closed."""
+    """A survey of the sample's own files is only closed."""
     previous, by = demo.previous(year), demo.user("staff")
-    opens, due, closes = (dates.day_in(previous.year + 1, *day) for day in ((1, 20), (3, 28), (4, 5)))
+    opens, due, closes = dates.survey_days(previous.year)
     survey = ReturnRound.objects.filter(year=previous).first()
     if survey is None and opens <= demo.today:
         with demo.on(opens):
@@ -38,7 +38,7 @@ def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
     in_ten = round(7 * Firm.objects.asked_for(survey.year).count() / max(len(latest), 1))  # some never answer
     for row in latest.values():
         salt = (row.firm.slug, survey.year.year)
-        day = dates.day_in(survey.year.year + 1, pick(2, 3, *salt), pick(1, 25, *salt, "day"))
+        day = dates.day_in(survey.year.year + 1, 2, pick(1, 24, *salt, "day"))
         if day <= demo.today and pick(1, 10, *salt, "answers") > 10 - in_ten:
             with demo.on(day):
                 file_return(firm=row.firm, return_round=survey, figures=grown(demo, row, survey.year), by=None)
@@ -56,6 +56,20 @@ def grown(demo: Demo, row: FirmReturn, year: ProgramYear) -> dict[str, Any]:
     sales = max((figures["exports"] or 0) + (figures["local_sales"] or 0), limits_of(row.sales_band)[0] + 1)
     bands = [key for key, _label in FirmReturn.SALES_BANDS.offered()]
     return figures | {"sales_band": next(band for band in bands if sales <= (limits_of(band)[1] or sales))}
+
+
+def grow_networks(demo: Demo, year: ProgramYear) -> None:
+    """Each summer, a business network gains one or two firms from the sectors of its first member."""
+    day = dates.day_in(year.year, 6, 10)
+    if day >= demo.today:
+        return
+    outside = Firm.objects.members_on(day).filter(state=Firm.State.ACTIVE, networks=None).distinct().order_by("pk")
+    for network in Network.objects.in_force(day).filter(kind=Network.Kind.BUSINESS):
+        if first := network.members.first():
+            firms = outside.filter(sections__in=first.firm.sections.all())[: pick(1, 2, network.key, year.year)]
+            NetworkMember.objects.bulk_create(
+                NetworkMember(network=network, firm=firm, joined_on=day) for firm in firms
+            )
 
 
 def decide_old_applications(demo: Demo) -> None:

@@ -1,15 +1,14 @@
-"""Progress reports and indicator readings of the live demo, with evidence and the supervisor's verdicts."""
+"""Progress reports of the live demo, with evidence and the supervisor's verdicts."""
 
 import datetime as dt
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.core.files.base import ContentFile
 
 from actionplans import services
-from actionplans.models import ActionPlan, Activity, Indicator, IndicatorReading, ProgressEntry, SupervisionVisit
+from actionplans.models import ActionPlan, Activity, ProgressEntry, SupervisionVisit
 from council.models import ProgramYear
 from filing.uploads import store_file
 from ops.demo import dates
@@ -61,7 +60,7 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
 
 def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, int]) -> list[ProgressEntry]:
     """Report each started, unfinished activity. ``reported`` holds the last figures, and is brought up to date."""
-    pace = pace_of(demo, plan)
+    pace, content = pace_of(demo, plan), content_of(demo, plan)
     percents = {activity: percent_done(activity, day, pace) for activity in plan.activities.all()}
     started = {row: percent for row, percent in percents.items() if row.start <= day and reported.get(row.pk) != 100}
     evidence = [evidence_of(demo, plan, day, started)] if started else []
@@ -70,15 +69,22 @@ def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, 
         stage = "finished" if percent == 100 else "continued" if activity.pk in reported else "begun"
         trouble = {}
         if (pace == BEHIND and percent < 100) or (day == plan.year.end and percent < 90):
-            row = content_of(demo, plan)
-            trouble = {name: row[name] for name in ("obstacle", "obstacle_en")}
-            trouble |= demo.pair("corrective_action", "corrective action")
-        facts = {"narrative": demo.text(stage), "files": evidence, "by": demo.user("facilitator")}
+            trouble = trouble_of(demo, content)
+        note = content["activity"][activity.number - 1].get(stage) or demo.text(stage)
+        facts = {"narrative": note, "files": evidence, "by": demo.user("facilitator")}
         entries.append(
             services.record_entry(activity=activity, as_of=day, percent=Decimal(percent), **facts, **trouble)
         )
         reported[activity.pk] = percent
     return entries
+
+
+def trouble_of(demo: Demo, plan: dict[str, Any]) -> dict[str, str]:
+    """The obstacle and corrective action of a plan in ``live.toml``, as arguments of a report."""
+    obstacle = {name: plan[name] for name in ("obstacle", "obstacle_en")}
+    if "action" not in plan:
+        return obstacle | demo.pair("corrective_action", "corrective action")
+    return obstacle | {"corrective_action": plan["action"], "corrective_action_en": plan.get("action_en", "")}
 
 
 def evidence_of(demo: Demo, plan: ActionPlan, day: dt.date, percents: dict[Activity, int]) -> services.Attachment:
@@ -97,37 +103,6 @@ def visit_plans(demo: Demo, year: ProgramYear, plans: list[ActionPlan]) -> Super
         year=year, visited_on=jalali.today(), plans=plans, by=demo.user("supervisor"), **findings
     )
     return visit
-
-
-def read_indicators(demo: Demo, year: ProgramYear) -> None:
-    """Every quarter of the current year, and twice in an earlier one."""
-    is_current = year.year == jalali.year_of(demo.today)
-    indicators = list(Indicator.objects.filter(plan__year=year).select_related("plan__year"))
-    for month, day in dates.report_days(year.year, demo.today).items():
-        if month in (dates.QUARTERS if is_current else dates.HALF_YEARS):
-            with demo.on(day + RECORDED_AFTER, hour=9):
-                readings = [read_indicator(demo, indicator, day, month) for indicator in indicators]
-            with demo.on(day + VERIFIED_AFTER, hour=12):
-                for reading in filter(None, readings):
-                    services.verify_reading(reading=reading, by=demo.user("supervisor"))
-
-
-def read_indicator(demo: Demo, indicator: Indicator, day: dt.date, month: int) -> IndicatorReading | None:
-    """The portal's own count where it has one; None if that has too few answers."""
-    by = demo.user("facilitator")
-    reading: IndicatorReading
-    if indicator.measure:
-        try:
-            reading = services.take_reading(indicator=indicator, as_of=day, by=by)
-        except ValidationError as error:
-            if getattr(error, "code", None) == "too_few":
-                return None
-            raise
-        return reading
-    share = Fraction(month, 12) * pace_of(demo, indicator.plan) * Fraction(pick(92, 112, indicator.key), 100)
-    value = indicator.baseline_value + round(Fraction(indicator.target - indicator.baseline_value) * share)
-    reading = services.record_reading(indicator=indicator, as_of=day, value=value, by=by)
-    return reading
 
 
 def lock_months(demo: Demo, year: ProgramYear) -> None:

@@ -33,13 +33,26 @@ def hold_courses(demo: Demo, year: ProgramYear) -> None:
         learners={learner.email: learner for learner in Learner.objects.all()},
         by=demo.user("facilitator"),
     )
+    surnames = demo.content.content.get("learner_surnames")
     for number, (place, row) in enumerate(closed):
-        if (number + year.year) % 2 == 0 and "days" in row:
+        if (surnames or (number + year.year) % 2 == 0) and "days" in row:
             others = closed[(number + year.ordinal) % len(closed)][1].get("people", [])
-            course = repeated_course(demo, year, row, others)
+            course = repeated_course(demo, year, row, newcomers(others, surnames, year) if surnames else others)
             if course["days"][-1] < demo.days_ago(CERTIFICATES_TAKE):
                 with demo.on(course["opens_on"]):
+                    loading.load_learners([(place, course)], known)
                     loading.load_course(place, course, known)
+
+
+def newcomers(people: list[dict[str, Any]], surnames: list[str], year: ProgramYear) -> list[dict[str, Any]]:
+    """As many new learners, for a sample with too few courses to exchange learners between them."""
+    return [
+        {
+            "name": f"{person['name'].split()[0]} {surnames[(year.year + number) % len(surnames)]}",
+            "email": person["email"].replace("@", f"-{year.year}@"),
+        }
+        for number, person in enumerate(people)
+    ]
 
 
 def repeated_course(demo: Demo, year: ProgramYear, row: dict[str, Any], others: list[dict[str, Any]]) -> dict[str, Any]:

@@ -23,6 +23,7 @@ PUBLIC = {
     "meeting": {"text", "why", "note", "presenter"},
     "need": {"buyer_name", "text", "answer", "why"},
     "network": {"result"},
+    "plan": {"begun", "continued", "finished"},
 }
 
 
@@ -38,7 +39,9 @@ def texts_without_english(value, keys):
 def test_every_public_text_of_the_samples_has_english(settings):
     settings.DEMO = True
     files = [
-        tomllib.loads(path.read_text(encoding="utf-8")) for path in project.BASE_DIR.glob("samples/*/sample*.toml")
+        tomllib.loads(path.read_text(encoding="utf-8"))
+        for path in project.BASE_DIR.glob("samples/*/*.toml")
+        if path.stem.startswith(("sample", "live"))
     ]
     texts = {
         text for file in files for name, keys in PUBLIC.items() for text in texts_without_english(file.get(name), keys)

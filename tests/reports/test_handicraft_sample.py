@@ -20,8 +20,10 @@ from editions.models import YearEdition
 from members.models import Firm
 from reports.loading import load_cluster, remove_sample
 from tests.cluster_portal.test_brand import IMAGE
+from tests.reports.sample_records import miscounted, texts_shared_by_plans
 from tests.simulation.browser import Browser
 from tests.word_text import Word
+from trainings.models import Learner
 
 pytestmark = pytest.mark.django_db
 FILE = django_settings.BASE_DIR / "samples" / "handicraft" / "cluster.toml"
@@ -57,6 +59,10 @@ def test_the_live_sample_is_a_handicraft_cluster_on_every_page(settings):
     assert {"market", "tenders", "ideas"} <= {module.key for module in modules.switched_off()}
     assert set(Firm.objects.values_list("legal_kind", "contact_email")) == {("producer", "")}
     assert ActionPlan.objects.filter(year__year=1403).count() == 4
+    assert miscounted() == {}
+    assert texts_shared_by_plans() == []
+    assert not ActionPlan.objects.filter(number=3, year__state="closed", courses=None).exists()
+    assert max(learner.enrolments.count() for learner in Learner.objects.all()) == 1
     report = YearEdition.objects.published().get(year__year=1403)
     visitor = Browser(None, before_request=lambda: None)
     assert IMAGE.search(visitor.open(f"/progress/1403/editions/{report.number}/report.pdf").content)

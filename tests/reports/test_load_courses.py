@@ -64,6 +64,8 @@ ends_at = 20:00:00
 opens_in = -5
 closes_in = 9
 days_in = [14, 16]
+topics = ["ابزار", "تمرین"]
+topics_en = ["Tools", "Practice"]
 state = "open"
 people = [
   {name = "علی", email = "ali@x.example"},
@@ -143,7 +145,15 @@ def test_the_sample_goes_with_whoever_enrolled_in_it(loaded):
     assert {name: count for name, count in rows().items() if name in loaded.facts} == loaded.facts
 
 
+def test_sessions_take_their_topics():
+    topics = Course.objects.get(slug="soon").sessions.values_list("subject", "subject_en")
+
+    assert list(topics) == [("ابزار", "Tools"), ("تمرین", "Practice")]
+
+
 WRONG = [
+    ('"ابزار", ', "", "course[1].topics: برای هر جلسه یک موضوع وارد کنید."),
+    ("Tools", "x" * 161, "course[1].topics_en: "),
     ('came = "1110"', 'came = "11102"', "course[0].people[0].came: فقط 0 و 1 مجاز است"),
     ('came = "1110"', 'came = "11101"', "course[0].people[0].came: تعداد ارقام از تعداد جلسات بیشتر است."),
     (

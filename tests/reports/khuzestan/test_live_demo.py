@@ -23,24 +23,28 @@ from actionplans.models import ActionPlan, PlanProposal
 from actionplans.services import propose_plans
 from council import services
 from council.loading import Context
-from council.models import AgendaItem, Decision, Meeting, ProgramYear
+from council.models import AgendaItem, Agreement, Decision, Meeting, ProgramYear
 from editions.models import YearEdition
 from editions.services import publish_closing_report
 from filing import data_checks
-from handover.models import Duty
+from handover.models import Criterion, Duty
+from ideas.models import Idea
+from market.cases.periods import awards
 from market.cases.public import newest
 from market.models import Finding
-from members.models import Firm, ReturnRound
+from members.models import DirectoryEntry, Firm, Network, NetworkMember, ReturnRound
 from ops.demo import loading
-from persian.jalali import to_gregorian
+from persian.jalali import to_gregorian, year_bounds, year_of
 from persian.numbers import rial_in_words
 from reports.loading import read_all, remove_sample
 from reports.models import PriceIndex
 from tests.conftest import taken_back
 from tests.editions.read_outputs import book_of, shown, words_of
 from tests.reports.counted import rows
+from tests.reports.sample_records import miscounted, texts_shared_by_plans, values_by_day
 from tests.reports.shown import section
 from tests.word_text import Word
+from trainings.models import CourseSession
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long]
 TODAY = to_gregorian(1405, 8, 10)
@@ -84,6 +88,72 @@ def test_nine_plans_run_and_two_of_them_are_late():
     statuses = Counter(plan.status.value for plan in figures(1405).plans)
 
     assert (statuses["on_track"], statuses["at_risk"] + statuses["behind"]) == (7, 2)
+
+
+def test_measured_indicators_equal_their_counts():
+    assert miscounted() == {}
+
+
+def test_other_indicators_equal_the_records(subtests):
+    counts = {
+        "Ideas evaluated": lambda day: Idea.objects.filter(scored_at__date__range=(year_bounds(year_of(day))[0], day)),
+        "Active agreements with research and training centres": lambda day: Agreement.objects.filter(
+            institution__key__in=["scu-incubator", "tvto"], valid_from__lte=day
+        ).exclude(valid_to__lt=day),
+        "Gaps closed by this plan": lambda day: [
+            gap
+            for gap in Finding.objects.gaps().closed()
+            if gap.closing_report.plan.number == 4
+            and gap.closing_report.as_of <= day <= gap.closing_report.plan.year.end
+        ],
+        "Firms in the capability database": lambda day: Firm.objects.active().filter(
+            is_listed=True, active_since__lte=day
+        ),
+        "Business networks": lambda day: Network.objects.in_force(day).filter(kind="business"),
+        "Firms in business networks": lambda day: NetworkMember.objects.in_force(day).filter(network__kind="business"),
+        "Tasks handed over to the umbrella network": lambda day: Duty.objects.filter(accepted_on__lte=day),
+        "Readiness criteria met": lambda day: [
+            one for one in Criterion.objects.with_newest(day) if one.is_met_by(one.score)
+        ],
+    }
+    for title, records in counts.items():
+        with subtests.test(title):
+            values = values_by_day(title)
+            assert values
+            assert values == {day: len(records(day)) for day in values}
+
+
+def test_indicators_agree_with_the_year_page(client):
+    def last(title, year):
+        return {year_of(day): int(value) for day, value in values_by_day(title).items()}.get(year)
+
+    jobs = "New jobs in the cluster's firms"
+    pages = {year: section(client.get(f"/en/progress/{year}/"), "facts").text for year in (1403, 1404)}
+
+    for year, text in pages.items():
+        assert re.search(rf"\b{last(jobs, year)} more than the year before", text)
+        assert re.search(rf"\b{last('People trained', year)}\s*people trained", text)
+    assert re.search(rf"\b{last('Gaps closed by this plan', 1404)}\s*market gaps closed", pages[1404])
+    assert last(jobs, 1405) is None
+
+
+def test_local_share_is_the_published_one():
+    won = awards(newest().document["periods"][0])
+    [share] = values_by_day("Local firms’ share of the purchases reviewed").values()
+
+    assert share == round(won.share(won.local), 1)
+
+
+def test_each_plan_has_its_own_notes():
+    assert texts_shared_by_plans() == []
+
+
+def test_every_session_has_a_topic():
+    assert all(row.subject and row.subject_en for row in CourseSession.objects.all())
+
+
+def test_some_listed_firms_have_logos():
+    assert DirectoryEntry.objects.filter(logo__is_sample=True).count() == 12
 
 
 def test_finished_years_of_purchases_are_published(client):
