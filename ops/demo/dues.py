@@ -67,7 +67,7 @@ def collect_course_fees(demo: Demo) -> None:
     """Learners pay on a course's first day. For a course that has not begun, every other one has paid."""
     Course.objects.filter(is_sample=True).update(records_fees=modules.is_on("dues"))
     enrolments = Enrolment.objects.filter(course__is_sample=True, course__fee__gt=0).select_related("course")
-    accounts = accounts_of(list(enrolments)) if modules.is_on("dues") else []
+    accounts = accounts_of(list(enrolments.filter(enrolled_at__date__lte=demo.today))) if modules.is_on("dues") else []
     for account in (account for account in accounts if account.outstanding):
         starts_on = account.subject.course.starts_on
         if starts_on < demo.today or account.subject.number % 2:

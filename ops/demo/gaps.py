@@ -25,7 +25,7 @@ def address_gaps(demo: Demo, year: ProgramYear) -> None:
         with demo.on(day):
             gap = add_gap(demo, plan, row, towns[(year.year + number) % len(towns)] if towns else "")
         reports = ProgressEntry.objects.verified().filter(activity__plan=plan, activity__number=row["activity"])
-        if proof := reports.filter(percent=100).first():
+        if proof := reports.filter(percent=100, as_of__lt=year.end).first():
             with demo.on(proof.as_of + VERIFIED_AFTER, hour=13):
                 close_finding(finding=gap, entry=proof, note=proof.narrative, by=demo.user("facilitator"))
 
@@ -43,6 +43,7 @@ def add_gap(demo: Demo, plan: ActionPlan, row: dict[str, Any], town: str) -> Fin
         owner_institution=plan.lead,
         is_sample=True,
         **texts,
+        **demo.pair("source_text", "gap source"),
     )
     gap.full_clean(exclude=["number"])
     add_finding(finding=gap, by=by)

@@ -13,7 +13,7 @@ from dues.balances import course_accounts_of_firms, overpaid_enrolments
 from dues.models import Payment
 from filing.models import ImportBatch
 from ops.demo.context import Demo
-from ops.demo.dues import refund_course_fees
+from ops.demo.dues import collect_course_fees, refund_course_fees
 from persian.jalali import today
 from post.models import Message
 from tests import build
@@ -210,6 +210,15 @@ def test_the_demo_shows_one_refund_made_and_one_due(paid, staff):
     refund_course_fees(Demo(today=today(), base=None, years=[], content=None, samples=[], loading=loading, texts={}))
 
     assert [(one.refunded, one.credit) for one in map(account, [paid, *people])] == [(0, 0), (500, 0), (0, 500)]
+
+
+def test_demo_skips_fees_of_later_enrolments(paid, staff):
+    enrolment = enrol(build_trainings.course(fee=500, is_sample=True))
+    loading = SimpleNamespace(accounts={"facilitator": staff})
+
+    for day, expected in [(today() - dt.timedelta(days=290), 0), (today(), 500)]:
+        collect_course_fees(Demo(today=day, base=None, years=[], content=None, samples=[], loading=loading, texts={}))
+        assert account(enrolment).paid == expected
 
 
 def test_messages_about_sample_enrolments_are_removed_with_the_sample(course):

@@ -31,6 +31,7 @@ from handover.models import Criterion, Duty
 from ideas.models import Idea
 from market.cases.periods import awards
 from market.cases.public import newest
+from market.findings.standing import gaps_closed_in
 from market.models import Finding
 from members.models import DirectoryEntry, Firm, Network, NetworkMember, ReturnRound
 from ops.demo import loading
@@ -135,6 +136,12 @@ def test_indicators_agree_with_the_year_page(client):
         assert re.search(rf"\b{last('People trained', year)}\s*people trained", text)
     assert re.search(rf"\b{last('Gaps closed by this plan', 1404)}\s*market gaps closed", pages[1404])
     assert last(jobs, 1405) is None
+
+
+def test_gaps_close_in_time_for_the_annual_report():
+    year = ProgramYear.objects.get(year=1404)
+
+    assert gaps_closed_in(year, day=year.end).count() == values_by_day("Gaps closed by this plan")[year.end] == 2
 
 
 def test_local_share_is_the_published_one():

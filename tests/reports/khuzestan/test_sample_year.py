@@ -65,7 +65,7 @@ def test_the_sample_is_as_large_as_it_should_be():
     assert Activity.objects.filter(plan__year__year=1403).count() == 40
     assert Indicator.objects.filter(plan__year__year=1403).count() == 27
     assert ProgressEntry.objects.filter(**in_1403).count() == 206
-    assert (ProgressEntry.objects.count(), IndicatorReading.objects.count()) == (239, 70)
+    assert (ProgressEntry.objects.count(), IndicatorReading.objects.count()) == (239, 69)
     assert Meeting.objects.filter(year__year=1403).count() == 5
     assert Counter(ActionItem.objects.values_list("state", flat=True)) == {"done": 9, "open": 3}
     assert Agreement.objects.count() == 5
