@@ -18,6 +18,7 @@ from actionplans.status_text import benchmark
 from persian.jalali import format_day
 from persian.numbers import number
 from persian.pairs import in_language
+from persian.sample_english import sample_english
 
 GROUPS = {
     "returned": ("late", gettext_lazy("Returned")),
@@ -111,7 +112,8 @@ def classify(row: PlanRow, *, is_open: bool) -> tuple[str, str, str]:
     if row.returned:
         text = _("%(count)s returned, %(due)s to report") if due else _("%(count)s returned")
         summary = text % {"count": number(len(row.returned)), "due": number(len(due))}
-        return "returned", summary, _("“%(title)s”") % {"title": Truncator(row.returned[-1]["why"]).chars(40)}
+        reason = row.returned[-1]["why"]
+        return "returned", summary, _("“%(title)s”") % {"title": Truncator(sample_english(reason) or reason).chars(40)}
     if due:
         text = ngettext("%(count)s activity to report", "%(count)s activities to report", len(due))
         return "due", text % {"count": number(len(due))}, due_note(row, due)

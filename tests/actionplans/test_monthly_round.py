@@ -20,6 +20,13 @@ def rows(client):
     return [row for _tone, _label, found in client.get(LIST).context["groups"] for row in found]
 
 
+def test_demo_translates_the_return_reason(desk, settings):
+    settings.DEMO = True
+    reason = "کاربرگ پیوست برای این رقم کافی نیست. صورت‌جلسه یا فهرست حاضران را اضافه کنید."
+    waiting(approved_plan("100")[1][0], returned=reason)
+    assert rows(desk)[0].note.startswith("“The attached sheet does not support")
+
+
 def test_each_plan_is_in_the_first_group_that_fits(desk):
     finished, done, sent, due, returned = (approved_plan("50", "50")[1] for _plan in range(5))
     for activity in finished:
