@@ -12,6 +12,7 @@ from actionplans.figures import default_day
 from actionplans.models import Funding, Payment
 from actionplans.services.reductions import amount_on, reductions_of
 from core.cache.view_cache import shared_between_pages
+from core.db.related import attach
 from persian.jalali import today
 
 YEAR_COLUMNS = [  # the sum of the payments groups by every column that is read
@@ -129,9 +130,10 @@ def running_payments(payments):
 def plan_money(plan, *, user, day):
     """(lines, payments with their running sum) of a plan up to the page's day. Two queries."""
     until = day_of_money(plan.year, day)
-    lines = funding_lines(plan.fundings.order_by("pk"), user=user, day=until)
+    fundings = [row for row in fundings_of(user, plan.year_id, until) if row.plan_id == plan.pk]
+    lines = lines_of(fundings, user, until)
     payments = Payment.objects.visible_to(user).filter(funding__plan=plan, paid_on__lte=until)
-    return lines, running_payments(payments.select_related("funding__institution", "reversal"))
+    return lines, running_payments(attach(payments.select_related("reversal"), "funding", fundings))
 
 
 def year_money(year, *, user, day):

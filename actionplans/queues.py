@@ -3,15 +3,15 @@
 from collections import Counter
 from functools import partial
 
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.http import urlencode
 
 from accounts.waiting import Kind, WaitingItem
 from actionplans.figures import default_day
-from actionplans.models import Activity, Funding, IndicatorReading, LeadReport, ProgressEntry
-from actionplans.working_years import years_at_work
+from actionplans.models import Activity, IndicatorReading, LeadReport, ProgressEntry
+from actionplans.working_years import Backlog, by_year
 from core.governance import gettext as _
 from council.models import ProgramYear
 from persian.digits import localised
@@ -50,7 +50,7 @@ def oldest_waiting():
 def waiting_items(user):
     """The queues of this room, in a fixed order, each once for every year in which something waits.
 
-    Eight queries at most, and two more for each further running year.
+    Eight queries at most, and one more for each further running year.
     """
     is_recorder, is_verifier = (
         user.has_perm("actionplans.record_progress"),
@@ -58,15 +58,10 @@ def waiting_items(user):
     )
     if not (is_recorder or is_verifier):
         return []
-    years = years_at_work()
-    items = verification_items(years) if is_verifier else []
-    items += recording_items(years) if is_recorder else []
-    return items + (unclosed_items(user) if user.has_perm("council.close_year") else [])
-
-
-def by_year(rows, path):
-    """How many rows there are in each year: ``{pk of the year: number}``. One query."""
-    return Counter(dict(rows.order_by().values_list(path).annotate(Count("pk", distinct=True))))
+    backlog = Backlog()
+    items = verification_items(backlog) if is_verifier else []
+    items += recording_items(backlog) if is_recorder else []
+    return items + (unclosed_items(backlog.years) if user.has_perm("council.close_year") else [])
 
 
 def items_by_year(years, counts, *, title, url, hint="", urgent=False, kind=Kind.REST):
@@ -92,16 +87,10 @@ def items_by_year(years, counts, *, title, url, hint="", urgent=False, kind=Kind
     ]
 
 
-def waiting_by_year():
-    """Reports and readings that await verification: the menu's badge and the page both count these."""
-    entries = by_year(ProgressEntry.objects.waiting(), "activity__plan__year")
-    return entries + by_year(IndicatorReading.objects.waiting(), "indicator__plan__year")
-
-
-def verification_items(years):
-    counts = waiting_by_year()
+def verification_items(backlog):
+    counts = backlog.unverified
     return items_by_year(
-        years,
+        backlog.years,
         counts,
         title=_("Progress reports to verify"),
         hint=_("Oldest first.") if counts else _("Progress recorded by the facilitator appears here, oldest first."),
@@ -110,7 +99,8 @@ def verification_items(years):
     )
 
 
-def recording_items(years):
+def recording_items(backlog):
+    years, queues = backlog.years, activity_counts(backlog)
     words = [
         (
             RETURNED,
@@ -123,11 +113,11 @@ def recording_items(years):
     ]
     items = []
     for name, kind, title, hint in words:
-        url, counts = partial(address, ACTIVITIES, waits=name), counts_of(name, years)
+        url, counts = partial(address, ACTIVITIES, waits=name), queues[name]
         if name == RETURNED:
             url = returned_address
         items += items_by_year(years, counts, title=title, hint=hint, url=url, urgent=name != SILENT, kind=kind)
-    return items + sent_items(years) + after_the_year(years)
+    return items + sent_items(years) + after_the_year(backlog)
 
 
 def sent_items(years):
@@ -146,16 +136,18 @@ def sent_items(years):
     )
 
 
-def counts_of(kind, years):
-    if kind == RETURNED:
-        return by_year(Activity.objects.returned(), "plan__year")
-    running = [year for year in years if year.state == ProgramYear.State.RUNNING]
-    return Counter({year.pk: activities_that_wait(kind, year).count() for year in running})
+def activity_counts(backlog):
+    counts = {RETURNED: backlog.returned, OVERDUE: Counter(), SILENT: Counter()}
+    for year in backlog.years:
+        if year.state == ProgramYear.State.RUNNING:
+            activities = Activity.objects.filter(plan__year=year)
+            counts[OVERDUE][year.pk], counts[SILENT][year.pk] = activities.count_late(as_of=default_day(year))
+    return counts
 
 
-def unclosed_items(user):
-    """Years that run on after their last day, for who closes them. One query."""
-    over = ProgramYear.objects.filter(state=ProgramYear.State.RUNNING, end__lt=today()).order_by("year")
+def unclosed_items(years):
+    """Years that run on after their last day, for who closes them."""
+    over = [year for year in reversed(years) if year.state == ProgramYear.State.RUNNING and year.end < today()]
     return [
         WaitingItem(
             1,
@@ -168,22 +160,20 @@ def unclosed_items(user):
     ]
 
 
-def after_the_year(years):
+def after_the_year(backlog):
     """What a year that is over leaves to do; nothing stands here before. Two queries."""
-    over = [year for year in years if year.state == ProgramYear.State.CLOSED or year.end < today()]
+    over = [year for year in backlog.years if year.state == ProgramYear.State.CLOSED or year.end < today()]
     if not over:
         return []
-    left = by_year(Activity.objects.to_take_along(), "plan__year")
-    unpaid = by_year(Funding.objects.filter(pk__in=Funding.objects.unpaid().values("pk")), "plan__year")
     items = items_by_year(
         over,
-        left,
+        backlog.unfinished,
         title=_("Unfinished activities to copy to next year"),
         hint=_("Continue them in next year’s plans, or end them."),
         url=partial(address, ACTIVITIES, waits=LEFT),
     ) + items_by_year(
         over,
-        unpaid,
+        backlog.unpaid,
         title=_("Approved amounts not yet paid"),
         hint=_("The year has ended. Record the payment, or give a reason for stopping payments."),
         url=partial(address, "admin:actionplans_funding_changelist", waits=UNPAID),

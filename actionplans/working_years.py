@@ -1,8 +1,11 @@
 """The years in which there is something to do: those that run, and closed ones in which something is pending."""
 
+from collections import Counter
 from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Count, QuerySet
 
 from actionplans.models import Activity, Funding, IndicatorReading, ProgressEntry
 from council.models import ProgramYear
@@ -15,22 +18,48 @@ def running_years() -> list[ProgramYear]:
     return list(ProgramYear.objects.filter(state=State.RUNNING).order_by("-year"))
 
 
+def by_year(rows: QuerySet[Any], path: str) -> Counter[int]:
+    """How many rows there are, by the key of their year. One query."""
+    return Counter(dict(rows.order_by().values_list(path).annotate(Count("pk", distinct=True))))
+
+
+def waiting_by_year() -> Counter[int]:
+    """Reports and readings that await verification: the menu's badge and the page both count these."""
+    entries = by_year(ProgressEntry.objects.waiting(), "activity__plan__year")
+    return entries + by_year(IndicatorReading.objects.waiting(), "indicator__plan__year")
+
+
+class Backlog:
+    """What awaits verification, correction, carry-over or payment, by year. Each is counted when first needed."""
+
+    @cached_property
+    def unverified(self) -> Counter[int]:
+        return waiting_by_year()
+
+    @cached_property
+    def returned(self) -> Counter[int]:
+        return by_year(Activity.objects.returned(), "plan__year")
+
+    @cached_property
+    def unfinished(self) -> Counter[int]:
+        return by_year(Activity.objects.to_take_along(), "plan__year")
+
+    @cached_property
+    def unpaid(self) -> Counter[int]:
+        return Counter(Funding.objects.unpaid().order_by().values_list("plan__year", flat=True))
+
+    @cached_property
+    def years(self) -> list[ProgramYear]:
+        started = ProgramYear.objects.filter(state__in=[State.RUNNING, State.CLOSED]).order_by("-year")
+        return [year for year in started if year.state == State.RUNNING or self.has_work(year.pk)]
+
+    def has_work(self, year: int) -> bool:
+        return bool(self.unpaid[year] or self.unfinished[year] or self.unverified[year] or self.returned[year])
+
+
 def years_at_work() -> list[ProgramYear]:
-    """Running ones, and closed ones with reports, money or work that is pending. Newest first. One query."""
-    return list(ProgramYear.objects.filter(Q(state=State.RUNNING) | pending()).order_by("-year"))
-
-
-def pending() -> Q:
-    """Closed years with something awaiting verification, correction, payment or carry-over."""
-    here = OuterRef("pk")
-    waits = (
-        Exists(ProgressEntry.objects.waiting().filter(activity__plan__year=here))
-        | Exists(IndicatorReading.objects.waiting().filter(indicator__plan__year=here))
-        | Exists(Activity.objects.returned().filter(plan__year=here))
-        | Exists(Activity.objects.to_take_along().filter(plan__year=here))
-        | Exists(Funding.objects.unpaid().filter(plan__year=here))
-    )
-    return Q(waits, state=State.CLOSED)
+    """Running years, and closed ones with a backlog, newest first. One query; at most six once a year is closed."""
+    return Backlog().years
 
 
 @dataclass(frozen=True)
@@ -42,7 +71,7 @@ class YearChoice:
 
 
 def year_choices(chosen: ProgramYear | None) -> list[YearChoice]:
-    """The year switcher's entries, newest first; empty if there is no choice. One query."""
+    """The year switcher's entries, newest first; empty if there is no choice."""
     if chosen is None:
         return []
     years = {year.pk: year for year in [*years_at_work(), chosen]}

@@ -28,7 +28,7 @@ def missing_papers(meeting, invitations=None, changed=None):
     if meeting.state == State.DRAFT:
         return agenda_lacks(read_agenda(meeting)) + draft_lacks(meeting)
     if meeting.state == State.CALLED:
-        rows = read_invitations(meeting) if invitations is None else invitations
+        rows = read_deliveries(meeting) if invitations is None else invitations
         agenda = read_agenda(meeting)
         changed = changes_since_call(meeting, rows, agenda) if changed is None else changed
         return agenda_lacks(agenda) + invitations_lack(meeting, rows, changed)
@@ -37,6 +37,12 @@ def missing_papers(meeting, invitations=None, changed=None):
 
 def read_invitations(meeting):
     return list(meeting.invitations.select_related("seat__institution", "message").order_by("-round", "pk"))
+
+
+def read_deliveries(meeting):
+    """As ``read_invitations``, with only what ``missing_papers`` needs."""
+    columns = ("meeting", "seat", "round", "invited_at", "agenda", "proposals", "message__state")
+    return list(meeting.invitations.select_related("message").only(*columns).order_by("-round", "pk"))
 
 
 def agenda_lacks(items):

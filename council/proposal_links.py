@@ -35,5 +35,6 @@ def back_to_proposal(decision: Any) -> HttpResponse:
 def asked_proposal(request: HttpRequest) -> Decision | None:
     """The proposal from which the user came, named by ``?decision=``."""
     key = sent_number(request.GET.get("decision", "")[:18])
-    proposals = Decision.objects.visible_to(request.user).select_related("agenda_item__meeting")
-    return None if key is None else proposals.filter(pk=key).first()
+    if key is None:
+        return None
+    return Decision.objects.visible_to(request.user).select_related("agenda_item__meeting").filter(pk=key).first()

@@ -38,7 +38,7 @@ def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
 def register() -> None:
     """Called in ``AppConfig.ready()``."""
     subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
-    waiting.register(11, ballots_to_vote_in)
+    waiting.register(11, ballots_to_vote_in, is_cacheable=True)
     waiting.register(12, seats_to_fill, is_cacheable=True)
     address_changes.register("seats", erasing.follow_address)
     role_terms.register(roles.COUNCIL_MEMBER, lambda: Seat.objects.former_holders(today()))

@@ -4,17 +4,18 @@ from collections import defaultdict
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import BigIntegerField, Case, CharField, F, OuterRef, Q, Sum, When
+from django.db.models import BigIntegerField, Case, CharField, Count, F, OuterRef, Q, Sum, When
 from django.db.models.functions import Cast, Coalesce, Greatest, Length, Power
 
 from accounts.current_user import AnyUser
 from core import modules
-from dues.models import Charge, FeeSchedule, Payment, PublishedPayment, sum_of
+from dues.models import Charge, FeeSchedule, Payment, PublishedPayment, in_arrears, sum_of
 from members.batching import LEAST_CHANGED
 from members.models import Firm
 from persian.jalali import today, year_of
 from trainings.models import Course, Enrolment
 
+OVERPAID = Q(balance__lt=0, paid__gt=0)
 OWES_COURSE_FEE = (Enrolment.State.CONFIRMED, *Enrolment.ENDED_WITH_RESULT)
 PUBLIC_DIGITS = 2
 Subject = Charge | Enrolment
@@ -158,7 +159,14 @@ def paid_for(enrolments: list[Enrolment]) -> dict[int, int]:
 
 def overpaid_charges() -> Any:
     """Those whose account has a ``credit``."""
-    return Charge.objects.with_balance().filter(balance__lt=0, paid__gt=0)
+    return Charge.objects.with_balance().filter(OVERPAID)
+
+
+def unsettled_counts() -> tuple[int, int]:
+    """How many charges are overpaid, and how many in arrears. One query."""
+    charges = Charge.objects.with_balance().values("pk", "balance", "paid")
+    counts = charges.aggregate(overpaid=Count("pk", filter=OVERPAID), overdue=Count("pk", filter=in_arrears()))
+    return counts["overpaid"], counts["overdue"]
 
 
 def overpaid_enrolments() -> Any:

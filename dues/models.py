@@ -135,20 +135,26 @@ class ChargeQuerySet(models.QuerySet["Charge"]):
 
     def with_balance(self) -> Any:
         """The charges that count, with ``fee``, net ``paid``, ``waived``, ``balance`` and ``has_pending_receipt``."""
-        payments = Payment.objects.counting().filter(Q(charge=OuterRef("pk")) | Q(charge__merged_into=OuterRef("pk")))
+        # By keys: a condition across the join would scan all payments for each charge.
+        own = Charge.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(merged_into=OuterRef(OuterRef("pk"))))
+        payments = Payment.objects.counting().filter(charge__in=own.values("pk"))
         listed = Case(*(When(size=size, then=F(f"schedule__{size}")) for size in Firm.Size.values))
         return self.filter(merged_into=None).annotate(
             fee=Coalesce("amount", listed),
             paid=sum_of(payments.filter(is_waiver=False)),
             waived=sum_of(payments.filter(is_waiver=True)),
-            balance=F("fee") - F("paid") - F("waived"),
+            balance=F("fee") - sum_of(payments),
             has_pending_receipt=Exists(Receipt.objects.pending().filter(charge=OuterRef("pk"))),
         )
 
     def overdue(self) -> Any:
         """The arrears: charges with a balance whose ``due_on`` has passed."""
-        day = today()
-        return self.with_balance().filter(balance__gt=0, schedule__due_on__lt=day, charged_on__lt=day - TIME_TO_PAY)
+        return self.with_balance().filter(in_arrears())
+
+
+def in_arrears() -> Q:
+    day = today()
+    return Q(balance__gt=0, schedule__due_on__lt=day, charged_on__lt=day - TIME_TO_PAY)
 
 
 class Charge(models.Model):

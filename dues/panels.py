@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
-from dues.balances import Account, accounts_of_firms, overpaid_charges, overpaid_enrolments
+from dues.balances import Account, accounts_of_firms, overpaid_enrolments, unsettled_counts
 from dues.models import Charge, Payment, Receipt
 from members.models import Firm
 from members.staff import registry
@@ -22,13 +22,14 @@ def waiting_items(user: User) -> list[WaitingItem]:
         return []
     receipts = f"{reverse('admin:dues_receipt_changelist')}?state__exact={Receipt.State.PENDING}"
     arrears = f"{reverse('admin:dues_charge_changelist')}?status=overdue"
-    refunds, title = overpaid_charges().count(), _("Refunds of membership dues")
+    refunds, overdue = unsettled_counts()
+    title = _("Refunds of membership dues")
     if user.has_perm("trainings.view_enrolment"):
         refunds, title = refunds + overpaid_enrolments().count(), _("Refunds due")
     return [
         WaitingItem(Receipt.objects.pending().count(), _("Bank receipts to confirm"), receipts, kind=Kind.PERSON),
         WaitingItem(refunds, title, reverse("admin:dues_refunds"), kind=Kind.PERSON),
-        WaitingItem(Charge.objects.overdue().count(), _("Dues in arrears"), arrears, is_task=False),
+        WaitingItem(overdue, _("Dues in arrears"), arrears, is_task=False),
     ]
 
 

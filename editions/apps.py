@@ -46,4 +46,4 @@ class EditionsConfig(AppConfig):
         year_notices.register_files(views.files_of_day)
         table_words.register(views.words_for_meeting)
         clock.register_work(gettext_noop("freezing of editions"), freezing_jobs.run_waiting)
-        waiting.register(28, kinds.waiting_items)
+        waiting.register(28, kinds.waiting_items, is_cacheable=True)

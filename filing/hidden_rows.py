@@ -1,7 +1,7 @@
 """Rows that lists and exports omit: sealed ones for everybody, and traces of records that the reader cannot see."""
 
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -9,11 +9,16 @@ from django.db.models import Q, QuerySet
 _conditions: dict[str, dict[str, Callable[[], Q]]] = defaultdict(dict)
 _blanks: dict[str, dict[str, Callable[[], Q]]] = defaultdict(dict)
 _traces: dict[str, set[tuple[Any, str, str]]] = defaultdict(set)
+_subjects: dict[tuple[str, str], Collection[str]] = {}
 
 
-def register(label: str, name: str, condition: Callable[[], Q]) -> None:
-    """``condition()`` selects the sealed rows of a model such as ``filing.StateChange``. Called in ``ready()``."""
+def register(label: str, name: str, condition: Callable[[], Q], *, about: Collection[str] = ()) -> None:
+    """``condition()`` selects the sealed rows of a model such as ``filing.StateChange``. Called in ``ready()``.
+
+    ``about``: for the audit log, the only models whose entries the condition can select; by default, any.
+    """
     _conditions[label][name] = condition
+    _subjects[label, name] = about
 
 
 def exclude_sealed(rows: QuerySet[Any]) -> QuerySet[Any]:
@@ -51,3 +56,16 @@ def readable_by(rows: QuerySet[Any], user: Any) -> QuerySet[Any]:
             condition &= Q(model=model._meta.label_lower)
         rows = rows.exclude(condition)
     return exclude_sealed(rows)
+
+
+def first_readable(entries: QuerySet[Any], user: Any, count: int) -> list[Any]:
+    """The first audit entries of ``readable_by()``, whose costly query runs only if one of them could be hidden."""
+    first = list(entries[:count])
+    return list(readable_by(entries, user)[:count]) if any(map(_may_be_hidden, first)) else first
+
+
+def _may_be_hidden(entry: Any) -> bool:
+    label = entry._meta.label
+    scopes = [_subjects[label, name] for name in _conditions[label]]
+    scopes += [[model._meta.label_lower] if column == "object_key" else [] for model, column, _value in _traces[label]]
+    return any(not scope or entry.model in scope for scope in scopes)

@@ -75,7 +75,7 @@ def register_privacy() -> None:
     address_changes.register("needs", erasing.follow_address)
     access.register("needs", files.need_files)
     access.register("answers to needs", files.answer_files)
-    hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries)
+    hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries, about=sealed_rows.AUDITED_MODELS)
     hidden_rows.register("filing.StoredFile", "bids", sealed_rows.files)
     hidden_rows.register("market.NeedQuestion", "bids", sealed_rows.questions)
     hidden_rows.register_private(ProcurementCase)

@@ -18,7 +18,7 @@ class ReachConfig(AppConfig):
         register("reach.Visit.firm", Move())
         register_eraser(erasing.erase_notes)
         personal_data.register("notes of visits", erasing.erase_person)
-        waiting.register(28, panels.waiting_items)
+        waiting.register(28, panels.waiting_items, is_cacheable=True)
         registry.actions.register(70, panels.record_visit)
         registry.cards.register(10, panels.follow_ups)
         registry.figures.register(10, panels.last_visit)

@@ -18,7 +18,7 @@ class People:
 
     def who(self, user, moment):
         day = timezone.localdate(moment)
-        with governance.as_of(day):
+        with governance.using(governance.names_on(day)):
             return self.who_on(user, moment, day)
 
     def who_on(self, user, moment, day):

@@ -7,7 +7,7 @@ from django.contrib.auth import get_user_model
 from django.db.models import Exists, F, FilteredRelation, OuterRef, Q, Subquery
 
 from accounts import roles
-from actionplans.figures import PlanProgress, plan_progress
+from actionplans.figures import PlanProgress, plan_progress, plans_of_year
 from actionplans.models import (
     ActionPlan,
     Baseline,
@@ -21,6 +21,7 @@ from actionplans.models import (
 )
 from actionplans.money import day_of_money, plan_money
 from actionplans.past_values import rewind
+from core.db.related import attach
 from council import names
 from council.models import AgendaItem, Institution, Seat, Section, Statement
 from filing.corrections import Shown, corrections_of
@@ -30,6 +31,11 @@ from reports.plan_years import OtherYears, read_other_years
 
 REPORTS_SHOWN = 100
 MOST_KEYS = 5000  # in one statement
+BASELINE_COLUMNS = ["plan", "version", "in_force_on", "decision__number"]
+ENTRY_COLUMNS = [
+    *(column.name for column in ProgressEntry._meta.concrete_fields),
+    *(f"activity__{name}" for name in ("plan", "number", "title", "title_en")),
+]
 
 
 @dataclass
@@ -87,17 +93,16 @@ def read_plan(year, number, *, user, day=None, everything=False):
     entries, entry_count = read_entries(plan, progress, everything)
     readings = list(IndicatorReading.objects.filter(indicator__plan=plan).order_by("-as_of", "-pk"))
     shown = ReportsShown(plan, entries, readings)
-    verdicts = read_verdicts(shown)
+    visits = SupervisionVisit.objects.visible_to(user).filter(plans=plan).select_related("file")
+    verdicts = read_verdicts(shown, visits)
     people = {row.recorded_by_id for row in [*entries, *readings]}
     people |= {verdict.by_id for rows in verdicts.values() for verdict in rows}
     seats, evidence = read_seats(people), read_evidence(shown)
-    visits = SupervisionVisit.objects.visible_to(user).filter(pk__in=plan.visits.values("pk")).select_related("file")
     agenda, statements = read_origin(plan)
     is_continued = plan.copied_from_id or plan.has_copies
-    siblings, indicators = read_siblings(plan), list(plan.indicators.order_by("number"))
-    targets = list(BaselineTarget.objects.filter(baseline__plan=plan).select_related("indicator"))
-    related = [*(entry.activity for entry in entries), *(target.indicator for target in targets)]
-    rewind([plan, *siblings, *indicators, *related], year, progress.day)
+    siblings, indicators = read_siblings(plan, user), list(plan.indicators.order_by("number"))
+    targets = attach(BaselineTarget.objects.filter(baseline__plan=plan), "indicator", indicators)
+    rewind([plan, *siblings, *indicators, *(entry.activity for entry in entries)], year, progress.day)
     files = [row.pk for rows in evidence.values() for row in rows]
     visit_files = [row.pk for row in visits if row.file_id]
     return PlanRows(
@@ -106,7 +111,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         sections=list(plan.sections.all()),
         partners=list(plan.partners.all()),
         corrections=corrections_of(plan, plan.activities.all(), plan.indicators.all()),
-        baselines=list(plan.baselines.select_related("decision").order_by("version")),
+        baselines=list(plan.baselines.select_related("decision").only(*BASELINE_COLUMNS).order_by("version")),
         targets=targets,
         entries=entries,
         entry_count=entry_count,
@@ -164,10 +169,9 @@ def find_plan(year, number, user):
     return plan
 
 
-def read_siblings(plan):
+def read_siblings(plan, user):
     """The year's plans in order; drafts only beside a draft, so that a public page is the same for all. One query."""
-    plans = plan.year.plans.all() if plan.is_draft else plan.year.plans.approved()
-    return list(plans.order_by("number").only("year", "number", "title", "title_en"))
+    return [row for row in plans_of_year(user, plan.year_id) if plan.is_draft or not row.is_draft]
 
 
 def read_findings(plan, user):
@@ -189,7 +193,7 @@ def read_entries(plan, progress, everything):
 
     Gives them and how many there are in all. One query, and two more where some are left out.
     """
-    entries = plan_entries(plan).select_related("activity").order_by("-as_of", "-pk")
+    entries = plan_entries(plan).select_related("activity").only(*ENTRY_COLUMNS).order_by("-as_of", "-pk")
     first = list(entries if everything else entries[: REPORTS_SHOWN + 1])
     if everything or len(first) <= REPORTS_SHOWN:
         return first, len(first)
@@ -224,10 +228,10 @@ class ReportsShown:
         return queryset.filter(Q(entry__in=entries) | Q(reading__in=readings))
 
 
-def read_verdicts(shown):
+def read_verdicts(shown, visits):
     """Every verdict on the reports, by what it is about, oldest first. One query."""
     found = defaultdict(list)
-    for verdict in shown.of(Verification.objects.select_related("visit")).order_by("pk"):
+    for verdict in attach(shown.of(Verification.objects).order_by("pk"), "visit", visits):
         found[subject_of(verdict)].append(verdict)
     return found
 
@@ -247,7 +251,7 @@ def subject_of(row):
 def read_seats(people):
     """Seats by user id: who sits on the council is public, so a verdict may name the seat. One query."""
     found = defaultdict(list)
-    for seat in Seat.objects.filter(user__in=people).select_related("institution").order_by("valid_from", "pk"):
+    for seat in Seat.objects.filter(user__in=people).order_by("valid_from", "pk"):
         found[seat.user_id].append(seat)
     return found
 

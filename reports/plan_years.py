@@ -9,6 +9,7 @@ from decimal import Decimal
 from django.db.models import Sum
 
 from actionplans import arithmetic
+from actionplans.facts_kept import KEPT
 from actionplans.facts_read import put_together, read_baselines, read_entries
 from actionplans.indicator_links import unconfirmed_unit_changes
 from actionplans.models import ActionPlan, BaselineTarget, Indicator, Payment, Verification
@@ -88,12 +89,14 @@ def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
 
 
 def with_figures(plans: list[ActionPlan], until: dt.date) -> dict[int, PlanYear]:
-    baselines = read_baselines({"baseline__plan__in": plans})
-    entries = read_entries({"activity__plan__in": plans}, until)
+    asked = [(plan.year, [plan], max(plan.year.start, min(until, plan.year.end))) for plan in plans]
+    found = KEPT.of(asked) if plans and until >= today() else None
+    if found is None:
+        baselines = read_baselines({"baseline__plan__in": plans})
+        entries = read_entries({"activity__plan__in": plans}, until)
+        found = [put_together(plan.year, [plan], baselines, entries) for plan in plans]
     years = {}
-    for plan in plans:
-        day = max(plan.year.start, min(until, plan.year.end))
-        facts = put_together(plan.year, [plan], baselines, entries)
+    for (_year, [plan], day), facts in zip(asked, found, strict=True):
         if figures := arithmetic.plan_figures(facts.plans[0], day, facts.approved_on, facts.timing):
             years[plan.pk] = PlanYear(plan, day, figures)
     return years

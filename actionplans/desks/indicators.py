@@ -17,6 +17,7 @@ from actionplans.desks.sent import refuse_answered
 from actionplans.detail.selectors import share_of_target
 from actionplans.models import ActionPlan, Indicator, IndicatorReading, LeadReport, Verification
 from actionplans.services import record_reading, take_over
+from core.db.related import attach
 from filing.file_types import ACCEPTED
 from filing.idempotency import claim
 from filing.models import StoredFile
@@ -53,7 +54,7 @@ class IndicatorLine:
 
 def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadReport] = ()) -> list[IndicatorLine]:
     """All of the plans' indicators, removed ones too, each with its reports among ``sent``. Two queries."""
-    rows = Indicator.objects.filter(plan__in=plans).select_related("plan").order_by("number")
+    rows = attach(Indicator.objects.filter(plan__in=plans).order_by("number"), "plan", plans)
     lines = {row.pk: IndicatorLine(row) for row in rows}
     for report in sent:
         if report.indicator_id in lines:

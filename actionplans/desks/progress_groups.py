@@ -5,7 +5,6 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.db.models import OuterRef, Subquery
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -13,7 +12,7 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
 from actionplans.desks.indicators import indicator_lines
 from actionplans.desks.sheet import Block, Line, Sheet
-from actionplans.models import ActionPlan, Activity, ProgressEntry, Verification
+from actionplans.models import ActionPlan, Activity, Verification
 from actionplans.status_text import benchmark
 from persian.jalali import format_day
 from persian.numbers import number
@@ -96,13 +95,11 @@ def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRo
 
 def returned_entries(sheet: Sheet) -> dict[int, list[Any]]:
     """Reports that await correction, by plan, whichever month they are for."""
-    newest = ProgressEntry.objects.not_undone().filter(activity=OuterRef("pk")).order_by("-pk")
-    keys = Activity.objects.filter(plan__year=sheet.year).returned().values(key=Subquery(newest.values("pk")[:1]))
-    reason = Verification.objects.filter(entry=OuterRef("pk")).order_by("-pk").values("reason")[:1]
-    entries = ProgressEntry.objects.filter(pk__in=keys).order_by("pk")
+    entries = {pk: row for pk, row in sheet.last_entries.items() if row["verdict"] == Verification.Verdict.RETURNED}
+    activities = Activity.objects.filter(pk__in=entries).correctable().order_by() if entries else []
     found = defaultdict(list)
-    for entry in entries.values("activity__plan", "activity__number", "as_of", why=Subquery(reason)):
-        found[entry["activity__plan"]].append(entry)
+    for activity in sorted(activities, key=lambda activity: entries[activity.pk]["pk"]):
+        found[activity.plan_id].append(entries[activity.pk] | {"activity__number": activity.number})
     return found
 
 

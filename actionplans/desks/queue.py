@@ -156,7 +156,7 @@ class Queue:
         rows = list(
             ProgressEntry.objects.waiting()
             .filter(activity__plan__in=list(plans))
-            .annotate(before=verified_before(), before_on=verified_before("as_of"))
+            .annotate(before=verified_before())
             .select_related("activity", "recorded_by")
             .order_by("pk")
         )
@@ -169,8 +169,9 @@ class Queue:
             row.activity.plan = plan
             figures = figures_on(by_plan[plan.number], row, facts.approved_on)
             item = EntryItem(row, plan, self.user, figures)
-            if item.before and row.before_on:
-                planned = arithmetic.activity_figures(by_plan[plan.number], figures.facts, row.before_on).planned
+            if item.before:
+                before_on = figures.verified_entry.as_of
+                planned = arithmetic.activity_figures(by_plan[plan.number], figures.facts, before_on).planned
                 item.earlier_lead = max(Fraction(item.before) - planned, 0)
             item.is_superseded = newest[row.activity_id] != row.pk
             items.append(item)
@@ -260,11 +261,11 @@ def with_size(evidence):
     return evidence.select_related("file").annotate(kilobytes=Greatest(F("file__size") / 1024, 1))
 
 
-def verified_before(column="pk"):
-    """For a query of entries: a column of the activity's verified entry that counts on the day of each."""
+def verified_before():
+    """For a query of entries: the key of the activity's verified entry that counts on the day of each."""
     day = Least(OuterRef("as_of"), Coalesce(OuterRef("activity__plan__stopped_on"), OuterRef("as_of")))
     verified = ProgressEntry.objects.verified().filter(activity=OuterRef("activity"), as_of__lte=day)
-    return Subquery(verified.order_by("-as_of", "-pk").values(column)[:1])
+    return Subquery(verified.order_by("-as_of", "-pk").values("pk")[:1])
 
 
 def figures_on(plan, row, approved_on):

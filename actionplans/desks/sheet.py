@@ -18,7 +18,7 @@ from persian.jalali import format_day, month_bounds, month_ends, month_name, to_
 QUIET_DAYS = 60
 VERDICT_COLUMNS = [("verdict", "verdict"), ("why", "reason"), ("seen_at", "at")]
 ENTRY_COLUMNS = ["pk", "as_of", "percent", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
-NOTHING = {"latest": None, "newest": None, "counting": None}
+NOTHING = {"latest": None, "standing": None, "newest": None, "counting": None}
 
 
 @dataclass
@@ -170,13 +170,16 @@ class Sheet:
     """A year on one day. ``lines()`` gives every open row. Six queries.
 
     ``sent``: what lead institutions sent, each also in its row if that is open.
+    ``last_entries``: by activity, the last report entered for any day, apart from undone imports.
     """
 
     def __init__(self, year, as_of, *, user):
         self.year, self.as_of, self.user = year, as_of, user
         self.is_closed = year.state == ProgramYear.State.CLOSED  # only returned reports are corrected then
         self.later = []  # approved plans that are not yet in force on the day
-        self.blocks = list(self._read())
+        entries = self._entries()
+        self.last_entries = {pk: row["standing"] for pk, row in entries.items() if row["standing"]}
+        self.blocks = list(self._read(entries))
         self.sent, rows = sent_in(year), {line.pk: line for line in self.lines()}
         for report in self.sent:
             if report.activity_id in rows:
@@ -190,8 +193,7 @@ class Sheet:
         open_ones = [line for block in self.blocks if not block.is_stopped for line in block.lines]
         return [line for line in open_ones if line.returned] if self.is_closed else open_ones
 
-    def _read(self):
-        entries = self._entries()
+    def _read(self, entries):
         for progress in year_progress(self.year, user=self.user, day=self.as_of).plans:
             if progress.figures is None:
                 if progress.plan.approved_by_id:
@@ -207,20 +209,22 @@ class Sheet:
         """By activity the key of its latest entry, the last one entered for a day up to this, and the one that counts.
 
         As in ``Activity.objects.returned()``, a return is answered by the next entry, whichever day that is about.
-        Two queries, which read three entries of each activity however many it has.
+        Two queries, which read four entries of each activity however many it has.
         """
         rows = ProgressEntry.objects.filter(activity=OuterRef("pk"))
         there = rows.filter(as_of__lte=self.as_of).order_by("-as_of", "-pk")
+        standing = rows.not_undone().order_by("-pk")
         found = Activity.objects.filter(plan__year=self.year).order_by()
         found = found.annotate(
             latest=Subquery(rows.order_by("-pk").values("pk")[:1]),
-            newest=Subquery(there.not_undone().order_by("-pk").values("pk")[:1]),
+            standing=Subquery(standing.values("pk")[:1]),
+            newest=Subquery(standing.filter(as_of__lte=self.as_of).values("pk")[:1]),
             counting=Subquery(there.counting().values("pk")[:1]),
         )
         keys = {row.pop("pk"): row for row in found.values("pk", *NOTHING)}
-        read = self._read_entries({key for row in keys.values() for key in (row["newest"], row["counting"]) if key})
+        read = self._read_entries({key for row in keys.values() for key in row.values() if key})
         return {
-            activity: row | {name: read.get(row[name]) for name in ("newest", "counting")}
+            activity: row | {name: read.get(row[name]) for name in ("standing", "newest", "counting")}
             for activity, row in keys.items()
         }
 

@@ -20,8 +20,9 @@ from actionplans.desks.progress import chosen_year
 from actionplans.desks.queue import Queue, decided_meanwhile
 from actionplans.desks.queue_pages import by_plan, page_of
 from actionplans.models import IndicatorReading, ProgressEntry
-from actionplans.queues import oldest_waiting, waiting_by_year
+from actionplans.queues import oldest_waiting
 from actionplans.services.progress import hold_year
+from actionplans.working_years import waiting_by_year
 from core.admin.pages import for_who_may, framed
 from council.models import ProgramYear
 from filing.idempotency import claim

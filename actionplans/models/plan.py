@@ -1,11 +1,13 @@
 """Action plans with their activities: the draft that a decision turns into a baseline."""
 
 import datetime as dt
+from decimal import Decimal
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import Exists, F, Max, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, Max, OuterRef, Q, Subquery
+from django.db.models.functions import Coalesce
 from simple_history.models import HistoricalRecords
 
 from actionplans.arithmetic import baseline_in_force
@@ -25,6 +27,7 @@ from persian.wording import pgettext_lazy
 __all__ = ["WEIGHT", "ActionPlan", "Activity", "Indicator", "PlanProposal", "right_word"]
 
 TITLE_LENGTH = 500
+SILENT_DAYS = 60
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
 COPY = {"on_delete": models.SET_NULL, "editable": False}
 
@@ -225,27 +228,41 @@ class ActivityQuerySet(models.QuerySet):
     def unfinished(self, *, as_of):
         """Activities of running plans that were not reported as complete up to the day."""
         rows = self.filter(running(as_of, "plan__")).in_newest_baseline()
-        return rows.with_reported(as_of=as_of).filter(Q(reported__isnull=True) | Q(reported__lt=100))
+        return rows.with_reported(as_of=as_of).alias(done=Coalesce("reported", Decimal(0))).filter(done__lt=100)
 
     def overdue(self, *, as_of):
         """Unfinished activities whose last day is over."""
         return self.unfinished(as_of=as_of).filter(finish__lt=as_of)
 
-    def silent(self, *, as_of, days=60):
+    def silent(self, *, as_of, days=SILENT_DAYS):
         """Unfinished activities that began so many days ago and have had no entry since."""
+        return self.unfinished(as_of=as_of).filter(self._is_silent(as_of, days))
+
+    def count_late(self, *, as_of):
+        """How many are ``overdue()``, and how many ``silent()``. One query."""
+        counts = self.unfinished(as_of=as_of).aggregate(
+            overdue=Count("pk", filter=Q(finish__lt=as_of)),
+            silent=Count("pk", filter=self._is_silent(as_of, SILENT_DAYS)),
+        )
+        return counts["overdue"], counts["silent"]
+
+    def _is_silent(self, as_of, days):
         since = as_of - dt.timedelta(days=days)
         entries = self.model._meta.get_field("entries").related_model.objects
         recent = entries.not_undone().filter(activity=OuterRef("pk"), as_of__gt=since, as_of__lte=as_of)
-        return self.unfinished(as_of=as_of).filter(~Exists(recent), start__lte=since)
+        return Q(~Exists(recent), start__lte=since)
 
     def returned(self):
         """Activities whose newest entry was returned: a corrected one is awaited, also once the year is closed."""
         entries = self.model._meta.get_field("entries").related_model.objects
         standing = entries.not_undone().with_verdict().filter(activity=OuterRef("pk"))
         newest = standing.order_by("-pk").values("verdict")[:1]
+        return self.correctable().alias(newest=Subquery(newest)).filter(newest="returned")
+
+    def correctable(self):
+        """Activities that would take the correction of a returned report: neither dropped nor of a stopped plan."""
         ended = Q(plan__state__in=[ActionPlan.State.CLOSED, ActionPlan.State.COMPLETED])
-        reported = self.filter(running(today(), "plan__") | ended).in_newest_baseline()
-        return reported.alias(newest=Subquery(newest)).filter(newest="returned")
+        return self.filter(running(today(), "plan__") | ended).in_newest_baseline()
 
     def to_take_along(self):
         """Unfinished ones of closed years that go on, and that no activity of a later year continues yet."""

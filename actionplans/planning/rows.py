@@ -45,11 +45,13 @@ def plan_rows(weights: YearWeights) -> list[PlanRow]:
     plans = weights.plans
     drafts = [plan for plan in plans if plan.is_draft]
     approved = [plan for plan in plans if not plan.is_draft]
-    activities = activity_totals(Activity.objects.filter(plan__in=drafts))
-    activities |= activity_totals(Activity.objects.filter(plan__in=approved).in_newest_baseline())
+    activities = activity_totals(Activity.objects.filter(plan__in=drafts)) if drafts else {}
+    if approved:
+        activities |= activity_totals(Activity.objects.filter(plan__in=approved).in_newest_baseline())
     pledges = Funding.objects.without_lapsed().filter(Q(plan__in=drafts) | Q(plan__in=approved, approved__isnull=False))
     budgets = dict(pledges.order_by().values_list("plan").annotate(total=Sum(Coalesce("approved", "pledged"))))
-    reached = {row.plan_id for row in Indicator.objects.current().filter(plan__in=drafts) if is_reached(row)}
+    indicators = Indicator.objects.current().filter(plan__in=drafts) if drafts else []
+    reached = {row.plan_id for row in indicators if is_reached(row)}
     proposals = PlanProposal.objects.filter(plan__in=plans).order_by().values_list("plan")
     undecided_counts = dict(proposals.annotate(count=Count("pk", filter=undecided())))
     words = closed_words(plans)

@@ -335,13 +335,24 @@ class Checklist:
         return all(row.is_done for row in self.rows if row.step.key in {"seats", "quorum"})
 
 
-def checklist_for(request: HttpRequest, visible: set[str]) -> Checklist:
-    """``visible`` holds the URL names of the menu pages that the user may open."""
+def _done_keys(asked: list[Step]) -> set[str]:
     done: set[str] = set()
-    all_steps = steps()
-    for step in reversed(all_steps):  # a step that is done implies the one it comes after, which saves its query
+    for step in reversed(asked):  # a step that is done implies the one it comes after, which saves its query
         if step.key in done or step.is_done():
             done |= {step.key, step.after}
+    return done
+
+
+def has_open_step(request: HttpRequest) -> bool:
+    """Whether the checklist can have a next step for this user. Other roles' steps are not read."""
+    own = [step for step in steps() if any(page.is_open_to(request) for page in step.pages)]
+    return not _done_keys(own).issuperset(step.key for step in own)
+
+
+def checklist_for(request: HttpRequest, visible: set[str]) -> Checklist:
+    """``visible`` holds the URL names of the menu pages that the user may open."""
+    all_steps = steps()
+    done = _done_keys(all_steps)
     rows = [
         Row(
             step=step,

@@ -10,7 +10,7 @@ from django.urls import reverse
 from accounts.demo_sign_in import demo_record
 from accounts.models import User
 from filing.audit.labels import kind_in_words, objects_in_words, state_in_words
-from filing.hidden_rows import readable_by
+from filing.hidden_rows import first_readable
 from filing.models import StateChange
 from trainings.models import Enrolment
 
@@ -49,7 +49,7 @@ def recent_actions(user: User) -> list[Action]:
     if settings.DEMO and (created := demo_record()):
         # The sample's past years were entered just before this record, at the time of loading.
         entries = entries.exclude(pk__lt=created.pk, at__gte=created.at - LOADING_TAKES)
-    latest = list(readable_by(entries, user).select_related("by").order_by("-at", "-pk")[:SHOWN])
+    latest = first_readable(entries.select_related("by").order_by("-at", "-pk"), user, SHOWN)
     objects_in_words(latest)
     names = _names(latest, user) | _enrolment_names(latest, user)
     return [

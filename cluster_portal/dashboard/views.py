@@ -13,7 +13,7 @@ from accounts import waiting
 from accounts.current_user import signed_in_user
 from accounts.waiting import Kind
 from actionplans.models import ActionPlan
-from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, Checklist, checklist_for, steps
+from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, Checklist, checklist_for, has_open_step, steps
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.years import budget_of, year_summaries
@@ -33,9 +33,10 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
     """``waiting`` holds every queue; the page shows those that are not empty."""
     user, menu = signed_in_user(request), Menu(request)
     items = waiting.items_for(user, pin_data_version(request))
-    years, checklist = year_summaries(user), _checklist(request, menu)
+    request.session.pop(ACTIVE, None)
+    years, checklist = year_summaries(user), _checklist(request, menu) if has_open_step(request) else None
     pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
-    is_unfinished = checklist.next is not None
+    is_unfinished = checklist is not None and checklist.next is not None
     return {
         "menu": menu,
         "badges": menu.badges(items),

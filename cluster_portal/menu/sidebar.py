@@ -17,7 +17,10 @@ from persian.numbers import number
 @dataclass(eq=False)
 class Tab:
     page: Page
-    url: str
+
+    @cached_property
+    def url(self) -> str:
+        return reverse(self.page.view)
 
     @property
     def title(self) -> Text:
@@ -108,6 +111,6 @@ class Menu:
 
     def _link(self, entry: Entry) -> Link:
         """An entry that is named after a page the user cannot open takes the name of the first one they can."""
-        tabs = [Tab(page, reverse(page.view)) for page in entry.pages if page.is_open_to(self.request)]
+        tabs = [Tab(page) for page in entry.pages if page.is_open_to(self.request)]
         is_renamed = tabs and entry.title is entry.pages[0].title
         return Link(tabs[0].title if is_renamed else entry.title, entry.pages[0].view, tabs)

@@ -41,13 +41,12 @@ def print_of(proposals: list[Any]) -> str:
 
 def said_by(invitation: Invitation, meeting: Meeting) -> Former | None:
     """The meeting as it was when this invitation, the first of its round, went out; None if unknown. Two queries."""
-    then = meeting.history.filter(history_date__lte=invitation.invited_at).order_by("-history_date").first()
+    earlier = meeting.history.filter(history_date__lte=invitation.invited_at).order_by("-history_date")
+    then = earlier.values("held_on", "starts_at", "ends_at", "place").first()
     if then is None:
         return None
     later = meeting.history.filter(history_date__gt=invitation.invited_at, state=Meeting.State.CANCELLED)
-    return Former(
-        then.held_on, then.starts_at, then.ends_at, then.place, invitation.agenda, later.exists(), invitation.proposals
-    )
+    return Former(**then, agenda=invitation.agenda, was_cancelled=later.exists(), proposals=invitation.proposals)
 
 
 def is_same_time(former: Former, meeting: Meeting) -> bool:

@@ -82,8 +82,8 @@ def has_links() -> Q:
     condition = Q(pk__in=[])
     for kind in effects.kinds().values():
         if not kind.is_way:
-            condition |= Q(Exists(Decision.objects.filter(kind.which, pk=OuterRef("pk"))))
-    return condition
+            condition |= kind.which
+    return Q(Exists(Decision.objects.filter(condition, pk=OuterRef("pk"))))
 
 
 def has_lost_links(decision: Decision) -> bool:

@@ -10,6 +10,8 @@ from market.models import AnswerPartner, Need, NeedAnswer, NeedQuestion
 from market.uploads import unsent_bid_files
 
 SLASH = Value("/")
+BID_MODELS = [NeedAnswer._meta.label_lower, AnswerPartner._meta.label_lower]
+AUDITED_MODELS = [*BID_MODELS, NeedQuestion._meta.label_lower]  # all that audit_entries() selects from
 
 
 def sealed_bids() -> QuerySet[NeedAnswer]:
@@ -24,7 +26,7 @@ def questions() -> Q:
 
 def audit_entries() -> Q:
     """An entry names its author, and with them the firm."""
-    bids = Q(model__in=[NeedAnswer._meta.label_lower, AnswerPartner._meta.label_lower])
+    bids = Q(model__in=BID_MODELS)
     asked = Q(model=NeedQuestion._meta.label_lower, old="")
     return (bids & is_about(sealed_bids())) | (asked & is_about(NeedQuestion.objects.filter(questions())))
 
