@@ -99,7 +99,7 @@ def returned_entries(sheet: Sheet) -> dict[int, list[Any]]:
     activities = Activity.objects.filter(pk__in=entries).correctable().order_by() if entries else []
     found = defaultdict(list)
     for activity in sorted(activities, key=lambda activity: entries[activity.pk]["pk"]):
-        found[activity.plan_id].append(entries[activity.pk] | {"activity__number": activity.number})
+        found[activity.plan_id].append(entries[activity.pk])
     return found
 
 

@@ -30,9 +30,8 @@ class AnswerForm(Refusable):
 
 
 def sent_in(year: ProgramYear) -> list[LeadReport]:
-    """Unanswered reports, newest first. One query, and a wide one only if there are any."""
-    waiting = LeadReport.objects.waiting()
-    return list(waiting.of_year(year).select_related("file").order_by("-pk")) if waiting.exists() else []
+    """Unanswered reports, newest first. One query."""
+    return list(LeadReport.objects.waiting().of_year(year).select_related("file").order_by("-pk"))
 
 
 def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:

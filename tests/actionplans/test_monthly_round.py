@@ -52,6 +52,13 @@ def test_later_returned_report_opens_on_its_date(desk):
     assert "No list" in desk.get(rows(desk)[0].url).text
 
 
+def test_stopped_plan_needs_no_correction(desk):
+    plan, (activity,) = approved_plan()
+    waiting(activity, returned="No list")
+    ActionPlan.objects.update(state="stopped", stopped_by=plan.approved_by, stopped_on=SHAHRIVAR_31)
+    assert [label for _tone, label, _rows in desk.get(LIST).context["groups"]] == ["Nothing due"]
+
+
 def test_nothing_is_due_in_a_closed_month(desk, staff):
     plan, _activities = approved_plan()
     MonthLock.objects.create(year=plan.year, month=6, by=staff)

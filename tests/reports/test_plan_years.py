@@ -9,7 +9,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from actionplans import stale_indicators
+from actionplans import facts_kept, stale_indicators
 from actionplans.models import ActionPlan, Indicator, PaymentReversal
 from actionplans.services.predecessors import set_predecessor
 from tests import build
@@ -68,6 +68,17 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
     assert texts(section(response, "indicators"), "text")[3::4] == ["3 short", "1 over", "so far"]
     assert table(page(client, 1403)) == table(page(client, 1405)) == table(response)
     assert table(page(client, 1404, "?as_of=1404-02-01")) == [["2024/25", "17", "20"], ["2025/26", "—", "20"]]
+
+
+def test_reused_facts_give_the_same_years(client, monkeypatch):
+    plan_of(1405, plan_of(1404, plan_of(1403, percent=80)), percent=30)
+    fresh = texts(section(page(client, 1404), "years"), "li")
+    kept = facts_kept.KeptFacts()
+    monkeypatch.setattr(facts_kept, "may_be_taken_back", lambda: False)
+    monkeypatch.setattr("reports.plan_years.KEPT", kept)
+    monkeypatch.setattr("actionplans.figures.KEPT", kept)
+    assert texts(section(page(client, 1404), "years"), "li") == fresh
+    assert len(kept.plans) == 3
 
 
 def test_unconfirmed_unit_starts_a_new_chart(client):

@@ -1,0 +1,27 @@
+"""The dashboard's recent actions do not reveal who bid."""
+
+import pytest
+
+from cluster_portal.dashboard.recent import SHOWN, recent_actions
+from filing import hidden_rows
+from filing.services import record_change
+from market.needs.sealed import audit_entries
+from market.services.answers import file_answer
+from market.services.explaining import ask_question
+from tests import build
+from tests.market import build_needs
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.mark.parametrize(("act", "is_scoped"), [(file_answer, True), (ask_question, True), (file_answer, False)])
+def test_older_entries_replace_sealed_ones(staff, firm_a, monkeypatch, act, is_scoped):
+    if not is_scoped:
+        monkeypatch.setattr(hidden_rows, "_subjects", dict(hidden_rows._subjects))
+        hidden_rows.register("filing.StateChange", "bids", audit_entries)
+    build.cluster()
+    need = build_needs.need()
+    for _entry in range(SHOWN):
+        record_change(need, by=staff, old="", new="open")
+    act(need=need, firm=build_needs.firm_of(firm_a), text="Sealed", by=firm_a)
+    assert [action.by for action in recent_actions(staff)] == [staff] * SHOWN
