@@ -63,7 +63,7 @@ def test_the_page_shows_plan_last_verified_and_last_reported_beside_the_new_valu
 
 def test_the_same_number_of_queries_for_one_and_for_many_activities(client, facilitator, django_assert_num_queries):
     _plan, (first,) = approved_plan("100")
-    build.entry(first, Decimal("10"))
+    build.entry(first, Decimal("10"), returned="مستند نیست")
     client.force_login(facilitator)
     client.get(reverse(PROGRESS))
 
