@@ -23,7 +23,15 @@ def add_firms(numbers: range) -> None:
         for number in numbers
     )  # fmt: skip
     DirectoryEntry.objects.bulk_create(
-        DirectoryEntry(firm=row, slug=row.slug, name=row.name, city=row.city, size=row.size, member_since=START)
+        DirectoryEntry(
+            firm=row,
+            slug=row.slug,
+            name=row.name,
+            city=row.city,
+            size=row.size,
+            member_since=START,
+            sort_text_en=str(row.pk),
+        )
         for row in firms
     )
 

@@ -2,6 +2,7 @@
 
 ``cities.tsv`` is made from GeoNames (https://www.geonames.org, CC BY 4.0): in each line the Persian name of a city, a
 tab and the English one. Lines with the same English name are spellings of one city, and the first is the usual one.
+Alternate names that may belong to another place, such as «شهرک گلستان» for «گلستان», are left out (model-labelled).
 """
 
 import re

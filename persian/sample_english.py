@@ -10,17 +10,17 @@ from functools import cache
 
 from django.conf import settings
 from django.http import HttpResponse, HttpResponseBase
-from django.template.response import SimpleTemplateResponse
 from django.utils.text import Truncator
 from django.utils.translation import get_language
 
 from persian.cities import city_name
 from persian.text import search_key
+from persian.typed_days import MONTHS_FA
 
 SHORTEST_EXCERPT = 30  # characters that identify a text which a list has cut short
 SHORTEST_SEARCH = 3
 TEXT_NODE = re.compile(
-    r"<(textarea|script|option(?![^>]*value=))\b.*?</\1>"  # code or a form's value, which is skipped
+    r"<(textarea|script|code|pre|option(?![^>]*value=))\b.*?</\1>"  # code or a form's value, which is skipped
     r'|(?P<marked><(?P<name>\w+)\b[^<>]*\slang="fa"[^<>]*>)(?P<content>.*?)(?=</(?P=name)>)'
     r"|(?P<tag><[^<>]*>|^(?!<))(?P<text>[^<>]*)",
     re.DOTALL,
@@ -40,7 +40,7 @@ def sample_english(text: object) -> str:
 
 def sample_name(name: str) -> str:
     """A sample person's name as an English page of a demo shows it; any other name as it is."""
-    return html.unescape(PERSIAN_RUN.sub(_translated_run, name)) if settings.DEMO and get_language() == "en" else name
+    return PERSIAN_RUN.sub(_translated_run, name) if settings.DEMO and get_language() == "en" else name
 
 
 def stored_names(typed: str) -> list[list[str]]:
@@ -66,9 +66,7 @@ def translate_sample_page(response: HttpResponseBase) -> None:
     """Translate the sample texts of a whole page. Form values stay as they are stored."""
     if not (settings.DEMO and get_language() == "en"):
         return
-    if isinstance(response, SimpleTemplateResponse) and not response.is_rendered:
-        response.add_post_render_callback(translate_sample_page)
-    elif isinstance(response, HttpResponse) and response.get("Content-Type", "").startswith("text/html"):
+    if isinstance(response, HttpResponse) and response.get("Content-Type", "").startswith("text/html"):
         response.content = TEXT_NODE.sub(_translated_node, response.content.decode())
 
 
@@ -91,7 +89,9 @@ def _translated_text(markup: str) -> str:
     if text.endswith("…") and len(start := search_key(text[:-1])) >= SHORTEST_EXCERPT:
         whole = next((english for key, english in translations().items() if key.startswith(start)), "")
         english = Truncator(whole).chars(len(text))
-    return markup.replace(text, html.escape(english)) if english else PERSIAN_RUN.sub(_translated_run, markup)
+    if english:
+        return markup.replace(text, html.escape(english))
+    return PERSIAN_RUN.sub(lambda run: html.escape(_translated_run(run)), markup)
 
 
 def _translated_run(found: re.Match[str]) -> str:
@@ -99,7 +99,8 @@ def _translated_run(found: re.Match[str]) -> str:
     text = found[0]
     parts = [_names().get(word, "") for word in text.split()]
     name = " ".join(parts) if len(parts) > 1 and all(parts) else ""
-    return html.escape(sample_english(text) or name or city_name(text))
+    is_quoted = found.string[: found.start()].endswith("«")  # the help pages' examples of Persian
+    return sample_english(text) or name or (text if is_quoted or text in MONTHS_FA else city_name(text))
 
 
 @cache

@@ -9,6 +9,7 @@ from django.utils.translation import pgettext_lazy
 
 from core.admin.admin import column
 from core.admin.cells import first_and_count
+from core.admin.search import matches_translation
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
 from members.admin.city_filter import CityFilter
@@ -95,7 +96,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         if mobile := mobile_of(term):
             found |= Q(contact_phone__in=spellings(mobile))
         if term.isascii():
-            found |= Q(name_en__icontains=term)
+            found |= Q(name_en__icontains=term) | matches_translation(Firm, ["name"], term)
         return queryset.filter(found), False
 
     status = column(_("status"), "", status_badge, order="state")

@@ -112,6 +112,11 @@ def occasion_of(firm, day):
 
 
 def publish_what_expired():
-    """Mark the entries whose year is over since the last run. They stay listed. One query where there is none."""
-    if firms := list(Firm.objects.filter(entry__is_stale=False, confirmed_until__lt=today()).only("pk")):
+    """Mark the entries whose year is over since the last run. They stay listed. One query where there is none.
+
+    Entries that an earlier release wrote get their English sort key here, unless ``upgrade`` has rebuilt them.
+    """
+    rows = Firm.objects.order_by().only("pk")
+    expired = rows.filter(entry__is_stale=False, confirmed_until__lt=today())
+    if firms := list(expired.union(rows.filter(entry__sort_text_en=""))):
         do_together("expired profiles", firms, publish_firms)

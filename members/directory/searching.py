@@ -7,6 +7,7 @@ looked at, so that counts and ranks are exact; beyond that only the rows of the 
 
 import json
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from operator import itemgetter
@@ -18,6 +19,7 @@ from django.utils.translation import get_language
 from compat.aliases import moved_names
 from members.models import DirectoryCell, DirectoryEntry
 from members.services.counts import EVERYTHING
+from persian.cities import canonical_city
 from persian.text import sort_key
 from persian.trigrams import looked_up, stands
 
@@ -25,7 +27,8 @@ CAP = 1000
 PER_PAGE = 21
 SHORT = 3  # a word of fewer letters counts where words begin: no index knows less than three, and it is everywhere
 FILTERS = ("section", "capability", "city", "size")
-COLUMNS = {"section": "sections", "capability": "capabilities", "city": "city", "size": "size"}
+COLUMNS = {"section": "sections", "capability": "capabilities", "city": "city__in", "size": "size"}
+CITY_TOTALS = Q(section=0, capability=0, size="")
 KEYS = ("pk", "name_key", "sections_text", "capabilities_text", "city", "size")
 PLACES = dict(zip(FILTERS, range(3, len(KEYS) + 1), strict=True))  # in a row of the sort key and these
 LISTS = {"section", "capability"}  # of which a firm has several
@@ -88,25 +91,50 @@ class Found:
 
 
 def search(asked):
-    """The page that is asked for. Two queries, however many firms there are; up to four beyond 1,000 found ones."""
+    """The page that is asked for. Two queries, however many firms there are; up to four beyond 1,000 found ones.
+
+    A city may take one more: entries and counts store it as each firm typed it.
+    """
     return search_words(asked) if asked.words else browse(asked)
 
 
 # Without words ---------------------------------------------------------------
 def browse(asked):
     """A walk along the order of names, with the kept counts."""
-    counts, count, total = kept_counts(asked)
-    walk = walked(DirectoryEntry.objects.filter(**under(asked)), asked)
+    rows = read_cells(asked, [asked.city])
+    cities = spellings_among((city for _section, _capability, city, _size, count in rows if count), asked.city)
+    if len(cities) > 1:
+        rows = read_cells(asked, cities)
+    counts, count, total = kept_counts(asked, rows)
+    walk = walked(DirectoryEntry.objects.filter(**under(asked, cities)), asked)
     return paged(list(walk or ()), asked, Found([], count, counts, total))
 
 
-def kept_counts(asked):
-    """Firms behind each value of each filter under the other filters, behind all of them, and in all. One query."""
-    chosen = asked.chosen
-    wanted = Q(**dict(zip(FILTERS, EVERYTHING, strict=True)))
+def spellings_among(cities: Iterable[str], city: str) -> list[str]:
+    """The city's usual name, and its other spellings among the cities."""
+    usual = canonical_city(city)
+    return sorted({usual, *(typed for typed in cities if canonical_city(typed) == usual)})
+
+
+def listed_spellings(city: str) -> list[str]:
+    """The ways in which listed firms typed the city. One query."""
+    return spellings_among(DirectoryCell.objects.filter(CITY_TOTALS, count__gt=0).values_list("city", flat=True), city)
+
+
+def read_cells(asked: Asked, cities: list[str]) -> list[tuple]:
+    """The cells of each filter under the other filters, and each city's total. One query."""
+    chosen = {name: Q(**{name: value}) for name, value in asked.chosen.items()} | {"city": Q(city__in=cities)}
+    wanted = CITY_TOTALS
     for name in FILTERS:
-        wanted |= Q(**{other: value for other, value in chosen.items() if other != name})
-    cells = {tuple(cell): count for *cell, count in DirectoryCell.objects.filter(wanted).values_list(*FILTERS, "count")}
+        wanted |= Q(*(condition for other, condition in chosen.items() if other != name))
+    return list(DirectoryCell.objects.filter(wanted).values_list(*FILTERS, "count"))
+
+
+def kept_counts(asked, rows):
+    """Firms behind each value of each filter under the other filters, behind all of them, and in all."""
+    chosen, cells = asked.chosen, Counter()
+    for section, capability, city, size, count in rows:
+        cells[section, capability, canonical_city(city), size] += count
     counts = {name: Counter() for name in FILTERS}
     here = tuple(chosen.values())
     for cell, count in cells.items():
@@ -116,9 +144,10 @@ def kept_counts(asked):
     return counts, cells.get(here, 0), cells.get(EVERYTHING, 0)
 
 
-def under(asked):
-    """The chosen filters as conditions on entries."""
-    return {COLUMNS[name]: value for name, value in asked.chosen.items() if value}
+def under(asked, cities=None):
+    """The chosen filters as conditions on entries. One query for a city whose spellings are not given."""
+    chosen = asked.chosen | {"city": asked.city and (cities or listed_spellings(asked.city))}
+    return {COLUMNS[name]: value for name, value in chosen.items() if value}
 
 
 def walked(entries, asked, rank=0):
@@ -160,6 +189,7 @@ def search_words(asked):
     candidates = list(matches.values_list(asked.order, *KEYS)[: CAP + 1])
     if len(candidates) > CAP:
         return search_many(asked)
+    candidates = [(*keys, canonical_city(city), size) for *keys, city, size in candidates]
     counts = {name: counted(fitting(candidates, asked.chosen | {name: None}), name) for name in FILTERS}
     rows = fitting(candidates, asked.chosen)
     ranked = sorted((rank_of(name_key, asked), order, pk) for order, pk, name_key, *_filtered in rows)
@@ -252,11 +282,11 @@ def search_many(asked):
         NAME_HOLDS: named & ~begins,
         TEXT_HOLDS: told & ~named & ~begins,
     }
-    rows, ranked = [], {}
+    rows, ranked, chosen = [], {}, under(asked)
     for rank in sorted(ranks, reverse=asked.back):
         if len(rows) > PER_PAGE:
             break
-        walk = walked(DirectoryEntry.objects.filter(ranks[rank], **under(asked)).defer("search_text"), asked, rank)
+        walk = walked(DirectoryEntry.objects.filter(ranks[rank], **chosen).defer("search_text"), asked, rank)
         if walk is not None:
             found = list(walk[: PER_PAGE + 1 - len(rows)])
             rows += found

@@ -9,7 +9,7 @@ from django.db import transaction
 from members.models import Capability, DirectoryEntry, Firm
 from members.search_index import make_search_index
 from members.services.counts import add_to_counts, hold_counts, replace_counts
-from persian.cities import canonical_city, city_spellings
+from persian.cities import city_spellings
 from persian.jalali import today
 from persian.ordering import english_sort_key
 from persian.text import search_key, sort_key
@@ -116,7 +116,6 @@ def entry_of(firm, capabilities):
     words += [text for item in (*sections, *able) for text in (item.name, item.name_en)]
     words += [capability.other_words for capability in able]
     words += city_spellings(entry.city)[1:]
-    entry.city = canonical_city(entry.city)
     entry.search_text = search_key(" ".join(word for word in words if word))
     return entry
 

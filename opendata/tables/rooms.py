@@ -8,6 +8,7 @@ from council.models import Meeting
 from market.models import Finding, FindingPlan
 from members.directory.asking import read_labels
 from members.directory.redirects import successor_of
+from members.directory.searching import listed_spellings
 from members.directory.views import RESERVED
 from members.models import Capability, DirectoryEntry, Firm
 from opendata.fields import (
@@ -34,7 +35,6 @@ from opendata.fields import (
 )
 from opendata.table import NOBODY, Part, Stored, Table
 from opendata.tables.council import key_of_meeting
-from persian.cities import canonical_city
 from reports.measures import TRAINED
 from trainings.models import Course, Enrolment
 
@@ -110,7 +110,7 @@ FIRMS = Table(
                "capabilities__key"),
         one_of("size", Firm.Size, gettext_noop("Only firms of this size.")),
         Filter("city", NAME, gettext_noop("Only firms in this city."), "تهران",
-               lambda city: Q(city=canonical_city(city))),
+               lambda city: Q(city__in=listed_spellings(city))),
     ),
     source=Stored(
         lambda: DirectoryEntry.objects.exclude(slug__in=RESERVED), find=lambda slug: Q(slug=slug), order="slug",

@@ -1,5 +1,6 @@
 """The findings from the cluster's own records: firms reached, people trained, public purchases, firms by town."""
 
+from collections import Counter
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -10,7 +11,7 @@ from market.cases.public import newest
 from market.cases.sums import WINNERS
 from market.overview.purchases import locations
 from members.models import DirectoryCell
-from persian.cities import city_name
+from persian.cities import canonical_city, city_name
 from persian.jalali import year_name
 from persian.numbers import number, percent, rial_in_words, with_percent_sign
 from persian.ordering import ranked_cities
@@ -95,7 +96,9 @@ def purchases() -> dict[str, Any] | None:
 def towns() -> dict[str, Any] | None:
     """The listed members by town, from the directory's own counts. One query."""
     cells = DirectoryCell.objects.filter(section=0, capability=0, size="", count__gt=0)
-    counts = dict(cells.values_list("city", "count"))
+    counts: Counter[str] = Counter()
+    for city, count in cells.values_list("city", "count"):
+        counts[canonical_city(city)] += count
     listed = counts.pop("", 0)
     ranked = [(city_name(city), counts[city]) for city in ranked_cities(counts)]
     if not ranked:

@@ -1,9 +1,14 @@
 """English pages of the demo show the sample in English, and the admin finds what it shows."""
 
+from unittest.mock import Mock
+
 import pytest
+from django.contrib import admin
 from django.http import HttpResponse
 
+from members.models import DirectoryEntry
 from members.queues import firms_item
+from ops.demo import startup
 from persian.sample_english import translate_sample_page
 from tests.ideas import build_ideas
 from tests.members import build_firms
@@ -41,8 +46,12 @@ def test_scoring_page_is_translated(client, settings, council_member):
         (f'<option value="1">{NAME}</option>', '<option value="1">Elham Ameri</option>'),
         (f"<option>{NAME}</option>", None),
         (f'<p lang="fa">گیرنده: {NAME}</p>', None),
+        (f'<div lang="fa"><textarea>{TEXT}</textarea></div><input type="hidden" value="{TEXT}">', None),
+        ("<code>?city=تهران</code><pre>تهران</pre><p>Type «اهواز».</p>", None),
+        ("<td>مهر</td>", None),
+        ("<p>“راهنما برای هر نُه برنامه ارسال ش…”</p>", "<p>“The guide was sent for all nine p…”</p>"),
     ],
-    ids=["direction", "label", "option", "option-as-value", "persian-text"],
+    ids=["direction", "label", "option", "option-as-value", "persian-text", "values", "examples", "month", "excerpt"],
 )
 def test_translated_markup(english, settings, markup, expected):
     settings.DEMO = True
@@ -93,3 +102,64 @@ def test_oldest_application_has_english_name(english):
     build_firms.firm(name_en="Zagros", state="applied")
 
     assert "Oldest: Zagros" in firms_item(decides=True).hint
+
+
+@pytest.mark.parametrize(("is_demo", "url"), [(False, "/en/members/"), (True, "/members/"), (True, "/api/v1/firms")])
+def test_other_responses_are_untouched(client, settings, is_demo, url):
+    settings.DEMO = is_demo
+    build_firms.firm(NAME, name_en="")
+
+    text = client.get(url).text
+
+    assert NAME in text
+    assert "Elham" not in text
+
+
+def test_cached_page_is_translated(client, settings, monkeypatch):
+    settings.DEMO = settings.CACHE_PAGES = True
+    monkeypatch.setattr("core.cache.view_cache.data_version", lambda: "english-demo")
+    build_firms.firm(NAME, name_en="")
+
+    first, second = client.get("/en/members/"), client.get("/en/members/")
+
+    assert second.templates == []
+    assert "Elham Ameri" in second.text
+    assert client.get("/en/members/", headers={"If-None-Match": first["ETag"]}).status_code == 304
+    assert NAME in client.get("/members/").text
+
+
+def test_autocomplete_finds_shown_names(client, settings, facilitator):
+    settings.DEMO = True
+    firm = build_firms.firm(NAME, name_en="")
+    client.force_login(facilitator)
+    query = {"app_label": "members", "model_name": "networkmember", "field_name": "firm", "term": "Elham"}
+
+    results = client.get("/en/admin/autocomplete/", query).json()["results"]
+
+    assert results == [{"id": str(firm.pk), "text": "Elham Ameri"}]
+
+
+@pytest.mark.engines
+@pytest.mark.parametrize("query", ["Elham", "has started"])
+def test_every_list_takes_english_searches(rf, settings, facilitator, query):
+    settings.DEMO = True
+    request = rf.get("/")
+    request.user = facilitator
+
+    for model, listed in admin.site._registry.items():
+        if listed.search_fields:
+            assert not listed.get_search_results(request, model._default_manager.all(), query)[0]
+
+
+def test_restart_rebuilds_the_directory(monkeypatch, tmp_path):
+    build_firms.firm()
+    DirectoryEntry.objects.all().delete()
+    call = startup.call_command
+    monkeypatch.setattr(startup, "call_command", lambda name, *_a, **_k: name == "rebuild_directory" and call(name))
+    monkeypatch.setattr(startup, "multiprocessing", Mock())
+    startup.multiprocessing.get_context().Process().exitcode = 0
+    monkeypatch.setattr(startup, "is_empty", lambda: False)
+
+    startup.prepare(samples=[], chosen=tmp_path, messages=tmp_path / "messages.txt")
+
+    assert DirectoryEntry.objects.count() == 1

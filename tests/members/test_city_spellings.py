@@ -1,9 +1,12 @@
 """A city is one city in either script, wherever it is listed, filtered or counted."""
 
 import pytest
+from django.urls import reverse
 
+from members.directory import searching
 from persian.cities import FILE, canonical_city
 from reports.results.record_cards import towns
+from search.indexing import refresh_entries
 from tests.members import build_firms
 from tests.reports.shown import shown, texts
 from tests.trainings import build_jobs, build_trainings
@@ -19,6 +22,66 @@ def test_spellings_of_a_city():
     expected |= {name: name for name in ["", "-", "Berlin", "ده ناشناس", "سردشت زیدون"]}
 
     assert {name: canonical_city(name) for name in expected} == expected
+
+
+def test_different_places_stay_apart():
+    places = ["گلستان", "شهرک گلستان", "رزکان", "زرکان", "ترکمان", "ترکمن", "مشکین دشت", "مشکین آباد", "خمین"]
+    places += ["خمینی شهر", "شوش", "شوشتر", "Abadan", "Abdan", "Mahabad", "Mehrabad", "Lar", "Lali"]
+
+    assert len({canonical_city(place) for place in places}) == len(places)
+
+
+def test_exports_keep_the_typed_city(client):
+    for typed in ["Mahshahr", "ماهشهر", "دزفول"]:
+        build_firms.firm(city=typed)
+
+    rows = client.get("/api/v1/firms", {"city": "ماهشهر"}).json()["rows"]
+    lines = client.get(reverse("members:firms_csv"), {"city": "ماهشهر"}).getvalue().decode().splitlines()
+
+    assert sorted(row["city"] for row in rows) == ["Mahshahr", "ماهشهر"]
+    assert sorted(line.split(",")[2] for line in lines[1:]) == ["Mahshahr", "ماهشهر"]
+
+
+@pytest.mark.engines
+@pytest.mark.parametrize("words", ["", "karun"])
+def test_counts_add_up_spellings(words):
+    for typed, size in [("اهواز", "small"), ("Ahvaz", "small"), ("Ahwaz", "micro"), ("دزفول", "small")]:
+        build_firms.firm(name_en="Karun", city=typed, size=size)
+
+    found = searching.search(searching.Asked(key=words, city="اهواز", size="small"))
+
+    assert len(found.entries) == found.count == 2
+    assert found.counts["size"] == {"small": 2, "micro": 1}
+    assert found.counts["city"] == {"اهواز": 2, "دزفول": 1}
+
+
+def test_capped_search_merges_spellings(monkeypatch):
+    monkeypatch.setattr(searching, "CAP", 1)
+    for typed in CITIES:
+        build_firms.firm(name_en="Karun", city=typed)
+
+    assert len(searching.search(searching.Asked(key="karun", city="اهواز")).entries) == 2
+
+
+def test_hidden_city_stays_hidden(client):
+    firm = build_firms.firm(city="Ahwaz", shows_city=False)
+    build_jobs.vacancy(firm, city="اهواز")
+
+    assert "Ahvaz" not in client.get(f"/en/members/{firm.slug}/").text
+    assert client.get("/members/", {"q": "اهواز"}).context["count"] == 0
+    assert client.get("/api/v1/firms", {"city": "Ahvaz"}).json()["rows"] == []
+
+
+@either_script
+def test_site_search_finds_city(client, city):
+    build_trainings.course(city="اهواز", title_en="Weaving")
+    build_jobs.vacancy(city="Ahvaz", title_en="Welder")
+    refresh_entries()
+
+    text = shown(client.get("/en/search/", {"q": city})).one("main").text
+
+    assert "Weaving" in text
+    assert "Welder" in text
 
 
 def test_both_names_of_every_city_agree():

@@ -5,12 +5,14 @@ import pytest
 from council.services.modules import switch_modules
 from members.directory import searching
 from members.directory.cards import fitting_tags, initials, monogram
-from members.models import Network, NetworkMember
+from members.directory.confirming import publish_what_expired
+from members.models import DirectoryEntry, Network, NetworkMember
 from persian.jalali import today
+from reports.home_reading import read_partners
 from tests import build
 from tests.members import build_firms
 from tests.reports.shown import section, sections, shown, texts
-from tests.trainings import build_jobs
+from tests.trainings import build_jobs, build_trainings
 
 pytestmark = pytest.mark.django_db
 NAMES = {"آریا": "Zagros", "بهار": "", "پارس": "arvand", "هنر": "Bita"}
@@ -90,6 +92,34 @@ def test_institutions_and_networks_in_english_order(client):
 
     assert order_on(client, "/en/council/institutions/") == ENGLISH_ORDER
     assert order_on(client, "/en/members/networks/") == ENGLISH_ORDER
+
+
+def test_partners_and_filters_in_english_order(client, english):
+    plan = build.plan()
+    build.approve(plan)
+    for name, name_en in NAMES.items():
+        partner = build.institution(name=name, name_en=name_en, is_support_institution=True)
+        plan.partners.add(partner)
+        build_trainings.course(provider=partner)
+
+    decisions = shown(client.get("/en/council/decisions/")).one("select", name="institution")
+    courses = shown(client.get("/en/trainings/")).one("select", name="provider")
+
+    assert texts(decisions, "option")[1:] == ENGLISH_ORDER
+    assert texts(courses, "option")[1:] == [f"{name} (1)" for name in ENGLISH_ORDER]
+    assert [str(partner) for partner in read_partners()] == ENGLISH_ORDER
+    assert order_on(client, "/en/progress/1403/plans/1/") == ENGLISH_ORDER
+
+
+@pytest.mark.engines
+def test_worker_sorts_migrated_entries(client):
+    for name, english in NAMES.items():
+        build_firms.firm(name, name_en=english)
+    DirectoryEntry.objects.update(sort_text_en="")
+
+    publish_what_expired()
+
+    assert order_on(client, "/en/members/") == ENGLISH_ORDER
 
 
 def test_page_lists_own_open_vacancies(client):
