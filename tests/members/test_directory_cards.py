@@ -95,7 +95,7 @@ def test_institutions_and_networks_in_english_order(client):
 
 
 def test_partners_and_filters_in_english_order(client, english):
-    plan = build.plan()
+    plan = build.activity().plan
     build.approve(plan)
     for name, name_en in NAMES.items():
         partner = build.institution(name=name, name_en=name_en, is_support_institution=True)
