@@ -21,7 +21,6 @@ BASE_DIR = PROGRAM
 DATA_DIR = data_folder()  # the same folder in a checkout; the installed package writes nothing into its own
 if str(DATA_DIR) not in sys.path:
     sys.path.append(str(DATA_DIR))  # for classes of one's own, such as SMS_GATEWAY
-
 env = Environment(settings_path())
 
 # Who we are ------------------------------------------------------------------
