@@ -156,12 +156,16 @@ def desks_for(user):
     return [desk for provider in modules.active(_desks) for desk in provider(user)]
 
 
-def items_for(user, version=None):
-    """Everything that waits for this user, in the fixed order. Cacheable providers run once per data ``version``."""
+def items_for(user, version=None, *, skip=()):
+    """Everything that waits for this user, in the fixed order. Cacheable providers run once per data ``version``.
+
+    ``skip``: providers whose items the caller does not need.
+    """
     providers, cached = modules.active(_providers), {}
     if version is not None:
         stable = [provider for provider in providers if provider in _cacheable]
         key = ("pending tasks", user.pk, sorted(user.get_all_permissions()), get_language())
         found = cached_rows(version, key, lambda: [provider(user) for provider in stable])
         cached = dict(zip(stable, found, strict=True))
-    return [item for provider in providers for item in (cached[provider] if provider in cached else provider(user))]
+    wanted = [provider for provider in providers if provider not in skip]
+    return [item for provider in wanted for item in (cached[provider] if provider in cached else provider(user))]

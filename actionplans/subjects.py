@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, prefetch_related_objects
 from django.utils.dateparse import parse_date
 
 from accounts.models import User
@@ -41,12 +41,14 @@ def held_plans(decision: Decision) -> QuerySet[PlanProposal]:
 def describe_plans(decision: Decision) -> Iterator[Item]:
     """Each plan with everything that adopting the proposal would freeze or change."""
     rows = held_plans(decision).select_related("plan__year", "plan__lead").order_by("plan__year__year", "plan__number")
-    proposals = list(rows.prefetch_related("plan__sections", "plan__partners", "plan__indicators"))
+    proposals = list(rows)
     if not proposals:
         return
     if decision.state == Decision.State.ADOPTED:
         rewind_to_baselines([proposal.plan for proposal in proposals], decision)
-    activities = activities_by_plan([proposal.plan_id for proposal in proposals if proposal.act == Act.APPROVE])
+    whole = [proposal.plan for proposal in proposals if proposal.act == Act.APPROVE]
+    prefetch_related_objects(whole, "sections", "partners", "indicators")
+    activities = activities_by_plan([plan.pk for plan in whole]) if whole else {}
     for proposal in proposals:
         plan, parts, changes = proposal.plan, [], None
         if proposal.act == Act.APPROVE:

@@ -80,7 +80,7 @@ class DecisionLinks:
 
 decision_links = DecisionLinks()
 member_panels = Panels()  # cards of a council member's dashboard; the subject is None
-member_record_panels = Panels()  # folds under “My record” there
+member_record_panels = Panels()  # cards of their “My record” page
 decision_panels = Panels(is_record=True)
 fee_panels = Panels()  # what joining costs; the subject is a size of firm, or "" for all
 institution_panels = Panels()

@@ -17,9 +17,11 @@ from accounts.models import User
 from core.cache.view_cache import pin_data_version
 from council.calling.links import takes_answers
 from council.calling.proposals import shown_proposals
-from council.desk.reading import PAST_SHOWN, MemberRows, is_member_only, was_present
-from council.models import Attendance, Meeting
-from council.panels import member_panels, member_record_panels
+from council.desk.reading import MemberRows, is_member_only
+from council.desk.record import record_counts
+from council.models import Meeting
+from council.panels import member_panels
+from council.queues import next_meeting_items, waiting_items
 from persian.digits import localised
 from persian.jalali import day_and_month, format_day, today
 from persian.numbers import number
@@ -45,7 +47,8 @@ class Task:
 def dashboard_context(request: HttpRequest, rows: MemberRows) -> dict[str, Any]:
     user = signed_in_user(request)
     is_only_dashboard = is_member_only(user)
-    queues = waiting.items_for(user, pin_data_version(request)) if can_open_admin(user) else []
+    shown_here = [waiting_items] if is_only_dashboard else []  # the next meeting and their action items
+    queues = waiting.items_for(user, pin_data_version(request), skip=shown_here) if can_open_admin(user) else []
     queues = [item for item in queues if item.count and not item.url.startswith(reverse("council:desk"))]
     for meeting in rows.coming:
         _describe(meeting, rows, user)
@@ -54,21 +57,20 @@ def dashboard_context(request: HttpRequest, rows: MemberRows) -> dict[str, Any]:
         *_queue_tasks([item for item in queues if item.is_task], is_only_dashboard=is_only_dashboard),
     ]
     panels = member_panels.of(None, user)
-    recorded = [row for row in rows.attendances if row.status != Attendance.Status.UNRECORDED]
     return {
         "tasks": sorted(tasks, key=lambda task: (task.is_done, task.due)),
         "pending": sum(not task.is_done for task in tasks),
-        "planned_meeting": next(
-            (item for item in queues if item.kind == waiting.Kind.MEETING and not item.is_task), None
-        ),
+        "planned_meeting": None if rows.coming else _planned_meeting(user),
         "panels": panels,
-        "record_panels": member_record_panels.of(None, user),
         "sample": rows.is_sample or any(panel["context"].get("is_sample") for panel in panels),
-        "attended": sum(map(was_present, recorded)),
-        "recorded": len(recorded),
-        "votes": rows.votes[:PAST_SHOWN],
+        **record_counts(user),
         "admin_url": reverse("admin:actionplans_actionplan_changelist" if is_only_dashboard else "admin:index"),
     }
+
+
+def _planned_meeting(user: User) -> waiting.WaitingItem | None:
+    items = next_meeting_items(user) if user.has_perm("council.view_meeting") else []
+    return next((item for item in items if not item.is_task), None)
 
 
 def _own_tasks(rows: MemberRows) -> Iterator[Task]:

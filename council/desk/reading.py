@@ -2,26 +2,13 @@
 
 from dataclasses import dataclass
 
-from django.db.models import F, OuterRef, Prefetch, Q, Subquery
+from django.db.models import F, OuterRef, Prefetch, Q, Subquery, prefetch_related_objects
 
 from accounts import roles
 from council.calling.agenda import with_proposals
-from council.models import (
-    ActionItem,
-    AgendaItem,
-    Attendance,
-    Comment,
-    Decision,
-    Invitation,
-    Meeting,
-    PaperMinutes,
-    Seat,
-    Vote,
-)
+from council.models import ActionItem, AgendaItem, Comment, Invitation, Meeting, PaperMinutes, Seat
 from council.voters import open_papers
 from persian.jalali import today
-
-PAST_SHOWN = 20
 
 
 @dataclass
@@ -32,16 +19,14 @@ class MemberRows:
     terms: list  # today's seats and those that begin later
     coming: list
     actions: list
-    attendances: list
-    votes: list
     papers: list
     paper_minutes: list
 
     @property
     def is_sample(self):
         """Whether sample content is among them."""
-        meetings = [row.meeting for row in (*self.actions, *self.attendances)]
-        decisions = [vote.decision for vote in self.votes] + [paper.ballot.decision for paper in self.papers]
+        meetings = [row.meeting for row in self.actions]
+        decisions = [paper.ballot.decision for paper in self.papers]
         return any(row.is_sample for row in (*self.seats, *self.coming, *meetings, *decisions))
 
 
@@ -58,7 +43,7 @@ def is_member_only(user):
 
 
 def read_desk(user):
-    """Eleven queries at the most, whatever the council did before."""
+    """Nine queries at the most, whatever the council did before."""
     day = today()
     terms = list(Seat.objects.overlapping(day).filter(user=user).select_related("institution", "alternate_for"))
     seats = [seat for seat in terms if seat.is_in_force(day)]
@@ -72,48 +57,23 @@ def read_desk(user):
         actions=list(
             ActionItem.objects.open()
             .owned_by(user, day)
-            .select_related("meeting__year", "seat", "institution", "reported_by")
+            .select_related("meeting__year", "reported_by")
             .order_by(F("due_on").asc(nulls_last=True), "pk")
         ),
-        attendances=one_per_meeting(
-            Attendance.objects.filter(seat__user=user, meeting__state__in=Meeting.AFTER)
-            .select_related("meeting__year")
-            .order_by("-meeting__held_on", "-pk")
-        ),
-        votes=list(
-            Vote.objects.filter(seat__user=user, decision__in=Decision.objects.visible_to(user).adopted())
-            .select_related("decision__agenda_item__meeting__year")
-            .order_by("-decision__number")[: PAST_SHOWN + 1]
-        ),
     )
-
-
-def was_present(attendance):
-    return attendance.status == Attendance.Status.PRESENT and not attendance.by_alternate
-
-
-def one_per_meeting(attendances):
-    """The holder of two seats attends once: the row that has them present counts."""
-    found = {}
-    for row in attendances:
-        other = found.get(row.meeting_id)
-        if other is None or other.status == Attendance.Status.UNRECORDED or was_present(row):
-            found[row.meeting_id] = row
-    return list(found.values())
 
 
 def read_coming(user, seats, day):
     """Called meetings and one that is being held, with agenda, comments and this person's newest invitation."""
+    is_running = Q(state=Meeting.State.HELD, held_on=day, number__gt=0)  # number 0 holds decisions between meetings
+    found = Meeting.objects.filter(Q(state=Meeting.State.CALLED, held_on__gte=day) | is_running)
+    meetings = list(found.select_related("year").order_by("held_on", "pk"))
+    if not meetings:
+        return []
     comments = Comment.objects.visible_to(user).select_related("seat").order_by("pk")
     agenda = with_proposals(AgendaItem.objects.prefetch_related(Prefetch("comments", comments)))
     newest = Invitation.objects.filter(meeting=OuterRef("meeting")).order_by("-round").values("round")[:1]
     invitations = Invitation.objects.filter(seat__in=seats, round=Subquery(newest)).order_by("pk")
-    is_running = Q(state=Meeting.State.HELD, held_on=day, number__gt=0)  # number 0 holds decisions between meetings
-    meetings = Meeting.objects.filter(Q(state=Meeting.State.CALLED, held_on__gte=day) | is_running).select_related(
-        "year"
-    )
-    return list(
-        meetings.order_by("held_on", "pk").prefetch_related(
-            Prefetch("agenda", agenda), Prefetch("invitations", invitations, to_attr="own_invitations")
-        )
-    )
+    own = Prefetch("invitations", invitations, to_attr="own_invitations")
+    prefetch_related_objects(meetings, Prefetch("agenda", agenda), own)
+    return meetings

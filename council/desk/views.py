@@ -21,6 +21,7 @@ from council.calling.links import takes_answers
 from council.desk.dashboard import dashboard_context
 from council.desk.forms import AnswerForm, CommentForm, ReportForm, VoteForm
 from council.desk.reading import read_desk, seats_of
+from council.desk.record import record_context
 from council.models import ActionItem, AgendaItem, BallotPaper, Comment, Invitation, Meeting, Seat
 from council.voters import own_seats
 from persian.jalali import today
@@ -33,14 +34,26 @@ def member_desk(request):
     return show(request)
 
 
+@require_safe
+@login_required
+@never_cache
+def member_record(request):
+    require_seat(seats_of(request.user))
+    return render(request, "council/member_record.html", {"room": "council", **record_context(request.user)})
+
+
+def require_seat(seats):
+    if not seats:
+        raise PermissionDenied(_("This dashboard is for council seat holders. You do not currently hold a seat."))
+
+
 def show(request, refused=None):
     """``refused`` is a submitted form, which is shown at its row again with what was typed.
 
     If that row has left the page meanwhile, the reason and the typed text are shown by themselves.
     """
     rows = read_desk(request.user)
-    if not rows.seats:
-        raise PermissionDenied(_("This dashboard is for council seat holders. You do not currently hold a seat."))
+    require_seat(rows.seats)
     forms = add_forms(rows, refused)
     if refused and refused not in forms:
         reason = " ".join(refused.non_field_errors()) or _("This is no longer open.")

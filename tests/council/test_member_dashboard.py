@@ -9,7 +9,7 @@ from django.contrib.auth.models import Group
 from accounts import roles
 from actionplans.models import PlanProposal
 from council import services
-from council.models import Invitation, Meeting, ProgramYear, Seat
+from council.models import Invitation, Meeting, ProgramYear, Seat, Vote
 from persian.jalali import today
 from tests import build
 from tests.council import voting_by_mail
@@ -19,6 +19,7 @@ from tests.simulation.browser import Browser, words_of
 
 pytestmark = pytest.mark.django_db
 URL, DAY = "/en/council/desk/", dt.timedelta(days=1)
+RECORD = f"{URL}record/"
 
 
 def page_of(user, url=URL):
@@ -72,6 +73,7 @@ def test_closed_outside_the_term(client, seat, field, days):
     Seat.objects.update(**{field: today() + days * DAY})
     client.force_login(seat.user)
     assert client.get(URL).status_code == 403
+    assert client.get(RECORD).status_code == 403
 
 
 def test_tasks_are_ordered_by_deadline():
@@ -100,7 +102,7 @@ def test_reply_in_one_click(client, seat):
     client.force_login(seat.user)
     page = submit_form(client, URL, button="Yes")
     assert "You are attending" in page.text
-    assert "Your recent actions" in page.text
+    assert "Your recent actions" in client.get(RECORD).text
     assert tasks(page) == []
     assert "You are not attending" in submit_form(client, URL, button="No").text
     assert "Your alternate is attending: Nader" in submit_form(client, URL, {"alternate": "Nader"}).text
@@ -170,6 +172,23 @@ def test_attendance_counts_recorded_meetings(seat):
     build.attendance(build.meeting(), seat, "absent")
     build.attendance(build.meeting(), seat, "unknown")
     assert "Attended 1 of 3 meetings" in page_of(seat.user).text
+    assert len(texts(page_of(seat.user, RECORD), "//*[@id='attendance']//li")) == 4
+
+
+def test_record_lists_own_votes(seat):
+    decision = build.adopted_decision()
+    Vote.objects.create(decision=decision, seat=seat, choice="for")
+    Vote.objects.create(decision=decision, seat=build.seat(), choice="against")
+    [url] = page_of(seat.user).tree.xpath("//a[normalize-space()='1 roll-call vote']/@href")
+    [vote] = texts(page_of(seat.user, url), "//*[@id='votes']//li")
+    assert "Your vote: For" in vote
+
+
+def test_planned_meeting_needs_the_role(seat):
+    build.meeting(state="draft", held_on=today() + DAY)
+    assert len(texts(page_of(seat.user), "//*[@id='coming']/a")) == 1
+    seat.user.groups.clear()
+    assert texts(page_of(seat.user), "//*[@id='coming']/a") == []
 
 
 def test_year_lists_furthest_behind(seat):

@@ -50,7 +50,8 @@ def test_the_desk_shows_what_comes_what_is_open_and_what_was(desk, meeting, seat
 
     rows = desk.get(DESK).context["rows"]
 
-    assert (rows.seats, rows.coming, rows.actions, rows.attendances) == ([seat], [meeting], [mine, ours], [here])
+    assert (rows.seats, rows.coming, rows.actions) == ([seat], [meeting], [mine, ours])
+    assert desk.get(f"{DESK}record/").context["attendances"] == [here]
 
 
 def test_sample_rows_bear_their_mark_and_the_page_says_so(desk, seat):
@@ -58,12 +59,13 @@ def test_sample_rows_bear_their_mark_and_the_page_says_so(desk, seat):
     build.attendance(build.meeting(state="published", is_sample=True), seat)
     facts = build.attendance(build.meeting(state="published"), seat)
 
-    page = desk.get(DESK).text
+    pages = [desk.get(url).text for url in (DESK, f"{DESK}record/")]
 
-    marked = re.findall(r"<li>.*?</li>", page.partition("<main")[2].partition("<footer")[0], re.DOTALL)
+    content = "".join(page.partition("<main")[2].partition("<footer")[0] for page in pages)
+    marked = re.findall(r"<li>.*?</li>", content, re.DOTALL)
     assert ['class="mark"' in row for row in marked if "<p " in row or "/council/meetings/" in row].count(True) == 2
     assert [f"/{facts.meeting.key}/" in row for row in marked if 'class="mark"' not in row].count(True) == 1
-    assert 'class="banner sample' in page
+    assert all('class="banner sample' in page for page in pages)
 
 
 @pytest.mark.parametrize("answers", [1, 4])
