@@ -3,10 +3,11 @@
 import datetime as dt
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
+from textwrap import shorten
 from typing import Any
 
 from django.urls import reverse
-from django.utils.text import Truncator
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
@@ -14,6 +15,7 @@ from actionplans.desks.indicators import indicator_lines
 from actionplans.desks.sheet import Block, Line, Sheet
 from actionplans.models import ActionPlan, Activity, Verification
 from actionplans.status_text import benchmark
+from core.templatetags.admin_ui import short_day
 from persian.jalali import format_day
 from persian.numbers import number
 from persian.pairs import in_language
@@ -53,6 +55,11 @@ class PlanRow:
     @property
     def reports(self) -> list[dict[str, Any]]:
         return [line.entry for line in self.lines if line.entry and line.has_entry_this_month]
+
+    @property
+    def missing(self) -> int:
+        """Activities in progress without a report for the month."""
+        return sum(line.needs_value for line in self.lines)
 
     @property
     def waiting(self) -> list[dict[str, Any]]:
@@ -110,19 +117,26 @@ def classify(row: PlanRow, *, is_open: bool) -> tuple[str, str, str]:
         text = _("%(count)s returned, %(due)s to report") if due else _("%(count)s returned")
         summary = text % {"count": number(len(row.returned)), "due": number(len(due))}
         reason = row.returned[-1]["why"]
-        return "returned", summary, _("“%(title)s”") % {"title": Truncator(sample_english(reason) or reason).chars(40)}
+        excerpt = shorten(sample_english(reason) or reason, 36, placeholder="…")
+        return "returned", summary, _("“%(title)s”") % {"title": excerpt}
     if due:
         text = ngettext("%(count)s activity to report", "%(count)s activities to report", len(due))
         return "due", text % {"count": number(len(due))}, due_note(row, due)
     if row.sent:
         return "due", due_note(row, due), ""
     if count := len(row.waiting) + row.waiting_readings:
-        day = format_day(max((entry["recorded_at"] for entry in row.waiting), default=None), "daymonth")
+        day = last_day(row.waiting, "recorded_at")
         return "waiting", report_count(count), day and _("Sent %(day)s") % {"day": day}
+    if row.reports and row.missing:
+        return "idle", report_count(len(row.reports)), _("%(count)s not reported") % {"count": number(row.missing)}
     if row.reports:
-        day = format_day(max(entry["seen_at"] for entry in row.reports), "daymonth")
+        day = last_day(row.reports, "seen_at")
         return "done", report_count(len(row.reports)), _("Verified %(day)s") % {"day": day}
     return "idle", idle_reason(row), ""
+
+
+def last_day(entries: list[dict[str, Any]], column: str) -> str:
+    return short_day(localdate(max(entry[column] for entry in entries))) if entries else ""
 
 
 def report_count(count: int) -> str:
@@ -144,6 +158,6 @@ def idle_reason(row: PlanRow) -> str:
         return _("Approved after this date")
     if row.block.is_stopped:
         return _("Stopped")
-    if any(line.needs_value for line in row.lines):
+    if row.missing:
         return _("Not reported; the month is closed")
     return _("Completed") if all(line.is_done for line in row.lines) else _("No activity is in progress")

@@ -162,7 +162,7 @@ class Queue:
         )
         facts = self._facts({row.before for row in rows} - {None}) if rows else None
         by_plan = {plan.number: plan for plan in facts.plans} if facts else {}
-        newest = {row.activity_id: row.pk for row in rows}
+        newest = {row.activity_id: row.pk for row in sorted(rows, key=lambda row: row.as_of)}
         items = []
         for row in rows:
             plan = plans[row.activity.plan_id]

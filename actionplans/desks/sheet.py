@@ -11,6 +11,7 @@ from actionplans.desks.forms import BEHIND, RowForm
 from actionplans.desks.sent import sent_in
 from actionplans.figures import PlanProgress, year_progress
 from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, Verification
+from core.admin.cells import short_date
 from council.models import ProgramYear
 from council.models.cluster import in_language
 from persian.jalali import format_day, month_bounds, month_ends, month_name, to_jalali, today
@@ -257,12 +258,12 @@ def open_days(year, *, until=None):
 
 
 def open_text(year, spans):
-    """Which days can be recorded, in one sentence with the locked months' names."""
+    """Which days can be recorded, and the closed months between them."""
     if not spans:
         return _("All months in this year are closed.")
     opened = {to_jalali(first)[1] for first, _end in spans}
-    locked = [month_name(month) for month in range(1, to_jalali(spans[-1][1])[1]) if month not in opened]
-    text = _("Open: %(first)s to %(last)s.") % {"first": format_day(spans[0][0]), "last": format_day(spans[-1][1])}
+    locked = [month_name(month) for month in range(min(opened), max(opened)) if month not in opened]
+    text = _("Open: %(first)s to %(last)s.") % {"first": short_date(spans[0][0]), "last": short_date(spans[-1][1])}
     return f"{text} {_('Closed: %(months)s.') % {'months': _(', ').join(locked)}}" if locked else text
 
 

@@ -105,7 +105,10 @@ def confirm(request, queue):
                 tell(request, chosen)
     except NothingWritten:
         return listing(request, queue, failed=[item for item in chosen if item.form.errors], gone=gone)
-    return redirect(f"{reverse(URL)}?{urlencode({'year': queue.year.year})}")
+    query = {"year": queue.year.year}
+    if queue.visit and any(item.plan in queue.visit.plans.all() for item in queue.items if item not in chosen):
+        query["visit"] = visit  # it goes on with the reports that remain
+    return redirect(f"{reverse(URL)}?{urlencode(query)}")
 
 
 def hold(chosen, gone, queue):

@@ -17,6 +17,7 @@ CIRCLE = "M12 21a9 9 0 100-18 9 9 0 000 18z"
 ICONS = {
     "bolt": "M13 3L5 13.5h6L10.5 21 19 10.5h-6z",
     "check": "M5 12.5l4.5 4.5L19 7.5",
+    "arrow": "M5 12h14M13 6l6 6-6 6",
     "chevron": "M9 5l7 7-7 7",
     "clip": "M19 11l-7.5 7.5a4.5 4.5 0 01-6.4-6.4L13 4.2a3 3 0 014.3 4.3l-7.8 7.7a1.5 1.5 0 01-2.1-2.1L14 7.5",
     "close": "M7 7l10 10M17 7L7 17",
@@ -47,7 +48,8 @@ ICONS = {
     "up": "M12 19V5M6 11l6-6 6 6",
     "warning": "M12 4l9.5 16h-19zM12 10v4.5M12 17.2v.1",
 }
-CLASSES = {"chevron": "i chev", "external": "i flip", "undo": "i flip"}  # mirrored in right-to-left pages
+# Mirrored in right-to-left pages.
+CLASSES = {"arrow": "i flip", "chevron": "i chev", "external": "i flip", "undo": "i flip"}
 
 
 @register.simple_tag

@@ -16,12 +16,13 @@ from accounts.current_user import signed_in_user
 from accounts.models import User
 from core.cache.view_cache import pin_data_version
 from council.calling.links import takes_answers
-from council.calling.proposals import shown_proposals
+from council.calling.proposals import shown_proposals, subject_of
 from council.desk.reading import MemberRows, is_member_only
 from council.desk.record import record_counts
 from council.models import Meeting
 from council.panels import member_panels
 from council.queues import next_meeting_items, waiting_items
+from council.seats_and_ballots import ballots_to_vote_in
 from persian.digits import localised
 from persian.jalali import day_and_month, format_day, today
 from persian.numbers import number
@@ -47,7 +48,7 @@ class Task:
 def dashboard_context(request: HttpRequest, rows: MemberRows) -> dict[str, Any]:
     user = signed_in_user(request)
     is_only_dashboard = is_member_only(user)
-    shown_here = [waiting_items] if is_only_dashboard else []  # the next meeting and their action items
+    shown_here = [ballots_to_vote_in, waiting_items] if is_only_dashboard else [ballots_to_vote_in]
     queues = waiting.items_for(user, pin_data_version(request), skip=shown_here) if can_open_admin(user) else []
     queues = [item for item in queues if item.count and not item.url.startswith(reverse("council:desk"))]
     for meeting in rows.coming:
@@ -110,6 +111,8 @@ def _describe(meeting: Any, rows: MemberRows, user: User) -> None:
     meeting.has_errors = any(row.form.is_bound for row in (*meeting.own_invitations, *meeting.agenda.all()))
     for item in meeting.agenda.all():
         item.shown_proposals = shown_proposals(item, user)
+        readable = [one for one, shown in zip(item.proposals, item.shown_proposals, strict=True) if not shown.is_closed]
+        item.changes_plan = any("changes" in linked for one in readable for linked in subject_of(one))
         item.change_count = sum(len(linked.changes) for one in item.shown_proposals for linked in one.subject)
 
 

@@ -53,6 +53,7 @@ def test_member_dashboard_is_accessible(look_over, seats):
         page.evaluate("document.querySelectorAll('main details').forEach(fold => fold.open = true)")
 
     look_over("/council/desk/", user=seat.user, public=True, prepare=unfold)
+    look_over("/council/desk/record/", user=seat.user, public=True)
 
 
 def test_the_preview_of_a_corrected_date_is_accessible(look_over, seats, staff):

@@ -162,6 +162,16 @@ def test_confidential_change_needs_the_role(seat):
     page = page_of(seat.user)
     assert "Secret" not in page.source
     assert "1 change" not in page.text
+    assert page.tree.xpath("//main//details[@open]") == []
+
+
+def test_stopping_a_plan_is_open(seat):
+    plan = build.plan()
+    build.activity(plan)
+    build.approve(plan)
+    PlanProposal.objects.create(decision=build.decision(invite(seat).agenda.get()), plan=plan, act="stop")
+    [item] = texts(page_of(seat.user), "//main//details[@open]")
+    assert "Stop action plan" in item
 
 
 def test_attendance_counts_recorded_meetings(seat):

@@ -56,6 +56,7 @@ def test_the_desk_shows_what_comes_what_is_open_and_what_was(desk, meeting, seat
 
 def test_sample_rows_bear_their_mark_and_the_page_says_so(desk, seat):
     build.action_item(seat=seat, meeting=build.meeting(is_sample=True))
+    build.action_item(seat=seat)
     build.attendance(build.meeting(state="published", is_sample=True), seat)
     facts = build.attendance(build.meeting(state="published"), seat)
 
@@ -79,7 +80,7 @@ def test_the_desk_asks_the_same_however_much_stands_on_it(desk, seat, answers, d
         decision = build.adopted_decision()
         Vote.objects.create(decision=decision, seat=seat, choice="for")
 
-    with django_assert_num_queries(27):
+    with django_assert_num_queries(22):
         desk.get(DESK)
 
 
