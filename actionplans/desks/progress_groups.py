@@ -127,12 +127,10 @@ def classify(row: PlanRow, *, is_open: bool) -> tuple[str, str, str]:
     if count := len(row.waiting) + row.waiting_readings:
         day = last_day(row.waiting, "recorded_at")
         return "waiting", report_count(count), day and _("Sent %(day)s") % {"day": day}
-    if row.reports and row.missing:
-        return "idle", report_count(len(row.reports)), _("%(count)s not reported") % {"count": number(row.missing)}
-    if row.reports:
+    if row.reports and not row.missing:
         day = last_day(row.reports, "seen_at")
         return "done", report_count(len(row.reports)), _("Verified %(day)s") % {"day": day}
-    return "idle", idle_reason(row), ""
+    return "idle", idle_reason(row), due_note(row, due) if row.reports else ""
 
 
 def last_day(entries: list[dict[str, Any]], column: str) -> str:

@@ -38,7 +38,7 @@ def test_closing_a_month_reports_no_plan(desk, staff):
     MonthLock.objects.create(year=plan.year, month=6, by=staff)
     page = desk.get(LIST)
     assert "<b>0 of 2</b>" in page.text
-    assert notes(page)[-1] == ("idle", "1 not reported")
+    assert notes(page)[-1] == ("idle", "1 already reported")
 
 
 def test_only_closed_months_between_open_ones_are_named(desk, staff):
