@@ -187,7 +187,7 @@ class SetAsideAdmin(ListedAdmin):
     """What the clock could not do. A row goes by itself once its work was done."""
 
     list_display = ["shown_job", "shown_row", "shown_problem", "tries", "since", "next_try_at"]
-    list_details = ["shown_row", "shown_problem"]
+    list_details = ["shown_row", "shown_problem", "tries", "since"]  # a phone has no other page to show them
     list_phone = ["next_try_at"]
     list_display_links = None
     actions = ["try_now"]

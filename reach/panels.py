@@ -9,11 +9,12 @@ from django.utils.translation import ngettext, npgettext
 
 from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
+from core.admin.cells import short_date
 from members.models import Firm
 from members.staff.actions import is_own
 from members.staff.registry import Action, Figure
 from persian.digits import localised
-from persian.jalali import format_day, today, year_of
+from persian.jalali import today, year_of
 from persian.numbers import number
 from reach import timeline
 from reach.models import Visit, can_be_visited
@@ -50,7 +51,7 @@ def last_visit(firm: Firm, user: User) -> Figure | None:
         return Figure(_("Last visit"), _("None yet"))
     days = (today() - visit.visited_on).days
     ago = ngettext("%(count)s day ago", "%(count)s days ago", days) % {"count": number(days)}
-    return Figure(_("Last visit"), format_day(visit.visited_on), note=ago if days else _("Today"))
+    return Figure(_("Last visit"), short_date(visit.visited_on), note=ago if days else _("Today"))
 
 
 def participation(firm: Firm, user: User) -> Figure | None:

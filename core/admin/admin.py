@@ -87,10 +87,10 @@ class ListedAdmin(admin.ModelAdmin):
     list_phone: Any = ()  # those beside the name on a phone; by default the status
     list_numbers: Any = ()  # aligned as numbers
     list_tones: Any = {}  # values of ``state``, with their tone for ``cells.badge()``
-    link_filters: Any = ()  # filters that only links use; they override the default tab
+    link_filters: Any = ()  # filters that only links use
     sample_field = "is_sample"  # what the column "is_sample" reads
 
-    def row_url(self, row):
+    def row_url(self, request, row):
         """Where a row's name leads, if not to its change page."""
 
     def row_actions(self, request, row):

@@ -22,6 +22,7 @@ class DeclaredList(ChangeList):
     """Accepts only declared filters. Django filters by any column, which would reveal hidden ones letter by letter."""
 
     model_admin: Any
+    filter_params: dict[str, list[str]]
     filters: Any = None
 
     def __init__(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
@@ -36,11 +37,17 @@ class DeclaredList(ChangeList):
                 text = gettext("This list has no “%(name)s” filter, so it is shown unfiltered.")
                 messages.warning(request, text % {"name": name[:60]}, fail_silently=True)
                 raise IncorrectLookupParameters(name)
-            is_linked = any(self.is_link_filter(spec) and spec.used_parameters for spec in specs)
             for spec in specs:
-                if is_linked and isinstance(spec, TabFilter):
-                    spec.default = ALL
+                if isinstance(spec, TabFilter) and spec.default != ALL:
+                    self.choose_tab(spec, specs)
         return self.filters
+
+    def choose_tab(self, tabs: TabFilter, specs: list[Any]) -> None:
+        """A search or filter without a tab covers all rows, so the list's own links and search name their tab."""
+        if self.query or any(spec.used_parameters for spec in specs if spec is not tabs):
+            tabs.default = ALL
+        self.params[tabs.parameter_name] = tabs.value()
+        self.filter_params[tabs.parameter_name] = [tabs.value()]
 
     def is_by_day(self, name: str) -> bool:
         return bool(self.date_hierarchy) and name in {f"{self.date_hierarchy}__gte", f"{self.date_hierarchy}__lt"}
@@ -112,7 +119,7 @@ class DeclaredList(ChangeList):
     def sample_values(self) -> set[bool]:
         if self.hides_sample_marks or "is_sample" not in map(column_name, self.list_display):
             return set()
-        values = self.opts.default_manager.order_by().values_list(self.model_admin.sample_field, flat=True)
+        values = self.root_queryset.order_by().values_list(self.model_admin.sample_field, flat=True)
         return set(map(bool, values.distinct()))
 
     @property

@@ -39,7 +39,7 @@ def wrapping(html: str) -> str:
 
 class Table:
     def __init__(self, changelist: Any, request: HttpRequest) -> None:
-        self.changelist = changelist
+        self.changelist, self.request = changelist, request
         self.admin = admin = changelist.model_admin
         self.columns = {column_name(column): column for column in changelist.list_display}
         self.headers: dict[str, Any] = dict(zip(self.columns, result_headers(changelist), strict=True))
@@ -59,6 +59,18 @@ class Table:
 
     def head(self) -> list[dict[str, Any]]:
         return [self.headers[name] | {"classes": self.classes("column", name)} for name in self.shown]
+
+    def sort_menu(self) -> dict[str, Any] | None:
+        """Every sortable column, if one of them has no heading, at least on a phone."""
+        by_label: dict[str, str] = {}
+        for name in [*self.shown, *self.columns]:
+            if self.headers[name]["sortable"] and self.headers[name]["text"]:
+                by_label.setdefault(str(self.headers[name]["text"]), name)
+        hidden = set(by_label.values()) - {self.name, *self.on_phone, "is_sample"}
+        if not hidden or self.changelist.result_count < 2:
+            return None
+        headers = [self.headers[name] for name in by_label.values() if name != "is_sample"]
+        return {"headers": headers, "is_for_phones": hidden <= set(self.shown)}
 
     def rows(self) -> Iterator[dict[str, Any]]:
         for row, menu in zip(self.changelist.result_list, self.menus, strict=True):
@@ -116,7 +128,7 @@ class Table:
     def link(self, row: Model, html: str) -> str:
         changelist = self.changelist
         context = {"preserved_filters": changelist.preserved_filters, "opts": changelist.opts}
-        url = self.admin.row_url(row) or add_preserved_filters(context, changelist.url_for_result(row))
+        url = self.admin.row_url(self.request, row) or add_preserved_filters(context, changelist.url_for_result(row))
         if changelist.is_popup:
             key = row.serializable_value(changelist.to_field or changelist.pk_attname)
             return format_html('<a href="{}" data-popup-opener="{}">{}</a>', url, key, html)

@@ -13,9 +13,9 @@ register.filter(short_date)
 register.filter(short_datetime)
 
 
-@register.inclusion_tag("admin/includes/list_table.html", takes_context=True)
-def list_table(context: Context, changelist: Any) -> dict[str, Table]:
-    return {"table": Table(changelist, context["request"])}
+@register.simple_tag(takes_context=True)
+def list_table(context: Context, changelist: Any) -> Table:
+    return Table(changelist, context["request"])
 
 
 @register.filter

@@ -41,7 +41,7 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
     list_display = ["shown_number", "text", "owner", "due_on", "state", "shown_late", "report"]
     list_name = "text"
     list_details = ["owner"]
-    list_phone = ["due_on"]
+    list_phone = ["due_on", "state"]
     list_tones = {"done": "fine", "cancelled": "stop"}
     list_display_links = ["shown_number", "text"]
     list_filter = [

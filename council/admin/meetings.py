@@ -72,6 +72,7 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     working_days = ("held_on",)
     list_display = ["shown_name", "held_on", "place", "state", "shown_decisions", "is_sample"]
     list_details = ["place"]
+    list_phone = ["held_on", "state"]
     list_numbers = ["shown_decisions"]
     list_tones = {"published": "fine", "draft": "draft", "cancelled": "stop"}
     list_filter = [jalali_year_filter("held_on"), ("state", ChoiceTabs), "is_sample"]

@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.current_user import signed_in_user
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
-from core.admin.cells import badge, fine, short_date, two_lines
+from core.admin.cells import Link, badge, fine, short_date, two_lines
 from core.admin.tabs import tab_filter
 from dues import services
 from dues.admin import accounts, pages
@@ -91,7 +91,7 @@ class ChargeAdmin(ListedAdmin):
     list_numbers = ("fee", "paid", "waived")
     list_filter = (tab_filter("status", STATUSES, default="open"), YearFilter)
     sample_field = "schedule__is_sample"
-    ordering = ("-schedule__year", FirmName("firm"), "pk")
+    ordering: Any = ("-schedule__year", FirmName("firm"), "pk")
     search_fields = tuple(f"firm__{name}" for name in FIRM_SEARCH)
     own_pages = [
         path("add-charges/", pages.add_charges, name="dues_add_charges"),
@@ -115,9 +115,10 @@ class ChargeAdmin(ListedAdmin):
         return Charge.objects.visible_to(request.user).with_balance().select_related("schedule", "firm")
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
-        begun = (year for year in year_totals() if year.schedule.starts_on <= today())
-        totals = next(begun, None)
-        needs_fee = totals is None or totals.schedule.ends_on < today()
+        years = year_totals()
+        latest = next((year for year in years if year.schedule.starts_on <= today()), None)
+        totals = next((year for year in years if year.schedule.key == request.GET.get("year")), latest)
+        needs_fee = latest is None or latest.schedule.ends_on < today()
         return super().changelist_view(request, {"totals": totals, "needs_fee": needs_fee} | (extra_context or {}))
 
     def change_view(self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -147,7 +148,7 @@ class ReceiptAdmin(OpensAccount):
     list_columns = ("dues", "state", "reference", "rials", "day")
     list_details = ("year",)
     list_numbers = ("rials", "day")
-    list_phone = ("rials",)
+    list_phone = ("state", "rials")
     list_tones = {"pending": "run", "confirmed": "fine", "rejected": "late"}
     list_filter = (tab_filter("state__exact", RECEIPT_STATES, default=Receipt.State.PENDING),)
     sample_field = "charge__schedule__is_sample"
@@ -217,6 +218,14 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
     list_select_related = ("network",)
 
     due = column(_("due date"), "due_on", short_date)
+
+    def row_url(self, request: HttpRequest, row: FeeSchedule) -> str | None:
+        url = f"{reverse('admin:dues_charge_changelist')}?year={row.year}"
+        return url if request.user.has_perm("dues.view_charge") else None
+
+    def row_actions(self, request: HttpRequest, row: FeeSchedule) -> list[Link]:
+        label = _("Edit") if self.has_change_permission(request, row) else _("Details")
+        return [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         if db_field.name in Firm.Size.values:

@@ -10,7 +10,7 @@ from django.utils.translation import pgettext_lazy
 
 from core.admin.admin import column, isolated
 from core.admin.cells import short_datetime
-from core.admin.tabs import ALL, ChoiceTabs, TabFilter
+from core.admin.tabs import ChoiceTabs, tab_filter
 from council.admin.base import CouncilAdmin
 from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
@@ -34,12 +34,13 @@ TABS = {
 }
 
 
-class RequestTabs(TabFilter):
-    parameter_name, conditions = "waits", TABS
-
-    def __init__(self, request, *args):
-        super().__init__(request, *args)
-        self.default = ALL if "outcome__exact" in request.GET else "current"  # no current request has an outcome
+class OutcomeFilter(admin.ChoicesFieldListFilter):
+    def choices(self, changelist):
+        """An outcome opens the Ended tab, because no current request has one."""
+        everything, *outcomes = super().choices(changelist)
+        yield everything
+        for (key, _label), choice in zip(self.field.flatchoices, outcomes, strict=True):
+            yield choice | {"query_string": changelist.get_query_string({self.lookup_kwarg: key, "waits": "ended"})}
 
 
 class OpensRequest(ReadOnlyAdmin, CouncilAdmin):
@@ -68,7 +69,7 @@ class NeedAdmin(ImportingAdmin, OpensRequest):
     list_name = "title"
     list_details = ["buyer"]
     list_numbers = ["bids", "shown_deadline"]
-    list_filter = [RequestTabs, "institution", "outcome"]
+    list_filter = [tab_filter("waits", TABS, default="current"), "institution", ("outcome", OutcomeFilter)]
     link_filters = ["state"]
     change_list_template = "admin/market/need/list.html"
     list_select_related = ["institution"]

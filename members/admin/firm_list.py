@@ -33,6 +33,8 @@ MemberTabs = tab_filter(
 
 
 class SectorFilter(admin.RelatedFieldListFilter):
+    empty_value_display: Any
+
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.title, self.empty_value_display = _("sector"), _("No sector")

@@ -19,4 +19,4 @@ TONES: dict[str, str] = {
 def status_badge(firm: Firm) -> str:
     if firm.state == State.ACTIVE and is_stale(firm):
         return badge(_("Profile out of date"), "risk")
-    return badge(firm.get_state_display(), TONES.get(firm.state, "stop"))
+    return badge(State(firm.state).label, TONES.get(firm.state, "stop"))

@@ -10,6 +10,7 @@ MEMBERS = "/admin/members/firm/"
 
 def test_members_pages_pass_axe(look_over, staff):
     member = firm(state="suspended", contact_person="رضا", contact_phone="09161234567")
+    firm("Karun")
     empty = f"{MEMBERS}?tab=former&size__exact=small"
     look_over(MEMBERS, empty, f"{MEMBERS}{member.pk}/change/", user=staff)
 

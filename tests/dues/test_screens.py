@@ -47,3 +47,11 @@ def test_english_list_sorts_english_names(treasurer):
     for query, expected in (({}, ["ice", "Water"]), ({"o": "-0"}, ["Water", "ice"])):
         names = texts(open_page(treasurer.user, "admin:dues_charge_changelist", **query), "//tbody//th/a")
         assert [name for name in names if name in expected] == expected
+
+
+def test_yearly_fee_opens_its_dues(treasurer, charge):
+    earlier = build_dues.fees(1403)
+    links = open_page(treasurer.user, "admin:dues_feeschedule_changelist").tree.xpath("//tbody/tr[last()]//a/@href")
+    assert links == ["/en/admin/dues/charge/?year=1403", f"/en/admin/dues/feeschedule/{earlier.pk}/change/"]
+    page = open_page(treasurer.user, "admin:dues_charge_changelist", year=1403)
+    assert texts(page, "//*[@class='meta']")[0].startswith("Dues for 1403")

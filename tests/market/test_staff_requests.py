@@ -86,3 +86,17 @@ def test_reader_keeps_the_record(db):
     page = Browser(reader, lambda: None).open(f"{LIST}{need.pk}/change/")
     assert need.title in page.text
     assert "Open the request" not in page.text
+
+
+def test_outcome_filter_opens_ended(office):
+    ended = build_needs.need("decided")
+    (query,) = office.open(LIST).tree.xpath(f"//a[contains(@href, 'outcome__exact={ended.outcome}&')]/@href")
+    assert len(texts(office.open(LIST + query), "//tbody/tr")) == 1
+
+
+def test_sealed_bid_leaves_no_trace(office):
+    bidder = build_needs.firm_of()
+    build_needs.answer(build_needs.need("closed", is_sample=True), bidder)
+    before = texts(office.open("/en/admin/market/needanswer/"), "//main")
+    build_needs.answer(build_needs.need(), bidder)
+    assert texts(office.open("/en/admin/market/needanswer/"), "//main") == before

@@ -1,6 +1,7 @@
 """The members list, and through it the layout that every admin list shares."""
 
 import datetime as dt
+from urllib.parse import urlencode
 
 import pytest
 from django.contrib import admin
@@ -73,7 +74,8 @@ def test_names_sort_in_readers_language(get):
 
 
 def test_empty_search_names_other_tabs(get, firms):
-    page = get("?q=Sahel")
+    (search,) = get().xpath("//form[@id='changelist-search']")
+    page = get("?" + urlencode(dict(search.form_values()) | {"q": "Sahel"}))
     assert texts(page, "//main//h2") == ["Nothing under Current matches “Sahel”"]
     assert texts(get(link(page, "1 match under Rejected")), NAMES) == ["Sahel"]
 
@@ -85,7 +87,7 @@ def test_clearing_keeps_the_tab(get, firms):
 def test_counts_follow_filters(get, firms):
     page = get(link(get(), "Dezful"))
     assert texts(page, TABS) == ["Current 1", "Applicants 0", "Former 0", "Rejected 0", "All 1"]
-    assert link(page, "Remove the “city” filter") == "?"
+    assert link(page, "Remove the “city” filter") == "?tab=current"
 
 
 def test_released_parameters_still_work(get, firms):
@@ -93,6 +95,22 @@ def test_released_parameters_still_work(get, firms):
     assert texts(get("?o=-2"), NAMES) == ["Karun", "Arvand", "Bastan"]
     assert texts(get("?o=6"), NAMES)[-1] == "Arvand"
     assert texts(get("?o=5"), NAMES) == ["Bastan", "Arvand", "Karun"]
+
+
+def test_saved_filter_covers_all_tabs(get, firms):
+    assert "Sahel" in texts(get("?size__exact=small"), NAMES)
+    assert "Sahel" not in texts(get(link(get(), "Small")), NAMES)
+
+
+def test_admin_search_leads_to_all_matches(get):
+    for index in range(6):
+        firm(f"Sahel {index}", state="rejected")
+    (more,) = get("?q=Sahel", "/en/admin/find/").xpath("//main//a[contains(@href, 'firm/?q=')]/@href")
+    assert len(texts(get(path=more), NAMES)) == 6
+
+
+def test_sorts_by_value_without_heading(get, firms):
+    assert texts(get(link(get(), "Profile confirmed until")), NAMES) == ["Bastan", "Arvand", "Karun"]
 
 
 def test_export_follows_the_tab(client, get, firms):
