@@ -1,7 +1,6 @@
 """Where people land after signing in, and what they change of their own account."""
 
 import re
-from dataclasses import replace
 
 from allauth.mfa.models import Authenticator
 from django.conf import settings
@@ -22,7 +21,6 @@ from accounts.sessions import begin_session
 from accounts.start import groups_for
 from accounts.waiting import landing_for
 from core.admin.pages import read_or_write
-from persian.sample_english import sample_name
 from post import printed
 
 
@@ -82,12 +80,5 @@ def demo_messages(request: HttpRequest) -> HttpResponse:
     if not is_demo_request(request):
         raise Http404
     links = re.compile(rf"({re.escape(settings.SITE_URL)}/\S*)")
-    rows = [(message, links.split(message.body)) for message in map(with_english_names, printed.latest())]
+    rows = [(message, links.split(message.body)) for message in printed.latest()]
     return render(request, "accounts/demo_messages.html", {"rows": rows, "sample": False})
-
-
-def with_english_names(message: printed.PrintedMessage) -> printed.PrintedMessage:
-    """Translate the sample's names and texts that an English message quotes."""
-    if message.is_persian:
-        return message
-    return replace(message, subject=sample_name(message.subject), body=sample_name(message.body))

@@ -45,8 +45,9 @@ def edit_tour() -> dict[str, Any] | None:
         pending = pending_proposal(plan)
         is_blocked = pending and pending.act != PlanProposal.Act.AMEND
         if plan.is_in_progress and not is_blocked and first_day(plan) <= today() <= last_day(plan):
-            activity = plan.activities.earliest("finish")
-            later = activity.finish + EXAMPLE_DELAY
+            movable = plan.activities.filter(finish__lte=plan.year.end - EXAMPLE_DELAY)
+            activity = movable.order_by("finish").last() or plan.activities.earliest("finish")
+            later = min(activity.finish + EXAMPLE_DELAY, plan.year.end)
             return {"plan": plan, "activity": activity, "later": later, "meeting": meeting_stage(plan)}
     return None
 

@@ -76,7 +76,8 @@ class Seats(Records):
     def __init__(self, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
         self.institutions = Institutions()
-        self.roles, self.votes = words_of(Seat.Role.choices), VOTES | words_of(YES_OR_NO)
+        self.roles = words_of([*Seat.Role.choices, (Seat.Role.SECRETARY.value, Seat.SECRETARY_LABEL)])
+        self.votes = VOTES | words_of(YES_OR_NO)
         self.held: dict[str, list[Seat]] = defaultdict(list)
         self.new: dict[str, list[Seat]] = defaultdict(list)
         self.has_open_chair = False

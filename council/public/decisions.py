@@ -114,7 +114,7 @@ def electors_of(decision):
         elector
         | {
             "person": in_language(elector["person"], elector.get("person_en", "")),
-            "roles": [Seat.role_label(role) for role in elector["roles"]],
+            "roles": [Seat.page_label(role) for role in elector["roles"]],
             "vote": Vote.Choice(elector["vote"]).label if elector.get("vote") else "",
             "institutions": [called[key] for key in elector["institutions"] if key in called],
         }

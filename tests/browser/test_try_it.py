@@ -95,7 +95,7 @@ class Tourist(Hand):
 
     def see_date(self):
         self.press(self.plan, ".proposal:visible")
-        expect(self.page.locator("main")).to_contain_text(format_day(self.finish, language="en"))
+        expect(self.page.locator("main")).to_contain_text(format_day(self.finish, "daymonth", "en"))
 
     def send_application(self):
         self.firm = re.search(r"Sample Firm \d+", self.page.inner_text("main"))[0]
@@ -136,8 +136,8 @@ class Tourist(Hand):
     def open_activity(self):
         self.tick("#activities summary >> nth=0")
         reports = self.page.locator("#activities [open]")
-        expect(reports).to_contain_text(re.compile("facilitator", re.IGNORECASE))
-        expect(reports).to_contain_text(re.compile("supervisor", re.IGNORECASE))
+        expect(reports).to_contain_text(re.compile("recorded by .*facilitator"))
+        expect(reports).to_contain_text("technical supervisor")
 
     def download(self):
         with self.page.expect_download() as download:
