@@ -14,7 +14,6 @@ from django.views.i18n import JavaScriptCatalog
 
 from core.admin.autocomplete import Offering
 from core.admin.django_words import OF_THE_SCRIPTS
-from core.sample_marks import remove_admin_marks
 
 
 def without_nul(asked):
@@ -72,8 +71,6 @@ class PortalAdminSite(admin.AdminSite):
             request.GET = without_nul(request.GET)
             request.hides_sample_marks = is_demo_request(request)
             response = inner(request, *args, **kwargs)
-            if request.hides_sample_marks:
-                remove_admin_marks(response)
             return_to_checklist(request, response)
             return response
 

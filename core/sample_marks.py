@@ -6,9 +6,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
 
-from django.http import HttpResponse, HttpResponseBase
 from django.template.loader import render_to_string
-from django.template.response import SimpleTemplateResponse
 from django.utils.translation import get_language, gettext
 
 _seen: ContextVar[set[bool] | None] = ContextVar("sample_marks", default=None)
@@ -43,10 +41,6 @@ def without_marks(html: str) -> str:
     return html.replace(mark_in(get_language()), "")
 
 
-def remove_admin_marks(response: HttpResponseBase) -> None:
-    """Remove the labels from an admin page of the demo, whose banner says that everything is sample data."""
-    if isinstance(response, SimpleTemplateResponse) and not response.is_rendered:
-        response.add_post_render_callback(remove_admin_marks)
-    elif isinstance(response, HttpResponse) and response.get("Content-Type", "").startswith("text/html"):
-        labels = "|".join(map(re.escape, (gettext("Sample"), gettext("Sample data"))))
-        response.content = re.sub(rf'<span\s+class="(?:tag|mark)">(?:{labels})</span>', "", response.content.decode())
+def without_admin_marks(html: str) -> str:
+    labels = "|".join(map(re.escape, (gettext("Sample"), gettext("Sample data"))))
+    return re.sub(rf'<span\s+class="(?:tag|mark)">(?:{labels})</span>', "", html)

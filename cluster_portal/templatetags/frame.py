@@ -1,4 +1,4 @@
-"""Template tags for the base template of public pages."""
+"""Template tags for the base templates."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -9,7 +9,7 @@ from django.db.models import ForeignKey, Model, QuerySet
 from django.template.base import Parser, Token
 from django.utils.safestring import SafeString
 
-from core.sample_marks import recording, without_marks
+from core.sample_marks import recording, without_admin_marks, without_marks
 
 register = template.Library()
 
@@ -36,6 +36,12 @@ def with_banner(parser: Parser, token: Token) -> BannerNode:
     nodelist = parser.parse(("endwith_banner",))
     parser.delete_first_token()
     return BannerNode(nodelist)
+
+
+@register.filter(is_safe=True)
+def unmarked_in_demo(html: str, portal: Any) -> str:
+    """Remove the sample labels from an admin page of the demo, whose banner replaces them."""
+    return without_admin_marks(html) if portal.is_local_demo else html
 
 
 def shows_sample(context: template.Context) -> bool:

@@ -266,16 +266,20 @@ def test_public_page_stays_cacheable(client, demo):
     assert client.get("/en/members/").text == anonymous.text
 
 
-@pytest.mark.parametrize("page", ["/en/council/institutions/", "/en/admin/council/institution/"])
+@pytest.mark.parametrize(
+    "page", ["/en/council/institutions/", "/en/admin/council/institution/", "/en/admin/council/meeting/{}/board/"]
+)
 def test_only_demo_drops_sample_labels(client, demo, page):
     build.cluster()
     build.institution(is_sample=True)
     build.institution()
+    meeting = build.meeting(is_sample=True)
+    url = page.format(meeting.pk)
     client.post(PAGE, {"sample_account": "staff"})
 
-    assert ">Sample</span>" not in client.get(page).text
+    assert "Sample" not in client.get(url).text.partition("<main")[2]
     demo_sign_in.started_by_demo.clear()
-    assert ">Sample</span>" in client.get(page).text
+    assert "Sample" in client.get(url).text.partition("<main")[2]
 
 
 def test_only_sample_recipients_change_language(client, demo):

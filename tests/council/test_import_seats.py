@@ -119,3 +119,12 @@ def test_a_preview_is_only_for_who_sent_the_file(staff_client, client, staff):
 
     assert answer.status_code == 422
     assert seats() == []
+
+
+@pytest.mark.parametrize("label", ["secretary (facilitator)", "secretary (cluster development agent)"])
+def test_accepts_both_secretary_labels(staff_client, label):
+    page = send(staff_client, reverse(ADDRESS), xlsx([["نام", "نقش", "از"], ["سارا کریمی", label, "1403/1/1"]]))
+
+    go_on(staff_client, page)
+
+    assert Seat.objects.get().role == "secretary"
