@@ -3,6 +3,7 @@
 from playwright.sync_api import expect
 
 from tests import build
+from tests.market import build_needs
 from tests.members.build_firms import firm
 
 MEMBERS = "/admin/members/firm/"
@@ -40,3 +41,13 @@ def test_default_criteria_button_submits(visit, client, staff):
     browser.page.goto("/en/admin/handover/criterion/")
     browser.page.get_by_role("button", name="Add the default criteria").click()
     expect(browser.page.locator("#result_list tbody tr")).to_have_count(10)
+
+
+def test_refusal_is_visible_without_script(visit, client, staff):
+    browser = visit(360, 640, script=False)
+    browser.forgive("422")
+    browser.sign_in(client, staff)
+    browser.page.goto(f"/en/market/needs/mine/{build_needs.need('closed').number}/")
+    browser.page.get_by_role("button", name="Record the final outcome").click()
+    browser.page.wait_for_load_state("networkidle")
+    assert browser.page.locator("#errors").bounding_box()["y"] < 400
