@@ -47,7 +47,7 @@ def notice(year, words):
     if not rows:
         return None
     current = next((row for row in rows if row["state"] == PUBLISHED), rows[0])
-    is_final = year.state == CLOSED or dt.date.fromisoformat(current["as_of"]) == year.end
+    is_final = dt.date.fromisoformat(current["as_of"]) >= year.end
     return {
         "template": "editions/of_year.html",
         "pdf": reverse("editions:report_pdf", args=[year.year, current["number"]]) if is_final else "",

@@ -59,9 +59,9 @@ def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
     met, missed = sum(row.is_met for row in counted), sum(row.is_missed for row in counted)
     unknown = len(counted) - met - missed
     notes = [(_("%(count)s missed"), missed), (_("%(count)s with no data"), unknown)]
-    figure = _("%(share)s of %(weight)s") % {"share": words.figure(met), "weight": words.figure(len(counted))}
+    count_met = _("%(share)s of %(weight)s") % {"share": words.figure(met), "weight": words.figure(len(counted))}
     return {
-        "figure": figure if met or missed else "—",
+        "figure": count_met if met or missed else "—",
         "title": npgettext("key figure", "target met", "targets met", len(counted)),
         "bar": segments([("fill", met), ("missed", missed), ("track", unknown)]),
         "notes": [text % {"count": words.figure(count)} for text, count in notes if count],
@@ -82,7 +82,7 @@ def misses(results: Sequence[YearResult], words: Words) -> str:
         text,
         count=words.figure(len(missed)),
         name=words.name(first.indicator.title, first.indicator.title_en),
-        result=result % {"value": short(first.value, words), "target": short(first.target, words)},
+        result=result % {"value": figure(first.value, first, words), "target": figure(first.target, first, words)},
     )
 
 
@@ -92,7 +92,7 @@ def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
     return {
         "name": words.name(indicator.title, indicator.title_en),
         "url": addresses.plan(plan.number, "#indicators"),
-        "value": "" if result.value is None else short(result.value, words),
+        "value": "" if result.value is None else figure(result.value, result, words),
         "unit": words.name(indicator.unit, unit_for(result.value, indicator.unit_en)),
         "goal": goal(result, words),
         "status": status,
@@ -100,10 +100,23 @@ def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
         "bar": bar(result),
         "plan_number": words.digits(plan.number),
         "plan": words.name(plan.short_title or plan.title, plan.short_title_en or plan.title_en),
+        "stopped_on": words.day(plan.stopped_on) if plan.stopped_on else "",
         "is_lower_better": is_lower_better(result),
         "amended": amendment
-        and {"original": short(amendment.original, words), "url": decision_url(amendment.decision)},
+        and {"original": figure(amendment.original, result, words), "url": decision_url(amendment.decision)},
     }
+
+
+def figure(number: Decimal | None, result: YearResult, words: Words) -> str:
+    """One of a result's numbers, shortened unless two of them would then look equal.
+
+    A negative one is isolated, so that its sign stays on the left in a right-to-left line.
+    """
+    if number is not None and number < 0:
+        return f"\N{LEFT-TO-RIGHT ISOLATE}{words.figure(number)}\N{POP DIRECTIONAL ISOLATE}"
+    numbers = {result.value, result.target, result.amendment.original if result.amendment else None}
+    are_distinct = len({short(other, words) for other in numbers}) == len(numbers)
+    return short(number, words) if are_distinct else str(words.figure(number))
 
 
 def is_lower_better(result: YearResult) -> bool:
@@ -125,15 +138,16 @@ def verdict(result: YearResult, words: Words) -> tuple[str, str]:
 def goal(result: YearResult, words: Words) -> str:
     """“target 7”, or with a baseline “from 4; target 7”."""
     text = _("target at most %(target)s") if is_lower_better(result) else _("target %(target)s")
-    text %= {"target": short(result.target, words)}
+    text %= {"target": figure(result.target, result, words)}
     if baseline := result.indicator.baseline_value:
-        return _("from %(baseline)s; %(target)s") % {"baseline": short(baseline, words), "target": text}
+        return _("from %(baseline)s; %(target)s") % {"baseline": figure(baseline, result, words), "target": text}
     return text
 
 
 def drawn_baseline(result: YearResult) -> Decimal | None:
-    """Where lower is better, the baseline lies beyond the bar and is given in words only."""
-    return None if is_lower_better(result) else result.indicator.baseline_value
+    """A baseline outside the bar is given in words only: below zero, or where lower is better."""
+    baseline = result.indicator.baseline_value
+    return None if is_lower_better(result) or min(baseline, result.target) <= 0 else baseline
 
 
 def bar(result: YearResult) -> str:

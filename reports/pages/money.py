@@ -126,10 +126,11 @@ def paid_of_budget(total, words):
     """The headline of ``reports/money_answer.html``."""
     unit, name = unit_for(total.paid)
     paid = with_percent_sign(share(total, words))
+    of = _("%(share)s of the %(amount)s approved") % {"share": paid, "amount": rial_in_words(total.approved)}
     return {
         "paid": in_unit(total.paid, unit, words),
         "unit": _("%(unit)s paid") % {"unit": name},
-        "of": _("%(share)s of the %(amount)s approved") % {"share": paid, "amount": rial_in_words(total.approved)},
+        "of": of if total.approved else _("The approved budget is zero"),
         "bar": meter(total.paid, scale=total.approved, thick=True),
     }
 

@@ -158,8 +158,12 @@ def training_facts(year: Any, words: Words) -> Iterator[Block]:
     title, url = _("people trained"), Addresses(year, None).trainings()
     sample = bool(year.sample_courses or year.counted_is_sample)
     if year.courses:
-        totals = {"courses": words.figure(year.courses), "certified": words.figure(year.certified)}
-        note = _("in %(courses)s courses; %(certified)s valid certificates") % totals
+        courses = ngettext("%(count)s course", "%(count)s courses", year.courses)
+        note = ngettext(
+            "in %(courses)s; %(count)s valid certificate",
+            "in %(courses)s; %(count)s valid certificates",
+            year.certified,
+        ) % {"courses": courses % {"count": words.figure(year.courses)}, "count": words.figure(year.certified)}
         yield fact("trainings", words.figure(year.trained), title, note, url, sample=sample)
     elif year.counted_is_sample is not None:
         note = _("No completed courses are recorded for this year.")

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.models import Baseline, BaselineActivity, Indicator, Verification
+from actionplans.models import ActionPlan, Baseline, BaselineActivity, Indicator, Verification
 from council.models import ProgramYear, Revocation
 from editions.year_editions import notice
 from reports.pages.words import Words
@@ -132,6 +132,61 @@ def test_values_match_plan_page(client):
 
     assert card.one(class_="figure").text == "17 jobs (target 20)"
     assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["17 of 20 jobs"]
+
+
+def test_latest_verdict_and_correction_count(client):
+    indicator = plan_with({}).indicators.get()
+    build.reading(indicator, 9, day(8, 1), verified=9)
+    correction = build.reading(indicator, 8, day(8, 1), verified=8)
+    give_back(correction)
+    Verification.objects.create(reading=correction, verdict="verified", value=0, by=build.user())
+
+    (card,) = cards(client.get(PAGE))
+
+    assert card.one(class_="figure").text == "0 jobs (target 20)"
+    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["0 of 20 jobs"]
+
+
+def test_stopped_plan_says_so(client):
+    plan_with({"value": 3})
+    ActionPlan.objects.update(state="stopped", stopped_by=build.adopted_decision(), stopped_on=day(9, 1))
+
+    (card,) = cards(client.get(PAGE))
+
+    assert card.text == "Jobs 3 jobs (target 20) 17 short The plan was stopped on 21 November 2024. 1. Plan"
+    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["3 of 20 jobs"]
+
+
+def test_near_miss_is_not_rounded_to_target(client):
+    plan_with({"value": 1_960_000, "target": 2 * MILLION})
+
+    (card,) = cards(client.get(PAGE))
+
+    assert card.one(class_="figure").text == "1,960,000 jobs (target 2,000,000)"
+
+
+def test_negative_values(client):
+    plan_with({"value": -4, "baseline_value": -9})
+
+    response = client.get("/progress/1403/")
+
+    (card,) = cards(response)
+    assert "\u2066−۹\u2069" in response.text
+    assert card.one(class_="st").text == "۲۴ کمتر"
+    assert bar_of(card.one(class_="meter")).get("fill", "0%") == "0%"
+    assert section(response, "achieved").all("i", class_="baseline") == []
+
+
+def test_confidential_amendment_shows_no_text(client):
+    plan = plan_with({"value": 17})
+    plan.indicators.update(target=15)
+    build.approve(plan, build.adopted_decision(text_en="Secret", confidential_until=day(1, 1, 1420)))
+
+    response = client.get(PAGE)
+
+    decision = client.get(cards(response)[0].links()[1][1])
+    assert decision.status_code == 200
+    assert "Secret" not in response.text + decision.text
 
 
 def test_amended_target_links_its_decision(client):
@@ -263,12 +318,20 @@ def test_budget_shares_scale_and_unit(client, unit, name):
     assert [bar_of(bar)["track"] for bar in budget.all(class_="meter")] == ["30%", "45%", "25%", "100%"]
 
 
-def test_midyear_report_is_not_final(year):
+@pytest.mark.parametrize("state", ["running", "closed"])
+def test_midyear_report_is_not_final(year, state):
     report = {"number": 1, "state": "published", "sha256": "", "is_sample": False}
     year.editions_published = [report | {"as_of": "2024-09-21", "published_at": "2024-10-01T10:00"}]
-    year.state = "running"
+    year.state = state
 
     assert notice(year, Words())["pdf"] == ""
+
+
+def test_zero_budget_has_no_percentage(client):
+    build.funding(plan_with(), approved=0)
+
+    assert key_figures(client.get(PAGE))[1] == "0 rials paid The approved budget is zero"
+    assert "—%" not in section(client.get(f"{PAGE}plans/1/"), "money").text
 
 
 def test_unpaid_budget_names_no_leader(client):
