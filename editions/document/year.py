@@ -157,15 +157,22 @@ def firm_facts(year):
 
 
 def gap_facts(year, upto, records):
-    """The gaps that the year's plans remedy, as they stood on the day; a closed one names its proof. Five queries."""
-    gaps = Finding.objects.filter(pk__in=gaps_addressed_in(year, day=upto).values("pk")).order_by("number")
-    rows = [gap_row(row, upto, records) for row in gaps.with_proof().prefetch_related("links__plan__year")]
-    return {"addressed": len(rows), "closed": gaps_closed_in(year, day=upto).count(), "gaps": rows}
+    """The gaps that the year's plans remedy, as they stood on the day; a closed one names its proof. Five queries.
+
+    A year's last reports are verified after its end, so its last day includes the gaps closed on its reports since.
+    """
+    addressed = gaps_addressed_in(year, day=upto).values("pk")
+    closed = gaps_closed_in(year, day=upto if upto < year.end else None)
+    closed_ids = set(closed.filter(pk__in=addressed).values_list("pk", flat=True))
+    gaps = Finding.objects.filter(pk__in=addressed).order_by("number").with_proof()
+    rows = [gap_row(row, upto, records, closed_ids) for row in gaps.prefetch_related("links__plan__year")]
+    return {"addressed": len(rows), "closed": len(closed_ids), "gaps": rows}
 
 
-def gap_row(row, upto, records):
+def gap_row(row, upto, records, closed_ids=()):
     proof = records.entry_keys.get(row.closing_entry_id) or records.reading_keys.get(row.closing_reading_id)
-    is_closed = row.state == Finding.State.CLOSED and row.closed_on <= upto and not row.is_in_doubt
+    was_closed = row.state == Finding.State.CLOSED and row.closed_on <= upto and not row.is_in_doubt
+    is_closed = was_closed or row.pk in closed_ids
     plans = sorted((link.plan.year.year, link.plan.number) for link in row.links.all() if link.plan.approved_by_id)
     return {
         "number": row.number,

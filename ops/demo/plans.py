@@ -55,6 +55,8 @@ def draft_of(demo: Demo, year: ProgramYear, earlier: ActionPlan, place: Place, r
     inherited = {name: getattr(earlier, name) for name in OF_PLAN} | {"from_source": "", "is_sample": True}
     followed = {indicator.number: indicator for indicator in earlier.indicators.all()}
     is_first = earlier.year == demo.base  # later years number the chosen indicators from 1
+    for at, given in place.each(row, "indicator"):
+        at.find(given, "activity", dict(enumerate(row["activity"], 1)))  # refuses an unknown one
     plan = ActionPlan(number=earlier.number, copied_from=earlier, weight=row["weight"], **inherited)
     vars(plan)["_history_user"] = demo.user("facilitator")  # there is no request to name the author
     return Draft(

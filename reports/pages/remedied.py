@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 from django.urls import reverse
+from django.utils.translation import ngettext
 
 from core import governance
 from handover.models import Criterion
@@ -25,6 +26,7 @@ def year_remedied(year, words):
 def gaps(year, words):
     return {
         "closed": words.figure(year.gaps_closed),
+        "title": ngettext("market gap closed", "market gaps closed", year.gaps_closed),
         "addressed": words.figure(year.gaps),
         "url": reverse("market:finding_list"),
     }

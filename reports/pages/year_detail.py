@@ -174,8 +174,7 @@ def remedied_facts(remedied: Block) -> list[Block]:
     facts, gaps, handover = [], remedied["gaps"], remedied["handover"]
     if gaps:
         note = _("of %(count)s addressed by the year’s plans") % {"count": gaps["addressed"]}
-        title, sample = _("market gaps closed"), remedied["sample"]
-        facts.append(fact("remedied", gaps["closed"], title, note, gaps["url"], sample=sample))
+        facts.append(fact("remedied", gaps["closed"], gaps["title"], note, gaps["url"], sample=remedied["sample"]))
     if handover:
         note = _("%(met)s of %(all)s required criteria met") % {"met": handover["met"], "all": handover["must_haves"]}
         title, anchor = pgettext("key figure", "ready for handover"), "" if gaps else "remedied"

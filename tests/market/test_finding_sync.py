@@ -113,3 +113,14 @@ def test_an_annual_report_does_not_list_a_gap_as_closed_on_a_returned_report():
 
     facts = gap_facts(proof.plan.year, OCTOBER, records)
     assert (facts["closed"], [(gap["state"], gap["closed_by"]) for gap in facts["gaps"]]) == (0, [("addressed", None)])
+
+
+def test_year_end_report_counts_gap_closed_afterwards():
+    _row, proof = make.closed(closed_on=dt.date(2025, 3, 25))
+    year, records = proof.plan.year, SimpleNamespace(entry_keys={}, reading_keys={proof.pk: proof.key})
+
+    facts = gap_facts(year, year.end, records)
+
+    assert facts["closed"] == 1
+    assert [(gap["closed_on"], gap["closed_by"]) for gap in facts["gaps"]] == [("2025-03-25", proof.key)]
+    assert gap_facts(year, year.end - dt.timedelta(days=1), records)["closed"] == 0

@@ -9,7 +9,8 @@ from council.models import ProgramYear, Revocation
 from editions.year_editions import notice
 from reports.pages.words import Words
 from tests import build
-from tests.market.build_findings import give_back
+from tests.market.build_findings import closed, give_back
+from tests.reports.build_courses import ended
 from tests.reports.build_year import at, day, even_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
 
@@ -260,6 +261,17 @@ def test_date_is_last_verification(client):
     Verification.objects.create(reading=reading, verdict="verified", value=5, by=build.user(), at=at(day(1, 6, 1404)))
 
     assert section(client.get(PAGE), "figures").text.endswith("on 26 March 2025")
+
+
+def test_one_course_and_one_gap(client):
+    plan = plan_with({})
+    ended(plan, day(4, 20), 2)
+    closed(plan)
+
+    facts = section(client.get(PAGE), "facts").text
+
+    assert "in 1 course;" in facts
+    assert "1 market gap closed" in facts
 
 
 def test_empty_blocks_are_omitted(client):
