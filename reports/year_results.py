@@ -5,9 +5,9 @@ from collections import defaultdict
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import pairwise
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.utils import timezone
 
 from actionplans.figures import PlanProgress, YearProgress
@@ -45,7 +45,7 @@ def read_results(progress: YearProgress) -> list[YearResult]:
     if not progress.figures.is_final:
         return []
     plans = {row.plan.pk: row for row in progress.plans}
-    rows = Indicator.objects.filter(plan__in=list(plans)).order_by("plan__number", "number")
+    rows: QuerySet[Any] = Indicator.objects.filter(plan__in=list(plans)).order_by("plan__number", "number")
     targets: defaultdict[Indicator, dict[int, Decimal]] = defaultdict(dict)
     for row in rows.annotate(version=F("baseline_rows__baseline__version"), approved=F("baseline_rows__target")):
         targets[row][row.version] = row.approved
