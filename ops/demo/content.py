@@ -17,6 +17,7 @@ TEXTS: dict[str, Any] = {"text": [{"key": files.text, "fa": files.text, "en": fi
 ACTIVITY = files.columns(Activity, "title title_en weight done_when done_when_en") | {"months": [files.whole]}
 ACTIVITY |= dict.fromkeys(("begun?", "continued?", "finished?"), files.text)
 INDICATOR = {"follows": files.whole, "gain?": files.amount, "target?": files.amount, "counts?": files.one_of([*COUNTS])}
+INDICATOR |= {"activity?": files.whole}
 GAP = {"plan": files.whole, "activity": files.whole} | files.columns(Finding, "title title_en text text_en")
 FUNDING = files.columns(Funding, "kind subject subject_en") | {"institution": files.text, "amount": files.whole}
 PLAN = {

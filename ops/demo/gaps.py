@@ -25,7 +25,7 @@ def address_gaps(demo: Demo, year: ProgramYear) -> None:
         with demo.on(day):
             gap = add_gap(demo, plan, row, towns[(year.year + number) % len(towns)] if towns else "")
         reports = ProgressEntry.objects.verified().filter(activity__plan=plan, activity__number=row["activity"])
-        if proof := reports.filter(percent=100, as_of__lt=year.end).first():
+        if proof := reports.filter(percent=100).first():
             with demo.on(proof.as_of + VERIFIED_AFTER, hour=13):
                 close_finding(finding=gap, entry=proof, note=proof.narrative, by=demo.user("facilitator"))
 

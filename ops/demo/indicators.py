@@ -7,7 +7,7 @@ from fractions import Fraction
 from django.core.exceptions import ValidationError
 
 from actionplans import services
-from actionplans.models import Indicator, IndicatorReading
+from actionplans.models import Indicator, IndicatorReading, ProgressEntry
 from council.models import ProgramYear
 from handover.models import Duty
 from market.findings.standing import gaps_closed_in
@@ -102,6 +102,10 @@ def read_indicator(demo: Demo, indicator: Indicator, day: dt.date) -> IndicatorR
 
 
 def gain_by(demo: Demo, indicator: Indicator, day: dt.date) -> int:
-    """An invented gain that follows the plan's pace."""
+    """An invented gain that follows the activity which delivers it, or else the plan's pace."""
+    if number := content_of(demo, indicator.plan)["indicator"][indicator.number - 1].get("activity"):
+        reports = ProgressEntry.objects.filter(activity__plan=indicator.plan, activity__number=number, as_of__lte=day)
+        percent = reports.order_by("as_of").values_list("percent", flat=True).last() or 0
+        return int((indicator.target - indicator.baseline_value) * percent / 100)
     elapsed, luck = Fraction(jalali.to_jalali(day)[1], 12), Fraction(pick(92, 112, indicator.key), 100)
     return round(Fraction(indicator.target - indicator.baseline_value) * elapsed * pace_of(demo, indicator.plan) * luck)

@@ -1,7 +1,6 @@
 """Progress reports of the live demo, with evidence and the supervisor's verdicts."""
 
 import datetime as dt
-from collections.abc import Iterator
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
@@ -20,7 +19,6 @@ from spreadsheets.export.spreadsheets import csv_text
 BEHIND, SLOW, ON_TIME = Fraction(68, 100), Fraction(90, 100), Fraction(1)
 RECORDED_AFTER, VERIFIED_AFTER, LOCKED_AFTER = (dt.timedelta(days=days) for days in (1, 4, 45))
 VISIT_MONTHS = (3, 6, 9)
-BAHMAN = 11
 
 
 def pace_of(demo: Demo, plan: ActionPlan) -> Fraction:
@@ -46,9 +44,9 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
     """Last month's reports of the two slow plans still wait for the supervisor, who returned one of them."""
     plans = list(year.plans.order_by("number").prefetch_related("activities"))
     reported: dict[int, int] = {}
-    for month, day, reporting in report_rounds(demo, year, plans):
+    for month, day in dates.report_days(year.year, demo.today).items():
         with demo.on(day + RECORDED_AFTER, hour=9):
-            entries = [entry for plan in reporting for entry in report_plan(demo, plan, day, reported)]
+            entries = [entry for plan in plans for entry in report_plan(demo, plan, day, reported)]
         is_latest = day == dates.last_report_day(demo.today)
         waiting = [entry for entry in entries if is_latest and pace_of(demo, entry.plan) < ON_TIME]
         with demo.on(day + VERIFIED_AFTER, hour=12):
@@ -58,18 +56,6 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
                     services.verify_entry(entry=entry, by=demo.user("supervisor"), visit=visit)
             if len(waiting) > 1 and day >= jalali.year_bounds(jalali.year_of(demo.today))[0]:
                 services.return_entry(entry=waiting[0], by=demo.user("supervisor"), reason=demo.text("returned"))
-
-
-def report_rounds(
-    demo: Demo, year: ProgramYear, plans: list[ActionPlan]
-) -> Iterator[tuple[int, dt.date, list[ActionPlan]]]:
-    """Month, day and reporting plans. Plans with gaps always report in Bahman, to close them within the year."""
-    days, with_gaps = dates.report_days(year.year, demo.today), {row["plan"] for _at, row in demo.content.rows("gap")}
-    for month, day in enumerate(jalali.month_ends(year.year), 1):
-        if month in days:
-            yield month, day, plans
-        elif month == BAHMAN and day < demo.today:
-            yield month, day, [plan for plan in plans if plan.number in with_gaps]
 
 
 def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, int]) -> list[ProgressEntry]:

@@ -1,6 +1,7 @@
 """The project's own sample, continued to a day in the middle of a year."""
 
 import datetime as dt
+import json
 import re
 import shutil
 from collections import Counter
@@ -19,7 +20,7 @@ from accounts import waiting
 from accounts.loading import load_accounts
 from accounts.models import User
 from actionplans.figures import year_progress
-from actionplans.models import ActionPlan, PlanProposal
+from actionplans.models import ActionPlan, PlanProposal, ProgressEntry
 from actionplans.services import propose_plans
 from council import services
 from council.loading import Context
@@ -113,7 +114,7 @@ def test_other_indicators_equal_the_records(subtests):
         "Business networks": lambda day: Network.objects.in_force(day).filter(kind="business"),
         "Firms in business networks": lambda day: NetworkMember.objects.in_force(day).filter(network__kind="business"),
         "Tasks handed over to the umbrella network": lambda day: Duty.objects.filter(accepted_on__lte=day),
-        "Readiness criteria met": lambda day: [
+        "Readiness criteria met, required or not": lambda day: [
             one for one in Criterion.objects.with_newest(day) if one.is_met_by(one.score)
         ],
     }
@@ -138,10 +139,19 @@ def test_indicators_agree_with_the_year_page(client):
     assert last(jobs, 1405) is None
 
 
-def test_gaps_close_in_time_for_the_annual_report():
-    year = ProgramYear.objects.get(year=1404)
+def test_annual_reports_count_the_same_gaps():
+    for year, closed in ((1403, 6), (1404, 2)):
+        report = YearEdition.objects.get(year__year=year)
+        assert json.loads(report.document)["findings"]["closed"] == gaps_closed_in(report.year).count() == closed
 
-    assert gaps_closed_in(year, day=year.end).count() == values_by_day("Gaps closed by this plan")[year.end] == 2
+
+def test_finished_internships_have_all_their_interns():
+    reports = ProgressEntry.objects.filter(activity__done_when_en__startswith="Twenty-four students")
+    finished = reports.get(activity__plan__year__year=1404, percent=100)
+
+    values = values_by_day("Student interns in the cluster's firms")
+
+    assert {value for day, value in values.items() if finished.as_of <= day <= finished.plan.year.end} == {24}
 
 
 def test_local_share_is_the_published_one():
