@@ -73,6 +73,7 @@ def review(request, queue):
         year=queue.year,
         visit=queue.visit,
         key=uuid.uuid4().hex,
+        sample=queue.year.is_sample or any(item.plan.is_sample for item in chosen),
         verified=[item for item in chosen if item.form.cleaned_data["decision"] != DecisionForm.RETURN],
         returned=[item for item in chosen if item.form.cleaned_data["decision"] == DecisionForm.RETURN],
         carried=[*queue.carried(), *((name, request.POST.get(name, "")) for name in ("plan", "page"))],
