@@ -387,3 +387,10 @@ def test_what_waits_leads_to_the_queue_for_facilitator_and_staff(client, facilit
         assert items["درخواست‌های عضویت در انتظار بررسی"].url == "/admin/members/firm/review/#h-firms"
     client.force_login(supervisor)
     assert not [item for item in client.get(reverse("admin:index")).context["waiting"] if "بنگاه" in item.title]
+
+
+def test_reviewer_reads_the_english_description(client, facilitator):
+    firm = application(about_en="Irrigation sensors.")
+    client.force_login(facilitator)
+
+    assert "Irrigation sensors." in client.get(review_url(firm)).text
