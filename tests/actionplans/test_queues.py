@@ -7,7 +7,7 @@ import pytest
 import time_machine
 
 from actionplans import queues
-from actionplans.models import PlanProposal
+from actionplans.models import PlanProposal, ProgressEntry
 from tests import build
 from tests.actionplans import build_plans
 
@@ -38,7 +38,7 @@ def listed(context):
     """The numbers of the activities on the progress desk or in their list."""
     if "groups" in context:
         [plan] = [row for *_heading, rows in context["groups"] for row in rows if row.group == "returned"]
-        return sorted(entry["activity__number"] for entry in plan.returned)
+        return sorted(ProgressEntry.objects.get(pk=entry["pk"]).activity.number for entry in plan.returned)
     return [row.number for row in context["cl"].result_list]
 
 
