@@ -6,6 +6,7 @@ from allauth.account.views import LoginView
 from allauth.mfa.base.views import AuthenticateView
 from allauth.mfa.models import Authenticator
 from allauth.mfa.utils import is_mfa_enabled
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 
 from accounts.demo_roles import switch_role
@@ -31,6 +32,8 @@ class SignInView(LoginView):
         context: dict[str, Any] = super().get_context_data(sample_accounts=offered_accounts(self.request), **kwargs)
         if context["sample_accounts"]:  # the focus would scroll the page past them
             context["form"].fields["login"].widget.attrs.pop("autofocus", None)
+        elif settings.DEBUG:  # runserver has no worker to send a code
+            context["by_password"] = True
         return context
 
 

@@ -20,7 +20,7 @@ def plan_links(decisions: Sequence[Decision], user: User) -> Iterator[tuple[int,
         return
     proposed = PlanProposal.objects.filter(decision__in=decisions).order_by().values_list(*COLUMNS)
     funded = Funding.objects.filter(decision__in=decisions).order_by().values_list(*COLUMNS)
-    for decision, number, plan, title, title_en in sorted(proposed.union(funded)):
+    for decision, number, plan, title, title_en in sorted(proposed.union(funded).order_by()):
         names = {"number": localised(number), "title": in_language(title, title_en)}
         url = reverse("admin:actionplans_actionplan_change", args=[plan])
         yield decision, _("Open plan %(number)s: %(title)s") % names, url

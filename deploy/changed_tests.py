@@ -14,9 +14,9 @@ TESTS_BY_PATTERN = {
     "compat/*": ("releases", "test_old_import_paths.py"),
     "deploy/*": ("test_setup_scripts.py", "test_safe_versions.py", "test_changed_tests.py"),
     "documents/*": ("council", "editions", "handover", "reports", "trainings"),
-    "ops/monitoring/*": ("monitoring",),
+    "ops/monitoring/*": ("monitoring", "post/test_channel_faults.py"),
     "samples/*": ("reports", "ops"),
-    "static/*": ("look",),
+    "static/*": ("look", "cluster_portal/test_brand.py", "persian/test_widgets.py"),
     "templates/account/*": ("accounts",),
     "templates/mfa/*": ("accounts",),
     "templates/usersessions/*": ("accounts",),
@@ -33,6 +33,7 @@ def tests_for(paths: Iterable[str]) -> list[str]:
         elif path.startswith("templates/"):
             names.update(LAYOUT)
         names.update(*(tests for pattern, tests in TESTS_BY_PATTERN.items() if fnmatch(path, pattern)))
+    names -= {name for name in names if name.rpartition("/")[0] in names}  # its whole folder runs
     return [f"tests/{name}" for name in sorted(names) if (ROOT / "tests" / name).exists()]
 
 

@@ -166,6 +166,13 @@ def test_imports_stand_at_the_top_save_with_a_reason():
     assert [line(path, number) for path in rooms_files() for number in inner_imports(path)] == []
 
 
+def test_unions_state_their_order():
+    """Django 6.1 applies the default ordering to a union, and fails if its columns are not selected."""
+    union = re.compile(r"(?<!set)(?<!set\(\))\.union\((?!.*\.order_by\()")
+    found = [path.relative_to(ROOT).as_posix() for path in rooms_files() if union.search(path.read_text())]
+    assert found == ["spreadsheets/importing/money.py"]  # a union of sets
+
+
 def test_no_file_is_too_long():
     sizes = {str(path.relative_to(ROOT)): len(path.read_text(encoding="utf-8").splitlines()) for path in python_files()}
 

@@ -12,6 +12,8 @@ from deploy.changed_tests import tests_for as select
         ("ops/monitoring/channels.py", "tests/monitoring"),
         ("documents/brand.typ", "tests/editions"),
         ("static/css/base.css", "tests/look"),
+        ("static/css/base.css", "tests/cluster_portal/test_brand.py"),
+        ("ops/monitoring/channels.py", "tests/post/test_channel_faults.py"),
         ("templates/base.html", "tests/look"),
         ("templates/admin/base.html", "tests/cluster_portal"),
         ("templates/admin/dues/list.html", "tests/dues"),
@@ -25,6 +27,10 @@ def test_change_selects_its_tests(path, expected):
 def test_every_package_has_tests():
     packages = {path.parent.name for path in ROOT.glob("*/__init__.py")} - {"tests", "benchmarks"}
     assert [name for name in packages if select([f"{name}/new.py"]) == select([])] == []
+
+
+def test_folder_includes_its_files():
+    assert "tests/persian/test_widgets.py" not in select(["static/css/base.css", "persian/digits.py"])
 
 
 def test_deleted_test_is_left_out():

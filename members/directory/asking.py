@@ -51,9 +51,9 @@ def read_labels():
     capabilities = Capability.objects.order_by().annotate(
         kind=Value("capability"), in_address=F("key"), up=F("parent_id"), place=F("order"), sorted=F("sort_text")
     )
-    rows = sections.values_list(*columns).union(capabilities.values_list(*columns), all=True)
+    sections, capabilities = sections.values_list(*columns), capabilities.values_list(*columns)
     labels = {"section": {}, "capability": {}}
-    rows = list(rows.order_by("place", "sorted", "pk"))
+    rows = list(sections.union(capabilities, all=True).order_by("place", "sorted", "pk"))
     if get_language() == "en":
         rows.sort(key=lambda row: (row[4], by_name(in_language(*row[-2:]))))
     for kind, pk, key, up, place, _sorted, name, name_en in rows:

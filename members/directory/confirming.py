@@ -118,5 +118,5 @@ def publish_what_expired():
     """
     rows = Firm.objects.order_by().only("pk")
     expired = rows.filter(entry__is_stale=False, confirmed_until__lt=today())
-    if firms := list(expired.union(rows.filter(entry__sort_text_en=""))):
+    if firms := list(expired.union(rows.filter(entry__sort_text_en="")).order_by()):
         do_together("expired profiles", firms, publish_firms)

@@ -13,6 +13,7 @@ from accounts.models import CacheRow
 from persian.digits import to_persian
 from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
+from tests.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"
@@ -24,6 +25,13 @@ EVIL = ["//evil.example", "/\\evil.example", "https:evil.example", "http:///evil
 
 def sign_in(client, name="person@example.org", password=PASSWORD, next_page="", **extra):
     return client.post(reverse("account_login"), {"login": name, "password": password, "next": next_page}, **extra)
+
+
+def test_development_server_asks_for_password(client, person, settings):
+    assert 'type="password"' not in client.get(reverse("account_login")).text
+    settings.DEBUG = True
+    submit_form(client, reverse("account_login"), {"login": person.email, "password": PASSWORD})
+    assert client.session["_auth_user_id"] == str(person.pk)
 
 
 # Where it leads -----------------------------------------------------------
