@@ -8,7 +8,7 @@ from urllib.parse import unquote, urljoin, urlsplit
 from allauth.account.utils import perform_login
 from django.apps import apps
 from django.contrib.auth import logout
-from django.core.exceptions import BadRequest, PermissionDenied
+from django.core.exceptions import BadRequest, PermissionDenied, SuspiciousOperation
 from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.urls import resolve
@@ -59,8 +59,9 @@ def switch_role(request: HttpRequest, role: str, target: str) -> HttpResponse:
         if not request.user.is_authenticated:  # the account has been given a second factor
             return response
         response["Location"] = landing_for(user)
-    if can_open(request, target):
-        response["Location"] = iri_to_uri(target)
+    url = iri_to_uri(target)
+    if can_open(request, url):
+        response["Location"] = url
     return response
 
 
@@ -77,7 +78,7 @@ def can_open(request: HttpRequest, url: str) -> bool:
             return False
         try:
             response = get_page(request, url)
-        except (BadRequest, Http404, PermissionDenied):
+        except (BadRequest, Http404, PermissionDenied, SuspiciousOperation):
             return False
         if "Location" not in response or leads_to_sign_in(response):
             return response.status_code == HTTPStatus.OK

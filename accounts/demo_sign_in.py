@@ -16,10 +16,10 @@ from accounts.loading import address
 from accounts.models import User
 from core import modules
 from core.governance import gettext_lazy as _
+from core.proxies import is_proxied
 from filing.models import StateChange
 
 DEMO_CREATED, DEMO_REMOVED = "demo created", "demo removed"
-PROXY_HEADERS = ("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP")
 ROLES = {
     "facilitator": (roles.WORDS[roles.FACILITATOR], _("Edits plans, reports progress")),
     "supervisor": (roles.WORDS[roles.SUPERVISOR], _("Verifies reported progress")),
@@ -54,11 +54,9 @@ def is_loopback(host: str | None) -> bool:
 
 
 def is_local(request: HttpRequest) -> bool:
-    """False also for a request that shows signs of a proxy. By default nginx adds no header, but speaks HTTP/1.0."""
-    if request.META.get("SERVER_PROTOCOL") == "HTTP/1.0":
-        return False
+    """False also for a request that shows signs of a proxy."""
     hosts = [request.META.get("REMOTE_ADDR"), urlsplit(f"//{request.get_host()}").hostname]
-    return all(map(is_loopback, hosts)) and not any(header in request.headers for header in PROXY_HEADERS)
+    return all(map(is_loopback, hosts)) and not is_proxied(request.META)
 
 
 def demo_record() -> StateChange | None:

@@ -49,7 +49,7 @@ class Portal:
 
     @cached_property
     def is_local_demo(self):
-        """For links and buttons only: a cached page may show one to others, so each view checks again."""
+        """For what a page shows only: each of the demo's views checks again."""
         return is_demo_request(self._request)
 
     @cached_property

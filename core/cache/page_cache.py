@@ -15,6 +15,8 @@ from typing import Any
 import brotli
 from django.conf import settings
 
+from core.proxies import demo_variant
+
 Headers = list[tuple[str, str]]
 Start = Callable[..., Any]
 Application = Callable[[dict[str, Any], Start], Iterable[bytes]]
@@ -141,7 +143,7 @@ def without_tracking(query: str) -> str:
 
 
 def place_of(environ: dict[str, Any]) -> tuple[str, ...]:
-    return tuple(environ.get(name, "") for name in WHERE)
+    return (demo_variant(environ), *(environ.get(name, "") for name in WHERE))
 
 
 def public_seconds(status: str, headers: Headers, response: Any) -> int:

@@ -24,6 +24,7 @@ from django.utils.translation import get_language
 from core.cache.data_version import data_version
 from core.cache.deadlines import next_deadline
 from core.db.change_tracking import WORKER_TABLES
+from core.proxies import demo_variant
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
@@ -123,7 +124,11 @@ def cache_key(request: Any) -> str | None:
     if version is None:
         return None
     user = request.user
-    audience = [getattr(user, flag) for flag in ROLE_FLAGS], sorted(user.get_all_permissions())
+    audience = (
+        [getattr(user, flag) for flag in ROLE_FLAGS],
+        sorted(user.get_all_permissions()),
+        demo_variant(request.META),
+    )
     return digest(version, get_language(), audience, request.scheme, request.get_host(), request.get_full_path())
 
 

@@ -5,11 +5,12 @@ import threading
 import pytest
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from django.contrib.auth import get_user
-from django.test import Client
+from django.test import Client, RequestFactory
 
 from accounts import demo_sign_in
 from accounts.loading import load_accounts
 from accounts.models import User
+from core.cache.page_cache import place_of
 from council.models import Cluster
 from filing.services import record_change
 from members.loading import remove_firms
@@ -228,7 +229,15 @@ def test_switching_keeps_permitted_page(client, demo, role, page, expected):
 
 
 @pytest.mark.parametrize(
-    "target", ["/en/missing/", "//[", "//elsewhere.example/en/admin/help/", "/en/accounts/logout/"]
+    "target",
+    [
+        "/en/missing/",
+        "//[",
+        "//elsewhere.example/en/admin/help/",
+        "/en/accounts/logout/",
+        " /en/admin/help/",
+        "/en/admin/members/firm/?_to_field=x",
+    ],
 )
 def test_unusable_target_is_ignored(client, demo, target):
     assert client.post(PAGE, {"sample_account": "staff", "next": target}).url == "/en/admin/"
@@ -264,6 +273,27 @@ def test_public_page_stays_cacheable(client, demo):
     assert "public" in anonymous["Cache-Control"]
     assert not anonymous.cookies
     assert client.get("/en/members/").text == anonymous.text
+
+
+def test_view_cache_separates_proxied_requests(client, demo, settings, monkeypatch):
+    settings.CACHE_PAGES = True
+    monkeypatch.setattr("core.cache.view_cache.data_version", lambda: "proxied-demo")
+    build.cluster()
+
+    proxied = client.get("/en/members/", headers={"Via": "1.1 proxy"})
+    direct, cached = client.get("/en/members/"), client.get("/en/members/")
+
+    assert TRY_IT not in proxied.text
+    assert TRY_IT in direct.text
+    assert cached.templates == []
+
+
+@pytest.mark.parametrize(("is_demo", "entries"), [(True, 2), (False, 1)])
+def test_page_cache_separates_proxied_requests(settings, is_demo, entries):
+    settings.DEMO = is_demo
+    requests = [RequestFactory().get("/", headers=headers) for headers in ({}, {"Via": "1.1 proxy"})]
+
+    assert len({place_of(request.environ) for request in requests}) == entries
 
 
 @pytest.mark.parametrize(
