@@ -20,7 +20,7 @@ SAMPLE = "samples/handicraft/cluster.toml"  # the smaller one
 STEPS = {
     "Choose Edit and move a finish date.": "move_date",
     "Review it, give a reason and send it to the council.": "propose",
-    "Open the meeting, choose (Hold it today|Mark as held) at the top, and record attendance and the vote.": "hold_meeting",
+    "Open the meeting, choose (Hold it today|Mark as held) at the top, and record attendance and the vote.": "hold",
     "Open today’s meeting, check attendance and record the vote.": "continue_meeting",
     "See the new date on the plan.": "see_date",
     "Choose (Fill in sample details).": "press",
@@ -76,7 +76,7 @@ class Tourist(Hand):
         self.write("[name=review-council_reason]", "It takes longer.")
         self.press("to the council", ".submit-row")
 
-    def hold_meeting(self, label):
+    def hold(self, label):
         self.press("meeting", ".messagelist")
         if label == "Hold it today":
             self.tick(f"text={label}")

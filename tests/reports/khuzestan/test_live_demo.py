@@ -20,7 +20,7 @@ from accounts import waiting
 from accounts.loading import load_accounts
 from accounts.models import User
 from actionplans.figures import year_progress
-from actionplans.models import ActionPlan, PlanProposal, ProgressEntry
+from actionplans.models import ActionPlan, Evidence, IndicatorReading, PlanProposal, ProgressEntry
 from actionplans.services import propose_plans
 from council import services
 from council.loading import Context
@@ -38,6 +38,7 @@ from members.models import DirectoryEntry, Firm, Network, NetworkMember, ReturnR
 from ops.demo import loading
 from persian.jalali import to_gregorian, year_bounds, year_of
 from persian.numbers import rial_in_words
+from persian.sample_english import sample_english
 from reports.loading import read_all, remove_sample
 from reports.models import PriceIndex
 from tests.conftest import taken_back
@@ -281,6 +282,15 @@ def test_a_meeting_today_moves_a_date_and_adds_an_activity():
     services.adopt_decision(decision=decision, by=by)
 
     assert list(plan.activities.filter(finish=plan.year.end).values_list("number", flat=True)) == [4, 5]
+
+
+@translation.override("en")
+def test_generated_notes_have_english(settings):
+    settings.DEMO = True
+    notes = IndicatorReading.objects.values_list("note", flat=True)
+    captions = Evidence.objects.values_list("caption", flat=True)
+
+    assert [text for text in {*notes, *captions} if text and not sample_english(text)] == []
 
 
 def test_remove_sample_leaves_only_the_reported_facts(whole_sample):
