@@ -45,6 +45,11 @@ def is_before_schema_6(document):
     return int(document["schema"].rpartition("/")[2]) < 6
 
 
+def says_one_course(document):
+    """Reports before schema 6 were published with the plural for any number of courses."""
+    return document["trainings"]["sums"]["courses"] == 1 and not is_before_schema_6(document)
+
+
 def awaits_survey(document):
     """Whether the report lacks the survey's totals because they are published at closing."""
     firms = document["firms"]

@@ -161,8 +161,8 @@ def gap_facts(year, upto, records):
 
     A year's last reports are verified after its end, so its last day includes the gaps closed on its reports since.
     """
-    addressed = gaps_addressed_in(year, day=upto).values("pk")
-    closed = gaps_closed_in(year, day=upto if upto < year.end else None)
+    cutoff = upto if upto < year.end else None
+    addressed, closed = gaps_addressed_in(year, day=cutoff).values("pk"), gaps_closed_in(year, day=cutoff)
     closed_ids = set(closed.filter(pk__in=addressed).values_list("pk", flat=True))
     gaps = Finding.objects.filter(pk__in=addressed).order_by("number").with_proof()
     rows = [gap_row(row, upto, records, closed_ids) for row in gaps.prefetch_related("links__plan__year")]

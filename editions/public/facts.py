@@ -5,7 +5,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from editions.handover_text import handover_sentence
-from editions.labels import awaits_survey, label
+from editions.labels import awaits_survey, label, says_one_course
 from editions.public.values import date, decision, exact, name, percent, plan_number
 from editions.result_lines import count_words, figure_lines, index_source, verdict_head, verdict_lines
 from editions.told import correction_words, report_words, votes
@@ -22,7 +22,7 @@ def facts(document, words):
         "decisions": [decision_row(row, words) for row in document["decisions"]],
         "meetings": [meeting_row(row, words) for row in document["meetings"]],
         "money": money(document["money"], words),
-        "trainings": trainings(document["trainings"], words),
+        "trainings": trainings(document["trainings"], words, says_one_course(document)),
         "firms": firms(document["firms"], words, awaits_survey(document)),
         "results": results(document, words),
         "gaps": gaps(document["findings"], document["year"]["year"], words),
@@ -84,10 +84,11 @@ def amount(value):
     return {"words": rial_in_words(value), "exact": rial(value)}
 
 
-def trainings(found, words):
+def trainings(found, words, is_one_course=False):
     if not found["courses"]:
         return None
     return {
+        "is_one_course": is_one_course,
         "sums": {key: words.figure(value) for key, value in found["sums"].items()},
         "courses": [
             {

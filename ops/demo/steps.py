@@ -62,6 +62,7 @@ TODAY: list[Callable[[Demo], None]] = [
     dues.refund_course_fees,
     dues.leave_work_for_the_treasurer,
     handover.move_duties_on,
+    handover.update_counted_scores,
     results.write_closing_report,
     meetings.call_next_meeting,
     meetings.fail_one_invitation,

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from actionplans.models import Verification
 from reports.pages.addresses import Addresses
@@ -25,6 +26,7 @@ def year_trainings(year, words):
         "url": addresses.trainings(),
         "list_url": reverse("trainings:course_list"),
         "sample": bool(year.sample_courses) or any(row["sample"] for row in counted),
+        "is_one_course": year.courses == 1,
         "has_courses": bool(year.courses),
         "sums": {name: words.figure(getattr(year, name)) for name in SUMS},
         "opinion": opinion(year, words),
@@ -81,9 +83,22 @@ def trainings_context(year, courses, opinions):
         "year_url": addresses.path,
         "sample": bool(year.sample_courses),
         "trainings": year_trainings(year, words),
-        "sums": {name: words.figure(getattr(year, name)) for name in SUMS},
+        "summary": summary(year, words) if courses else "",
         "panel": panel_context(opinions[Kind.AFTER], opinions[Kind.FOLLOW_UP]),
         "courses": [course_row(course, addresses, words) for course in courses],
+    }
+
+
+def summary(year, words):
+    def counted(text, count):
+        return text % {"count": words.figure(count)}
+
+    people, courses, firms = int(year.trained), int(year.courses), int(year.firms_taught)
+    return _("%(people)s took part in %(courses)s, and %(completed)s completed a course. %(firms)s sent staff.") % {
+        "people": counted(ngettext("%(count)s person", "%(count)s people", people), people),
+        "courses": counted(ngettext("%(count)s course", "%(count)s courses", courses), courses),
+        "completed": words.figure(year.completed),
+        "firms": counted(ngettext("%(count)s firm", "%(count)s firms", firms), firms),
     }
 
 

@@ -16,6 +16,7 @@ from editions.document.results import stored_results
 from editions.interim.reading import state_document
 from editions.outputs.pdf import report_data, report_pdf
 from editions.outputs.reader import Reader
+from editions.outputs.report.cover import people_tiles
 from editions.outputs.report.findings import findings, year_cards
 from editions.outputs.tables.summary import summary
 from editions.outputs.word import report_word
@@ -188,3 +189,13 @@ def test_the_cover_writes_percentages_as_the_pages_do_and_older_reports_keep_the
         ["Verified progress", f"{old[0][1]}%"],
         ["Handover readiness", f"{old[-1][1]}%"],
     ]
+
+
+@pytest.mark.parametrize(("schema", "note"), [(5, "in 1 courses"), (6, "in 1 course")])
+def test_one_course_keeps_published_wording(schema, note):
+    found = build_document.document()
+    found["schema"] = f"{found['schema'].rpartition('/')[0]}/{schema}"
+    found["trainings"]["sums"]["courses"] = 1
+
+    with translation.override("en"):
+        assert next(people_tiles(Reader(found, "en")))[2] == note

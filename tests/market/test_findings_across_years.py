@@ -1,5 +1,8 @@
 """Findings when their plan's year is closed, and when the plan is copied."""
 
+import datetime as dt
+from types import SimpleNamespace
+
 import pytest
 from django.urls import reverse
 
@@ -8,12 +11,14 @@ from actionplans.planning.dropping import drop_draft
 from actionplans.services.opening import take_along
 from actionplans.services.predecessors import set_predecessor
 from council.models import ProgramYear
+from editions.document.year import gap_facts
 from market.findings.planning import unremedied_gaps
 from market.findings.standing import addressed_as_of, gaps_addressed_in
 from market.models import Finding, FindingPlan
 from market.services.finding_sync import sync_findings
 from market.services.findings import close_finding, link_plan
 from market.services.proofs import ready_to_close
+from reports.year_counts import summarised_years
 from tests import build
 from tests.market import build_findings as make
 
@@ -106,3 +111,34 @@ def test_closed_finding_stays_with_its_proof(plan, facilitator):
         set_predecessor(plan=one, earlier=None, by=facilitator)
 
     assert list(finding.plans.all()) == [plan]
+
+
+def year_end_facts(year):
+    return gap_facts(year, year.end, SimpleNamespace(entry_keys={}, reading_keys={}))
+
+
+@pytest.mark.parametrize("resumed_on", [dt.date(2025, 3, 1), dt.date(2025, 4, 7)])
+def test_stopped_plan_does_not_count_resumed_gap(plan, facilitator, resumed_on):
+    copy = copy_of(plan, facilitator)
+    build.approve(copy)
+    copy.finding_links.update(linked_on=resumed_on)
+    stop = {"state": "stopped", "stopped_on": dt.date(2024, 11, 24), "stopped_by": build.adopted_decision()}
+    ActionPlan.objects.filter(pk=plan.pk).update(**stop)
+    Finding.objects.update(addressed_on=resumed_on)
+
+    assert dict(summarised_years().values_list("year", "gaps")) == {1403: 0, 1404: 1}
+    assert year_end_facts(plan.year)["addressed"] == 0
+
+
+def test_gap_linked_after_year_end_counts_once_closed(plan, facilitator):
+    FindingPlan.objects.update(linked_on=dt.date(2025, 3, 25))
+    gap = set_year("running")
+    assert summarised_years().get().gaps == year_end_facts(plan.year)["addressed"] == 0
+
+    close_finding(finding=gap, reading=make.reading(plan), by=facilitator)
+
+    page, report = summarised_years().get(), year_end_facts(plan.year)
+    assert page.gaps == report["addressed"] == 1
+    assert page.gaps_closed == report["closed"] == 1
+    assert report["gaps"][0]["addressed_on"] == "2025-03-25"
+    assert not gaps_addressed_in(plan.year, day=dt.date(2025, 3, 1))

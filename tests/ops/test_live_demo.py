@@ -152,6 +152,15 @@ def test_a_database_with_data_is_never_continued(path, enter):
     assert not ActionPlan.objects.exists()
 
 
+def test_unknown_indicator_activity_is_refused(path):
+    (path.parent / "live.toml").write_text(LIVE.replace("gain = 12", "gain = 12, activity = 2"), encoding="utf-8")
+
+    with on(1404, 3, 1), pytest.raises(CommandError, match=r"live.toml, plan\[1\].indicator\[0\].activity: .*2"):
+        run(path, "--live", "--language", "en")
+
+    assert not ActionPlan.objects.exists()
+
+
 def test_the_flag_needs_the_sample(path):
     with pytest.raises(CommandError, match="together with --sample"):
         call_command("load_cluster", path, "--live", "--language", "en")

@@ -13,6 +13,7 @@ from tests.market.build_findings import closed, give_back
 from tests.reports.build_courses import ended
 from tests.reports.build_year import at, day, even_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
+from tests.trainings import build_trainings as make
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("year")]
 PAGE = "/en/progress/1403/"
@@ -272,6 +273,16 @@ def test_one_course_and_one_gap(client):
 
     assert "in 1 course;" in facts
     assert "1 market gap closed" in facts
+
+
+def test_one_course_on_courses_page(client):
+    make.enrolment(ended(plan_with({}), day(4, 20), 1), state="completed")
+
+    page = client.get(f"{PAGE}trainings/")
+
+    assert "1 person took part in 1 course," in page.text
+    assert "in 1 course" in section(page, "sums").text
+    assert "1 courses" not in page.text
 
 
 def test_empty_blocks_are_omitted(client):

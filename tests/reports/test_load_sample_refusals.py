@@ -16,6 +16,18 @@ DECISION = "meeting[0].agenda[0].decision[0]"
 EVIDENCE = "progress[0].entries[0].evidence[0].file: The file does not exist"
 OUTSIDE = "The date is outside programme year 1403."
 HEAD = "number = 2\nheld_on"
+FIRM = """[[firm]]
+key = "shush-net"
+logo = "none.png"
+tracking_code = "6KGJ-V3J3-CWDS"
+name = "شبکه‌گستر شوش"
+licence_number = "991"
+city = "شوش"
+size = "micro"
+applied_on = "1402/11/22"
+active_since = "1402/12/25"
+confirmed_until = "1499/12/29"
+"""
 SAMPLES = [
     ("sample = true", "sample = false", ["sample: The only allowed value is true."]),
     ("sample = true\n", "", ["sample: This key is missing."]),
@@ -56,6 +68,7 @@ SAMPLES = [
     ('key = "actor"', 'key = "chair"', ["seat[1].key: This key appears twice."]),
     ('role = "actor"', 'role = "actor"\naccount = "nobody"', ["seat[1].account: There is no sample account “nobody”."]),
     ('lead = "tvto"', 'lead = "tvto"\nsections = [4]', ["plan[1].sections[0]: There is no sector numbered 4."]),
+    ("[[rule]]", f"{FIRM}[[rule]]", ["firm[0].logo: The file does not exist"]),
     ("[[rule]]", "[source]\n[[rule]]", ["source: Unknown key."]),
 ]
 

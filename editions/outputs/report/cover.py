@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from actionplans.facts import Status, Unrated
 from core.governance import gettext as _
-from editions.labels import covers_whole_year, is_before_schema_5
+from editions.labels import covers_whole_year, is_before_schema_5, says_one_course
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
@@ -109,6 +109,8 @@ def people_tiles(reader):
     document, shown = reader.document, reader.words
     courses, firms = document["trainings"]["sums"], document["firms"]
     trained = _("in %(count)s courses") % {"count": shown.figure(courses["courses"])}
+    if says_one_course(document):
+        trained = _("in 1 course")
     yield [_("People trained"), *told(courses["courses"], shown.figure(courses["trained"]), trained)]
     if firms and firms["total"]:
         text = _("in %(count)s firms that answered the survey") % {"count": shown.figure(firms["total"]["firms"])}
