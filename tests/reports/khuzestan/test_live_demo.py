@@ -28,19 +28,20 @@ from council.models import AgendaItem, Agreement, Decision, Meeting, ProgramYear
 from editions.models import YearEdition
 from editions.services import publish_closing_report
 from filing import data_checks
-from handover.models import Criterion, Duty
+from handover.models import Assessment, Criterion, Duty
 from ideas.models import Idea
 from market.cases.periods import awards
 from market.cases.public import newest
-from market.findings.standing import gaps_closed_in
 from market.models import Finding
 from members.models import DirectoryEntry, Firm, Network, NetworkMember, ReturnRound
 from ops.demo import loading
 from persian.jalali import to_gregorian, year_bounds, year_of
 from persian.numbers import rial_in_words
 from persian.sample_english import sample_english
+from reports import joint_acts
 from reports.loading import read_all, remove_sample
 from reports.models import PriceIndex
+from reports.year_counts import summarised_years
 from tests.conftest import taken_back
 from tests.editions.read_outputs import book_of, shown, words_of
 from tests.reports.counted import rows
@@ -141,9 +142,21 @@ def test_indicators_agree_with_the_year_page(client):
 
 
 def test_annual_reports_count_the_same_gaps():
-    for year, closed in ((1403, 6), (1404, 2)):
-        report = YearEdition.objects.get(year__year=year)
-        assert json.loads(report.document)["findings"]["closed"] == gaps_closed_in(report.year).count() == closed
+    for year, addressed, closed in ((1403, 8, 6), (1404, 5, 2)):
+        report = json.loads(YearEdition.objects.get(year__year=year).document)["findings"]
+        page = summarised_years().get(year=year)
+        assert report["addressed"] == page.gaps == addressed
+        assert report["closed"] == page.gaps_closed == closed
+
+
+def test_scores_follow_the_counts():
+    for day in {TODAY, *Assessment.objects.values_list("as_of", flat=True)}:
+        networks, members, income = Criterion.objects.exclude(counted="").with_newest(day).with_counts(day)
+        active = set(joint_acts.active(day - dt.timedelta(days=183), day).filter(kind="business"))
+        assert networks.score == [0, 1, 3, 4][len(active)], day
+        if year_of(day) > 1403:  # dues are recorded from 1404
+            assert members.is_met_by(members.score) == (members.count >= 15), day
+            assert income.score == max(1, int(income.count) // (250e6 * 1.25 ** (year_of(day) - 1403))), day
 
 
 def test_finished_internships_have_all_their_interns():
