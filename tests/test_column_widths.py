@@ -28,6 +28,7 @@ from members.notices.representatives import confirmation_key
 from members.services.exports import LONGEST_QUERY, LONGEST_TITLE
 from members.services.registration import new_code, slug_for
 from persian.codes import random_code
+from persian.ordering import english_sort_key
 from persian.text import search_key, sort_key
 from post import kinds
 from post.gateways.responses import SENTENCES
@@ -153,6 +154,7 @@ COMPUTED = {
     "members.Firm.sort_text": sorted_by("members.Firm", "name"),
     "members.DirectoryEntry.name_key": firm_name_key,
     "members.DirectoryEntry.sort_text": sorted_by("members.Firm", "name"),
+    "members.DirectoryEntry.sort_text_en": lambda: english_sort_key(typed("members.Firm", "name"))[:300],
     "members.DirectoryEntry.search_order": lambda: sort_key(firm_name_key())[:300],
     "members.DirectoryCell.city": lambda: typed("members.Firm", "city"),
     "members.DirectoryCell.size": lambda: longest_of(Firm.Size.values),

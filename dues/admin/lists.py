@@ -1,6 +1,6 @@
 """Admin lists: members' dues with the arrears, receipts to confirm, payments and the yearly fees."""
 
-from typing import Any
+from typing import Any, ClassVar
 
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied
@@ -91,7 +91,7 @@ class ChargeAdmin(ListedAdmin):
     list_numbers = ("fee", "paid", "waived")
     list_filter = (tab_filter("status", STATUSES, default="open"), YearFilter)
     sample_field = "schedule__is_sample"
-    ordering: Any = ("-schedule__year", FirmName("firm"), "pk")
+    ordering: ClassVar[Any] = ("-schedule__year", FirmName("firm"), "pk")
     search_fields = tuple(f"firm__{name}" for name in FIRM_SEARCH)
     own_pages = [
         path("add-charges/", pages.add_charges, name="dues_add_charges"),
