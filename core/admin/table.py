@@ -12,7 +12,8 @@ from django.contrib.admin.utils import display_for_field, display_for_value, loo
 from django.core.exceptions import ObjectDoesNotExist
 from django.db.models import Model
 from django.http import HttpRequest
-from django.utils.html import conditional_escape, format_html, format_html_join
+from django.utils.html import conditional_escape, format_html
+from django.utils.safestring import SafeString
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
@@ -43,13 +44,15 @@ class Table:
         self.admin = admin = changelist.model_admin
         self.columns = {column_name(column): column for column in changelist.list_display}
         self.headers: dict[str, Any] = dict(zip(self.columns, result_headers(changelist), strict=True))
-        self.details = [name for name in admin.list_details if name in self.columns]
+        details = [name for name in admin.list_details if name in self.columns]
+        self.details = {name: capfirst(str(self.headers[name]["text"])) for name in details}
         available = [name for name in self.columns if name not in (CHECKBOX, "is_sample", *self.details)]
         shown = [name for name in admin.list_columns or available if name in available]
         self.name = admin.list_name or shown[0]
         others = [name for name in shown if name != self.name]
         self.on_phone = admin.list_phone or ([name for name in others if name in STATUS_COLUMNS] or others)[:1]
         self.shown = [CHECKBOX, *shown] if CHECKBOX in self.columns else shown
+        self.cell_classes = {name: conditional_escape(self.classes("field", name)) for name in self.shown}
         links = changelist.list_display_links
         self.linked = set() if links is None else {self.name, *map(column_name, links)}
         self.menus = [
@@ -74,7 +77,7 @@ class Table:
 
     def rows(self) -> Iterator[dict[str, Any]]:
         for row, menu in zip(self.changelist.result_list, self.menus, strict=True):
-            html = format_html_join("", "{}", ((self.cell(row, name),) for name in self.shown))
+            html = SafeString("".join(self.cell(row, name) for name in self.shown))
             yield {"object": row, "cells": html, "menu": menu}
 
     def classes(self, prefix: str, name: str) -> str:
@@ -85,7 +88,7 @@ class Table:
             marks.append("beside" if name in self.on_phone else "wide-only")
         return " ".join([*marks, f"{prefix}-{name}"])
 
-    def cell(self, row: Model, name: str) -> str:
+    def cell(self, row: Model, name: str) -> SafeString:
         value = self.value(row, name)
         if isinstance(value, bool):
             value = cells.fine(_("Yes")) if value else format_html('<span class="quiet">{}</span>', _("No"))
@@ -93,14 +96,14 @@ class Table:
         if name in self.linked and "<a " not in html:
             html = self.link(row, html)
         if name != self.name:
-            return format_html('<td class="{}{}">{}</td>', wrapping(html), self.classes("field", name), html)
+            return format_html('<td class="{}{}">{}</td>', wrapping(html), self.cell_classes[name], html)
         html = cells.two_lines(html, *self.second_line(row))
-        return format_html('<th scope="row" class="{}">{}</th>', self.classes("field", name), html)
+        return format_html('<th scope="row" class="{}">{}</th>', self.cell_classes[name], html)
 
     def second_line(self, row: Model) -> Iterator[Any]:
         """A flag is written as its heading. A date or number follows its heading, as it says nothing alone."""
-        for name in self.details:
-            value, heading = self.value(row, name), capfirst(self.headers[name]["text"])
+        for name, heading in self.details.items():
+            value = self.value(row, name)
             if isinstance(value, bool):
                 yield heading if value else ""
             elif value != DASH:
