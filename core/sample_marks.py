@@ -1,10 +1,11 @@
 """Labels on sample data. A page that holds nothing else says so once, in its banner, instead of on every item."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
+from typing import Any
 
 from django.template.loader import render_to_string
 from django.utils.translation import get_language, gettext
@@ -35,6 +36,12 @@ def recording() -> Iterator[set[bool]]:
         yield seen
     finally:
         _seen.reset(token)
+
+
+def sample_context(rows: Iterable[Any], *, if_empty: bool = False) -> dict[str, bool]:
+    """For an admin page: ``sample`` asks for one label under the title, ``is_mixed`` for one on each sample row."""
+    flags = {row.is_sample for row in rows} or {if_empty}
+    return {"sample": flags == {True}, "is_mixed": len(flags) > 1}
 
 
 def without_marks(html: str) -> str:

@@ -15,6 +15,7 @@ from actionplans.desks.progress_groups import GROUPS, plan_rows
 from actionplans.desks.sheet import Sheet, day_refusal, default_day, open_days, open_text
 from actionplans.models import ProgressEntry
 from core.admin.pages import for_who_may, framed
+from core.sample_marks import sample_context
 from council.models import ProgramYear
 from persian.jalali import month_bounds, month_name, to_jalali, today
 
@@ -40,6 +41,7 @@ def progress_list(request: HttpRequest) -> HttpResponse:
         return redirect(asked.url)
     context |= {
         "sheet": sheet,
+        **sample_context(row.plan for row in rows),
         "refusal": refusal,
         "groups": [(*GROUPS[key], list(found)) for key, found in groupby(rows, lambda row: row.group)],
         "first": next((row for row in rows if row.group in ("returned", "due")), None),

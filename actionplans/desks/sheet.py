@@ -186,10 +186,6 @@ class Sheet:
             if report.activity_id in rows:
                 rows[report.activity_id].sent.append(report)
 
-    @property
-    def has_sample(self):
-        return any(block.plan.is_sample for block in self.blocks)
-
     def lines(self):
         open_ones = [line for block in self.blocks if not block.is_stopped for line in block.lines]
         return [line for line in open_ones if line.returned] if self.is_closed else open_ones

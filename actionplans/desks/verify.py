@@ -24,6 +24,7 @@ from actionplans.queues import oldest_waiting
 from actionplans.services.progress import hold_year
 from actionplans.working_years import waiting_by_year
 from core.admin.pages import for_who_may, framed
+from core.sample_marks import sample_context
 from council.models import ProgramYear
 from filing.idempotency import claim
 from persian.jalali import today
@@ -73,7 +74,7 @@ def review(request, queue):
         year=queue.year,
         visit=queue.visit,
         key=uuid.uuid4().hex,
-        sample=queue.year.is_sample or any(item.plan.is_sample for item in chosen),
+        **sample_context(item.plan for item in chosen),
         verified=[item for item in chosen if item.form.cleaned_data["decision"] != DecisionForm.RETURN],
         returned=[item for item in chosen if item.form.cleaned_data["decision"] == DecisionForm.RETURN],
         carried=[*queue.carried(), *((name, request.POST.get(name, "")) for name in ("plan", "page"))],
@@ -196,7 +197,7 @@ def listing(request, queue, *, problem="", failed=(), gone=()):
         query=urlencode({"year": queue.year.year, "plan": plan, "visit": queue.visit.pk if queue.visit else ""}),
         decided=len(decided),
         decidable=sum(not item.is_own for item in shown),
-        sample=queue.year.is_sample or any(plan.is_sample for plan in queue.plans),
+        **sample_context(queue.plans, if_empty=queue.year.is_sample),
         plan=plan,
         visits=queue.visits,
         visit=queue.visit,

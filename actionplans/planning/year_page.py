@@ -30,6 +30,7 @@ from actionplans.shares import FULL, sum_of
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
+from core.sample_marks import sample_context
 from council.models import ProgramYear
 from council.papers import next_meeting
 from council.proposal_links import asked_proposal
@@ -165,7 +166,7 @@ def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> Htt
         title=_("Year planning"),
         year=year,
         year_switch=year_switch(user, year),
-        sample=year.is_sample or any(plan.is_sample for plan in weights.plans),
+        **sample_context(weights.plans, if_empty=year.is_sample),
         meeting=next_meeting() if drafts and user.has_perm("council.view_meeting") else None,
         rows=rows,
         weights=weights,

@@ -135,6 +135,21 @@ def test_the_review_marks_what_is_a_sample(client, supervisor):
     assert marked == [True, False, True]  # two are verified, then stands the one that is returned
 
 
+@pytest.mark.parametrize("page", ["verify/", "progress/", "actionplan/year/1403/"])
+@pytest.mark.parametrize(("samples", "labels"), [(0, []), (1, ["Sample"]), (2, ["Sample data"])])
+def test_only_mixed_plans_have_their_own_labels(client, supervisor, facilitator, page, samples, labels):
+    for number in range(2):
+        plan, (activity,) = approved_plan()
+        type(plan).objects.filter(pk=plan.pk).update(is_sample=number < samples)
+        waiting(activity, "45")
+    client.force_login(supervisor if page == "verify/" else facilitator)
+
+    response = client.get(f"/en/admin/actionplans/{page}")
+
+    assert response.status_code == 200
+    assert re.findall(r'class="tag">(Sample[^<]*)', response.text) == labels
+
+
 def test_the_review_writes_nothing_and_its_way_back_keeps_what_was_typed(client, supervisor):
     _plan, (activity,) = approved_plan()
     entry = waiting(activity)
