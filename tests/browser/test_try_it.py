@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 from accounts import demo_sign_in
 from accounts.loading import find
 from core.db.validation import trusted_data
+from members.models import Firm
 from persian.jalali import format_day
 from post import printed
 from post.delivery import deliver_due
@@ -99,15 +100,27 @@ class Tourist(Hand):
 
     def send_application(self):
         self.firm = re.search(r"Sample Firm \d+", self.page.inner_text("main"))[0]
+        self.enter_code()
+        self.press("Send", ".reg__buttons")
+
+    def enter_code(self):
         deliver_all()  # as the demo's worker does
         with self.page.expect_popup() as opened:
             self.tick(".demo-bar >> text=Messages")
         opened.value.wait_for_load_state()
         messages = opened.value.locator("main").text_content()
+        code = re.search(r"(?<!\S)\d{6}\b", opened.value.inner_text("main"))[0]
         opened.value.close()
         assert re.findall(r"[\u0600-\u06ff]+", messages) == []
-        self.write("#id_code", re.search(r"(?<!\S)\d{6}(?!\d)", messages)[0])
-        self.press("Send", ".reg__buttons")
+        self.write("#id_code", code)
+
+    def sign_in_as_the_firm(self):
+        self.page.goto("/en/accounts/")
+        self.write("#id_login", Firm.objects.get(name_en=self.firm).contact_email)
+        with self.page.expect_navigation():
+            self.page.press("#id_login", "Enter")
+        self.enter_code()
+        self.press("Confirm", "main")
 
     def approve(self, label):
         self.press("Try it", ".demo-bar")
@@ -157,6 +170,9 @@ def test_cards_can_be_followed_twice(demo, visit, look_over):
         tourist.follow("Register a firm")
         tourist.follow("Follow a figure to its evidence")
 
+    tourist.sign_in_as_the_firm()
+    assert tourist.page.inner_text("h1") == tourist.firm
+    assert len({tab.bounding_box()["y"] for tab in tourist.page.locator(".tabs a").all()}) == 1
     tourist.page.goto("/en/")
     assert tourist.page.get_by_text("Sample", exact=True).count() == 0
     look_over("/demo/", "/admin/help/", user=find("staff"), prepare=open_role_menu)
