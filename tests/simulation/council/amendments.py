@@ -176,7 +176,8 @@ class Amendments:
         path = self.pick(["", "money/", f"plans/{plan.number}/"])
         readers = (None, self.pick([self.supervisor, self.facilitator, self.staff]))
         pages = [self.browser(user).open(f"/en/progress/{plan.year.year}/{path}") for user in readers]
-        public, own = (text_without(page, "//*[@id='money']", ".//*[@class='note pending-money']") for page in pages)
+        cards = "//*[@id='money' or @id='paid']"
+        public, own = (text_without(page, cards, ".//*[@class='note pending-money']") for page in pages)
         assert public == own, f"A visitor reads “{public}”, and {readers[1]} “{own}”"
         budget = budget_of(plan=plan) if "plans" in path else budget_of(plan__year=plan.year)
         assert not budget or rial_in_words(budget) in public, f"The budget is {budget}, but the page says “{public}”"
