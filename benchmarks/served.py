@@ -13,28 +13,12 @@ from pathlib import Path
 
 from django.core.management import call_command
 
+from deploy.nginx_main import write_main_config
+
 ROOT = Path(__file__).resolve().parent.parent
 HOST = "localhost"
 BROWSER = {"Accept-Encoding": "gzip, deflate, br", "X-Forwarded-Proto": "https"}
 START_WITHIN = 60
-NGINX = """
-{user}
-worker_processes 2;
-daemon off;
-pid {folder}/pid;
-error_log {folder}/error.log crit;
-events {{ worker_connections 768; }}
-http {{
-    include /etc/nginx/mime.types;
-    access_log off;
-    client_body_temp_path {folder}/body;
-    proxy_temp_path {folder}/proxy;
-    fastcgi_temp_path {folder}/fastcgi;
-    uwsgi_temp_path {folder}/uwsgi;
-    scgi_temp_path {folder}/scgi;
-    include {folder}/etc/nginx/conf.d/*.conf;
-}}
-"""
 
 
 def free_port():
@@ -154,9 +138,7 @@ class Kit:
         program = subprocess.run(
             [ROOT / "deploy/nginx.sh"], stdout=subprocess.PIPE, text=True, check=True
         ).stdout.strip()
-        user = "user root;" if os.geteuid() == 0 else ""
-        (self.folder / "main.conf").write_text(NGINX.format(folder=self.folder, user=user))
-        return Server([program, "-c", str(self.folder / "main.conf")], self.https)
+        return Server([program, "-c", str(write_main_config(self.folder))], self.https)
 
 
 def rush(url, seconds=2, connections=64):

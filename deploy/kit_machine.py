@@ -18,6 +18,7 @@ from pathlib import Path
 from urllib.parse import quote
 
 from demo import Household
+from nginx_main import write_main_config
 from with_postgres import QUICK, server_user
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -27,23 +28,6 @@ ADMINISTRATOR = "administrator@portal.example"
 OPERATOR = "operator@portal.example"
 START_WITHIN = 120  # seconds, on a machine that is busy with other things
 MEDIA_BYTES = 64 * 1024 * 1024
-NGINX = """
-{user}
-worker_processes 2;
-pid {folder}/run/nginx.pid;
-error_log {folder}/var/log/nginx/error.log;
-events {{ worker_connections 768; }}
-http {{
-    include /etc/nginx/mime.types;
-    access_log off;
-    client_body_temp_path {folder}/run/body;
-    proxy_temp_path {folder}/run/proxy;
-    fastcgi_temp_path {folder}/run/fastcgi;
-    uwsgi_temp_path {folder}/run/uwsgi;
-    scgi_temp_path {folder}/run/scgi;
-    include {folder}/etc/nginx/conf.d/*.conf;
-}}
-"""
 
 
 class MachineError(Exception):
@@ -157,10 +141,8 @@ class Machine:
         self.worker = self.unit("worker")
 
     def start_nginx(self) -> None:
-        user = "user www-data;" if os.geteuid() == 0 else ""
-        file = self.folder / "nginx.conf"
-        file.write_text(NGINX.format(user=user, folder=self.folder))
-        self.nginx = self.started("nginx", str(self.nginx_program), "-c", str(file), "-g", "daemon off;")
+        file = write_main_config(self.folder, worker_user="www-data")
+        self.nginx = self.started("nginx", str(self.nginx_program), "-c", str(file))
         self.wait_for("nginx", self.nginx, self.https)
 
     def make_database(self) -> None:

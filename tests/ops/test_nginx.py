@@ -2,7 +2,6 @@
 
 import http.client
 import io
-import os
 import re
 import socket
 import ssl
@@ -14,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from django.core.management import call_command
 
+from deploy.nginx_main import write_main_config
 from ops.monitoring.probes import certificate_end
 from ops.monitoring.site_probe import page_status
 from tests.live import free_port
@@ -22,21 +22,6 @@ HOST = "portal.example"
 PUBLIC = {"Cache-Control": "public, max-age=0, s-maxage=9"}
 AT_ONCE_OLD = PUBLIC | {"X-Accel-Expires": "@1"}
 SIGNED_IN = {"Cookie": "sessionid=somebody"}
-MAIN = """
-{user}
-daemon off;
-pid {root}/pid;
-error_log {root}/error.log;
-events {{}}
-http {{
-    client_body_temp_path {root}/body;
-    proxy_temp_path {root}/proxy;
-    fastcgi_temp_path {root}/fastcgi;
-    uwsgi_temp_path {root}/uwsgi;
-    scgi_temp_path {root}/scgi;
-    include {root}/etc/nginx/conf.d/*.conf;
-}}
-"""
 pytestmark = pytest.mark.nginx
 
 
@@ -91,7 +76,6 @@ def visit(portal, settings, tmp_path, monkeypatch):
     (tmp_path / "proxy/503.html").touch()
     places = {"root": tmp_path, "listen": ["127.0.0.1"], "http_port": free_port()}
     call_command("write_server_files", user="portal", stdout=io.StringIO(), **places)
-    (tmp_path / "main.conf").write_text(MAIN.format(root=tmp_path, user="user root;" if os.geteuid() == 0 else ""))
     tls = ssl.create_default_context(cafile=tmp_path / "etc/ssl/cluster-portal/fullchain.pem")
 
     def visit(path, **headers):
@@ -107,9 +91,9 @@ def visit(portal, settings, tmp_path, monkeypatch):
         running.wait()
 
     visit.stop = stop
-    running = subprocess.Popen([program, "-c", tmp_path / "main.conf"], stderr=subprocess.PIPE, text=True)
+    running = subprocess.Popen([program, "-c", write_main_config(tmp_path)], stderr=subprocess.PIPE, text=True)
     try:
-        while not (tmp_path / "pid").exists():  # it listens before it writes this
+        while not (tmp_path / "run/nginx.pid").exists():  # it listens before it writes this
             assert running.poll() is None, running.stderr.read()
         yield visit
     finally:
