@@ -3,7 +3,7 @@ SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
-.PHONY: simulate snapshot test-all test-extended lint-static
+.PHONY: simulate snapshot test-all test-extended test-extended-sqlite test-remaining lint-static
 
 # Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
@@ -31,10 +31,16 @@ test: .venv/.installed-dev ## run lint and the ordinary tests on SQLite; needs n
 	@deploy/run_tests.sh ordinary
 	@echo "== make test-all adds the browser, long, race, simulation and nginx tests, and the suite on PostgreSQL."
 
-test-all: test lint-static test-extended ## run everything that CI runs; installs Chromium, nginx, Node and PostgreSQL if they are missing
+test-all: test lint-static test-extended ## run every test on both databases; installs Chromium, nginx, Node and PostgreSQL if they are missing
 
 test-extended: .venv/.installed-dev ## run only the tests that test-all adds to test
 	@deploy/run_tests.sh extended postgresql
+
+test-extended-sqlite: .venv/.installed-dev
+	@deploy/run_tests.sh extended
+
+test-remaining: .venv/.installed-dev ## run each test that test leaves out once, as .ci/run does
+	@deploy/run_tests.sh remaining
 
 test-postgresql: .venv/.installed-dev ## run all but the browser tests on PostgreSQL
 	@deploy/run_tests.sh postgresql

@@ -2,7 +2,10 @@
 """Django's command line for the cluster portal."""
 
 import os
+import subprocess
 import sys
+from importlib.util import find_spec
+from pathlib import Path
 
 import django
 from django.core.exceptions import ImproperlyConfigured
@@ -12,8 +15,24 @@ from django.utils import translation
 from core.terminal import command_language
 from core.version import portal_version
 
+ORDINARY_TESTS = "not (browser or long or race or simulation or nginx or system_postgresql)"
+
+
+def run_tests(arguments: list[str]) -> int | str:
+    """Run pytest, without arguments on the tests of ``make test``. Returns the exit status, or what is missing."""
+    root = Path(__file__).resolve().parent
+    if not (root / "tests" / "conftest.py").exists():
+        return "This installation has no tests. Run `make test` in a clone of the repository."
+    if find_spec("pytest_django") is None:
+        return "The tests need pytest. Run `make test`, or install it with `pip install -r requirements-dev.txt`."
+    environment = os.environ | {"DJANGO_SETTINGS_MODULE": "tests.settings"}
+    command = [sys.executable, "-m", "pytest", *(arguments or ["-m", ORDINARY_TESTS])]
+    return subprocess.call(command, cwd=root, env=environment)  # noqa: S603  (the caller's own arguments)
+
 
 def main():
+    if sys.argv[1:2] == ["test"]:
+        sys.exit(run_tests(sys.argv[2:]))
     if sys.argv[1:] in (["version"], ["--version"]):  # Django would give its own
         sys.stdout.write(f"{portal_version()}\n")
         sys.exit()

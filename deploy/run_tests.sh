@@ -1,7 +1,7 @@
 #!/bin/sh
 # Run the test suite for the Makefile. Installs the programs that it needs, and ends with each run's result and duration
 # and with the tests that could not run. With REQUIRE_ALL_TESTS=1, a missing program is a failure.
-# usage: deploy/run_tests.sh ordinary|extended|postgresql ...
+# usage: deploy/run_tests.sh ordinary|extended|postgresql|remaining ...
 set -eu
 cd "$(dirname "$0")/.."
 python=.venv/bin/python
@@ -31,7 +31,7 @@ run() {
 
 on_postgresql() { "$python" deploy/with_postgres.py "$@"; }
 
-case " $* " in *" extended "*)
+case " $* " in *" extended "* | *" remaining "*)
     if CHROMIUM=$(deploy/chromium.sh); then export CHROMIUM; else exclude browser "no Chromium could be installed"; fi
 esac
 if [ "$*" != ordinary ]; then
@@ -44,6 +44,9 @@ for name in "$@"; do
         ordinary) run "Ordinary tests on SQLite" "not $extended" env -u DATABASE_URL ;;
         extended) run "Extended tests on SQLite" "$extended" env -u DATABASE_URL ;;
         postgresql) run "All tests on PostgreSQL" "not browser" on_postgresql ;;
+        remaining)  # each test that "ordinary" leaves out, once; those marked engines or race on both databases
+            run "Remaining tests on SQLite" "$extended and (browser or sqlite or engines or race)" env -u DATABASE_URL
+            run "Remaining tests on PostgreSQL" "($extended or postgresql or engines) and not browser" on_postgresql ;;
         *) echo "Unknown test run: $name" >&2; exit 2 ;;
     esac
 done

@@ -74,6 +74,7 @@ def test_the_helping_target_names_every_other_one():
             "test",
             "test-all",
             "test-extended",
+            "test-remaining",
             "test-postgresql",
             "old-browsers",
             "check",

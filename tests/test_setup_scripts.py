@@ -3,9 +3,12 @@
 import shutil
 import subprocess
 import tomllib
+from collections import defaultdict
 from pathlib import Path
 
 import pytest
+
+from manage import ORDINARY_TESTS
 
 ROOT = Path(__file__).resolve().parent.parent
 pytestmark = pytest.mark.sqlite  # no database is involved
@@ -122,6 +125,36 @@ def test_the_ordinary_tests_look_for_no_program_and_the_extended_ones_are_all_ot
 
     ordinary, extended = (call.rpartition(" -m ")[2] for call in equipped.calls("python"))
     assert ordinary == f"not {extended}"
+    assert ordinary == ORDINARY_TESTS
+
+
+@pytest.mark.parametrize(
+    ("markers", "databases"),
+    [
+        ("", ["sqlite"]),
+        ("postgresql", ["postgresql"]),
+        ("long", ["postgresql"]),
+        ("simulation", ["postgresql"]),
+        ("nginx", ["postgresql"]),
+        ("system_postgresql", ["postgresql"]),
+        ("long sqlite", ["sqlite"]),
+        ("long browser", ["sqlite"]),
+        ("engines", ["sqlite", "postgresql"]),
+        ("long engines", ["sqlite", "postgresql"]),
+        ("race", ["sqlite", "postgresql"]),
+    ],
+)
+def test_ci_runs_each_test_once(equipped, markers, databases):
+    marked = defaultdict(bool, dict.fromkeys(markers.split(), True))
+    equipped.run("run_tests.sh", "ordinary", "remaining")
+
+    runs = []
+    for call in equipped.calls("python"):
+        database, other = ("postgresql", "sqlite") if "with_postgres" in call else ("sqlite", "postgresql")
+        if eval(call.rpartition(" -m ")[2], {}, marked) and not marked[other]:  # noqa: S307  (our marker expression)
+            runs.append(database)
+
+    assert runs == databases
 
 
 @pytest.mark.parametrize("creator", ["uv", "python3"])

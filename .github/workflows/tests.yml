@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test, lint-static, test-extended]
+        target: [test, lint-static, test-extended-sqlite, test-postgresql]
     env:
       REQUIRE_ALL_TESTS: "1"
     steps:
