@@ -11,14 +11,14 @@ class EditionsConfig(AppConfig):
         from actionplans import year_guards
         from council import effects, subjects, table_words
         from council.panels import decision_panels, proposal_panels
-        from editions import compared, freezing_jobs, kinds, loading, year_editions
+        from editions import compared, freezing_jobs, kinds, loading, named_records, year_editions
         from editions.closing.checks import OUTDATED
         from editions.closing.views import is_published
         from editions.interim import views
         from editions.models import EditionFile
         from editions.services import publishing
         from editions.subjects import describe_editions, move_editions
-        from filing import access, data_checks
+        from filing import access, data_checks, frozen
         from post.tasks import clock
         from reports import comparing
         from reports.loading import register
@@ -28,6 +28,7 @@ class EditionsConfig(AppConfig):
 
         register(loading)
         data_checks.register(OUTDATED)
+        frozen.register(named_records.reports_naming)
         year_guards.register(year_editions.refuse_reopening)
         register_closing_report(is_published)
         comparing.register_frozen(compared.frozen_figures)
