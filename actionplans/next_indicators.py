@@ -4,7 +4,8 @@ import datetime as dt
 from decimal import Decimal
 
 from actionplans import measures
-from actionplans.models import ActionPlan, Indicator, Verification
+from actionplans.indicator_results import meets_target, verdicts_in_force
+from actionplans.models import ActionPlan, Indicator
 
 Start = tuple[Decimal, dt.date | None]
 
@@ -20,8 +21,7 @@ def next_start(indicator: Indicator) -> Start:
     if counts_per_year(indicator):
         return Decimal(0), indicator.plan.year.end
     # Read the column itself: SQLite returns the decimal of a subquery with up to 15 digits, which no field accepts.
-    verdicts = Verification.objects.filter(reading__in=indicator.readings.verified().values("pk"))
-    newest = verdicts.order_by("-reading__as_of", "-reading_id", "-pk").values_list("value", "reading__as_of").first()
+    newest = verdicts_in_force(indicator).values_list("value", "reading__as_of").first()
     return newest or (indicator.baseline_value, indicator.baseline_on)
 
 
@@ -47,6 +47,4 @@ def restart(copies: list[Indicator], indicator: Indicator) -> None:
 
 def is_reached(indicator: Indicator) -> bool:
     """Whether the target is met before the plan has begun."""
-    if indicator.direction == Indicator.Direction.DOWN:
-        return bool(indicator.baseline_value <= indicator.target)
-    return bool(indicator.baseline_value >= indicator.target)
+    return meets_target(indicator.baseline_value, indicator.target, indicator.direction)

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from decimal import Decimal
+from typing import Any
 
 from django.db.models import Sum
 
@@ -12,24 +13,9 @@ from actionplans import arithmetic
 from actionplans.facts_kept import KEPT
 from actionplans.facts_read import put_together, read_baselines, read_entries
 from actionplans.indicator_links import unconfirmed_unit_changes
-from actionplans.models import ActionPlan, BaselineTarget, Indicator, Payment, Verification
+from actionplans.indicator_results import Result, with_verified
+from actionplans.models import ActionPlan, BaselineTarget, Indicator, Payment
 from persian.jalali import today
-
-
-@dataclass(frozen=True)
-class Result:
-    """An indicator's last verified value in its year, and the target in force."""
-
-    indicator: Indicator
-    value: Decimal | None
-    target: Decimal
-
-    @property
-    def is_met(self) -> bool:
-        if self.value is None:
-            return False
-        is_lower_better = self.indicator.direction == Indicator.Direction.DOWN
-        return self.value <= self.target if is_lower_better else self.value >= self.target
 
 
 @dataclass
@@ -73,15 +59,15 @@ def lineage(start: int, links: Iterable[tuple[int, int | None]]) -> set[int]:
 
 
 def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
-    """The approved ones as of ``until``, the same for every reader. At most nine queries."""
+    """The approved ones as of ``until``, the same for every reader. At most eight queries."""
     copies = ActionPlan.objects.exclude(copied_from=None).order_by("-year__year", "-number")
     ids = lineage(plan.pk, copies.values_list("pk", "copied_from"))
     others = ActionPlan.objects.approved().filter(pk__in=ids - {plan.pk}).select_related("year")
     years = with_figures(list(others if until >= today() else others.filter(year__start__lte=until)), until)
     if not years:
         return OtherYears()
-    indicators = Indicator.objects.filter(plan__in=ids).order_by("-number").in_bulk()
-    add_results(years, indicators.values(), until)
+    indicators = with_verified(Indicator.objects.filter(plan__in=ids), until).order_by("-number").in_bulk()
+    add_results(years, indicators.values())
     payments = Payment.objects.filter(funding__plan__in=list(years), reversal=None, paid_on__lte=until)
     for pk, paid in payments.order_by().values_list("funding__plan").annotate(Sum("amount")):
         years[pk].paid = int(paid)
@@ -102,21 +88,13 @@ def with_figures(plans: list[ActionPlan], until: dt.date) -> dict[int, PlanYear]
     return years
 
 
-def add_results(years: dict[int, PlanYear], indicators: Iterable[Indicator], until: dt.date) -> None:
+def add_results(years: dict[int, PlanYear], indicators: Iterable[Any]) -> None:
     targets: defaultdict[int, dict[int, Decimal]] = defaultdict(dict)
     approved = BaselineTarget.objects.filter(baseline__plan__in=list(years)).order_by()
     for pk, version, target in approved.values_list("indicator", "baseline__version", "target"):
         targets[pk][version] = target
-    values = verified_values(list(years), until)
     for indicator in indicators:
         year = years.get(indicator.plan_id)
         if year and year.figures and (version := year.figures.baseline.version) in targets[indicator.pk]:
-            year.results.append(Result(indicator, values.get(indicator.pk), targets[indicator.pk][version]))
-
-
-def verified_values(plans: list[int], until: dt.date) -> dict[int, Decimal]:
-    """By indicator, the figure of its newest verified reading. A verdict that returns one has no value."""
-    verdicts = Verification.objects.filter(reading__indicator__plan__in=plans, reading__as_of__lte=until)
-    rows = verdicts.order_by("reading__as_of", "reading_id", "pk").values_list("reading", "reading__indicator", "value")
-    newest = {reading: (indicator, value) for reading, indicator, value in rows}
-    return {indicator: value for indicator, value in newest.values() if value is not None}
+            target = targets[indicator.pk][version]
+            year.results.append(Result(indicator, indicator.verified, target, as_of=indicator.verified_as_of))

@@ -5,10 +5,11 @@ They are subqueries of the question that reads the years; what rests on every en
 
 from functools import cache
 
-from django.db.models import JSONField, OuterRef, Subquery, Value
+from django.db.models import Case, JSONField, OuterRef, Subquery, Value, When
 from django.db.models.functions import JSONObject
 
-from actionplans.models import Indicator, IndicatorReading
+from actionplans.indicator_results import verified_value
+from actionplans.models import Indicator, IndicatorReading, Verification
 from compat.aliases import moved_names
 from core.db.pagination import how_many
 from council.models import ProgramYear
@@ -64,9 +65,12 @@ def counted_indicators():
     """The indicators of approved plans that the portal counts: names, newest reading and its verdict."""
     newest = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of", "-pk")
     rows = measured_indicators().annotate(
-        reading=Subquery(newest.values("value")[:1]),
         read_on=Subquery(newest.values("as_of")[:1]),
         verdict=Subquery(newest.values("verdict")[:1]),
+        reading=Case(
+            When(verdict=Verification.Verdict.VERIFIED, then=verified_value(OuterRef("pk"))),
+            default=Subquery(newest.values("value")[:1]),
+        ),
     )
     fields = {
         "pk": "pk",

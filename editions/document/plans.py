@@ -1,6 +1,7 @@
 """The plans of a year in the document: figures, what they are made of, and the decisions they rest on."""
 
 from actionplans.arithmetic import Status
+from actionplans.indicator_results import with_verified
 from actionplans.models import ActionPlan, Baseline, BaselineTarget, Indicator
 from editions.document.values import amount, day, difference, share, texts
 
@@ -35,7 +36,8 @@ def plan_rows(progress, records, targets):
     plans = ActionPlan.objects.filter(pk__in=keys).select_related("approved_by", "stopped_by")
     more = {plan.pk: plan for plan in plans.prefetch_related("sections", "partners")}
     versions = baselines(keys)
-    indicators = grouped(Indicator.objects.filter(pk__in=targets).order_by("number"))
+    approved = Indicator.objects.filter(pk__in=targets).order_by("number")
+    indicators = grouped(with_verified(approved, progress.day, "verified_reading"))
     progress.rewind([*more.values(), *(row for rows in indicators.values() for row in rows)])
     return [
         plan_row(row, more[row.plan.pk], versions.get(row.plan.pk, []), records)
@@ -67,7 +69,7 @@ def indicator_rows(row, indicators, targets, records):
             "start_on": day(indicator.baseline_on),
             "target": amount(targets[indicator.pk][0]),
             "is_retired": targets[indicator.pk][1],
-            **records.reading_of(indicator.pk),
+            **records.reading_of(indicator),
         }
         for indicator in indicators
     ]

@@ -55,16 +55,14 @@ class Records:
         return self.entry_keys[entry.id] if entry else None
 
     def reading_of(self, indicator):
-        """The newest reading of an indicator that was not returned, and the newest one that is verified."""
-        found = {"reported": None, "reported_reading": None, "verified": None, "verified_reading": None}
+        """The newest reading that was not returned, and the verified value of a row of ``with_verified``."""
+        found = {"reported": None, "reported_reading": None}
         for row in sorted(self.readings, key=lambda row: (row.as_of, row.pk)):
             newest = self.verdicts.get(("reading", row.pk), [None])[-1]
-            if row.indicator_id != indicator or (newest and newest.verdict == Verdict.RETURNED):
-                continue
-            found |= {"reported": amount(row.value), "reported_reading": self.reading_keys[row.pk]}
-            if newest:
-                found |= {"verified": amount(newest.value), "verified_reading": self.reading_keys[row.pk]}
-        return found
+            if row.indicator_id == indicator.pk and not (newest and newest.verdict == Verdict.RETURNED):
+                found = {"reported": amount(row.value), "reported_reading": self.reading_keys[row.pk]}
+        key = self.reading_keys.get(indicator.verified_reading)
+        return found | {"verified": amount(indicator.verified), "verified_reading": key}
 
     def unverified(self):
         """Reports on which the supervisor said nothing yet: pairs of key and row, entries first."""

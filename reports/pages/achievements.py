@@ -2,12 +2,14 @@
 
 from collections.abc import Sequence
 from decimal import Decimal
+from itertools import groupby
 from typing import Any
 
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext, pgettext
 
+from actionplans.indicator_results import headline_result
 from actionplans.models import Indicator
 from core.charts.bars import meter, segments
 from reports.pages.addresses import Addresses, decision_url
@@ -17,7 +19,6 @@ from reports.pages.words import Words, sentence
 from reports.year_results import YearResult
 
 MOST_PLANS = 9
-LEVELS: list[str] = [Indicator.Level.IMPACT, Indicator.Level.OUTCOME, Indicator.Level.OUTPUT]
 TARGET_POSITION = Decimal("0.8")  # of a bar's width
 Block = dict[str, Any]
 
@@ -43,12 +44,8 @@ def achievements(results: Sequence[YearResult], addresses: Addresses, words: Wor
 
 
 def one_per_plan(results: Sequence[YearResult]) -> list[YearResult]:
-    """Each plan's first indicator of its highest level, whatever the result."""
-    chosen: dict[int, YearResult] = {}
-    for row in sorted(results, key=lambda row: (LEVELS.index(row.indicator.level), row.indicator.number)):
-        if not row.is_retired:
-            chosen.setdefault(row.plan.pk, row)
-    return list(chosen.values())
+    plans = groupby(results, key=lambda row: row.plan.pk)
+    return [headline for _plan, rows in plans if (headline := headline_result(rows))]
 
 
 def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
@@ -58,10 +55,15 @@ def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
         return None
     met, missed = sum(row.is_met for row in counted), sum(row.is_missed for row in counted)
     unknown = len(counted) - met - missed
-    notes = [(_("%(count)s missed"), missed), (_("%(count)s with no data"), unknown)]
+    unfinished = sum(bool(row.not_reached_by) for row in counted)
+    notes = [
+        (_("%(count)s missed"), missed),
+        (_("%(count)s not reached at the last reading"), unfinished),
+        (_("%(count)s with no data"), unknown - unfinished),
+    ]
     count_met = _("%(share)s of %(weight)s") % {"share": words.figure(met), "weight": words.figure(len(counted))}
     return {
-        "figure": count_met if met or missed else "—",
+        "figure": count_met if met or missed or unfinished else "—",
         "title": npgettext("key figure", "target met", "targets met", len(counted)),
         "bar": segments([("fill", met), ("missed", missed), ("track", unknown)]),
         "notes": [text % {"count": words.figure(count)} for text, count in notes if count],
@@ -131,6 +133,8 @@ def verdict(result: YearResult, words: Words) -> tuple[str, str]:
         return "unverified", _("Not verified")
     if result.is_met:
         return "done", pgettext("target", "Met")
+    if result.not_reached_by:
+        return "unverified", sentence(result.not_reached_by)
     text = _("%(gap)s over") if is_lower_better(result) else _("%(gap)s short")
     return "behind", text % {"gap": short(abs(result.value - result.target), words)}
 
