@@ -7,17 +7,16 @@ was taken out of the portal since.
 from actionplans.models import ActionPlan, Funding, Indicator, Verification
 from core import governance
 from editions.models import EditionNote
+from editions.released import words as released
 from market.models import Finding
 from members.models import Firm
 from members.verdict import Question
 from persian.wording import gettext_lazy as _
-from reports.pages.status import FINAL_WORDS
-from reports.pages.words import STATUS_WORDS
 from trainings.models import Course
 
 LABELS = {
-    "status": {status.value: word for status, word in STATUS_WORDS.items()},
-    "final status": {status.value: word for status, word in FINAL_WORDS.items()},
+    "status": released.STATUS_WORDS,
+    "final status": released.FINAL_WORDS,
     "pillar": dict(ActionPlan.Pillar.choices),
     "money": dict(Funding.Kind.choices),
     "course": dict(Course.Kind.choices),

@@ -6,12 +6,11 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
-from actionplans.facts import DisplayStatus, Point, Unrated
-from actionplans.status_text import date_range, status_note
+from actionplans.facts import Point
 from editions.labels import label
+from editions.released.chart import Totals
+from editions.released.words import DISPLAY_ORDER, date_range, status_note
 from persian.numbers import points_between
-from reports.pages.progress_chart import Totals
-from reports.pages.year import DISPLAY_ORDER
 
 Row = dict[str, Any]
 
@@ -20,7 +19,7 @@ def display_status(plan: Row) -> str:
     return str(plan.get("display_status", plan["status"]))
 
 
-def status_counts(*documents: Row) -> dict[DisplayStatus, int]:
+def status_counts(*documents: Row) -> dict[str, int]:
     """How many plans show each status. One that this release does not know is left out."""
     found: Counter[str] = Counter()
     for document in documents:
@@ -49,7 +48,7 @@ def note(plan: Row) -> str:
     return status_note(
         last_known=label("status", plan["status"]),
         verified_up_to=_date(plan.get("verified_up_to")),
-        update_overdue=display_status(plan) == Unrated.UPDATE_OVERDUE,
+        update_overdue=display_status(plan) == "update_overdue",
         left_out=plan.get("activities_left_out", 0),
     )
 

@@ -23,6 +23,7 @@ from editions.outputs.report.parts import chapter, heading, nothing, table, word
 from editions.outputs.report.results import Block, verdict_table
 from editions.outputs.report.summary import indicator_result, indicators_in_force, targets_met
 from editions.progress import display_status, status_counts
+from editions.released import words as released
 from editions.result_lines import Document, index_source
 from persian.numbers import rial_in_words
 from reports.pages.money import in_unit, unit_for
@@ -73,7 +74,10 @@ class Content:
         final = all(document["progress"].get("is_final", True) for document in self.documents if document["plans"])
         if counted := status_counts(*self.documents).items():
             text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
-            text %= {"count": self.words.count(len(plans)), "list": self.words.plans_by_status(counted, final=final)}
+            text %= {
+                "count": self.words.count(len(plans)),
+                "list": released.plans_by_status(self.words, counted, final=final),
+            }
             finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader))
             yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
         if self.funded:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import date as Day  # noqa: N812  (a type beside the function of that name)
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from core.charts.bars import meter
 from editions.labels import covers_whole_year, label, no_reason, status_label
@@ -11,9 +12,10 @@ from editions.progress import comparable, display_status, gap, note, series, sta
 from editions.public.facts import facts
 from editions.public.records import Reports
 from editions.public.values import anchor, date, decision, exact, name, percent
+from editions.released import words as released
+from editions.released.chart import ProgressChart
 from editions.told import comparable_shares, late_plans
-from reports.pages.progress_chart import ProgressChart
-from reports.pages.year import plans_title
+from reports.pages.words import sentence
 
 KINDS = ("planned", "reported", "verified")
 GOOD = {"done", "on_track"}
@@ -74,7 +76,7 @@ def verdict(progress, words):
         return _("Not verified")
     if progress.get("update_overdue"):
         return _("Update overdue")
-    return words.gap(exact(progress["verified"]), exact(progress["planned"]))
+    return released.gap(words, exact(progress["verified"]), exact(progress["planned"]))
 
 
 def bar(figures, *, thick=False):
@@ -153,3 +155,9 @@ def behind(document, words):
         }
         for plan, said in late_plans(document)
     ]
+
+
+def plans_title(amount, words):
+    return sentence(
+        ngettext("%(count)s action plan", "%(count)s action plans", amount) % {"count": words.count(amount)}
+    )

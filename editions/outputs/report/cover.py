@@ -2,7 +2,6 @@
 
 from decimal import Decimal
 
-from actionplans.facts import Status, Unrated
 from core.governance import gettext as _
 from editions.labels import covers_whole_year, is_before_schema_5, says_one_course
 from editions.outputs.checking import check_address, check_lines
@@ -10,12 +9,11 @@ from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
 from editions.outputs.report.parts import heading, table, words
 from editions.progress import expected, planned_by, status_counts, verified_up_to
+from editions.released import words as released
 from editions.told import comparable_shares, not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
 from persian.wording import ngettext, pgettext
-from reports.pages import status as live_status
-from reports.pages.year import verified_sentence
 from trainings.certifying.pdf import qr_code
 
 PLANS_ON_A_PAGE = 22
@@ -59,14 +57,14 @@ def summary(reader):
     if progress["planned"] is None or not plans:
         return _("There is no total for the year because its plans were not approved as a whole.")
     day = reader.day(verified_up_to(document))
-    text = verified_sentence(shown, progress["verified"], day, expected(progress), planned_by(document) or day)
+    text = released.verified_sentence(shown, progress["verified"], day, expected(progress), planned_by(document) or day)
     if year_shares(document)["verified"] is None:
         text = _("Nothing had been verified by %(day)s.") % {"day": reader.day(document["edition"]["as_of"])}
     counted = status_counts(document).items()
     if not counted:
         return text
     more = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
-    listed = shown.plans_by_status(counted, final=covers_whole_year(document))
+    listed = released.plans_by_status(shown, counted, final=covers_whole_year(document))
     return f"{text} " + more % {"count": shown.count(len(plans)), "list": listed}
 
 
@@ -86,7 +84,7 @@ def work_tiles(reader):
         text = _("planned %(planned)s, reported %(reported)s") % rest
         title = _("Verified percent") if is_before_schema_5(document) else _("Verified progress")
         yield [title, tile_percent(progress["verified"], reader), text]
-    good = sum(status_counts(document).get(status, 0) for status in (Status.DONE, Status.ON_TRACK))
+    good = sum(status_counts(document).get(status, 0) for status in ("done", "on_track"))
     of = _("of %(count)s plans") % {"count": shown.figure(len(document["plans"]))}
     title = _("Plans completed or almost complete") if covers_whole_year(document) else _("Plans completed or on track")
     yield [title, *told(document["plans"], shown.figure(good), of)]
@@ -178,10 +176,10 @@ def method(reader):
     if interval and covers_whole_year(reader.document):
         yield words(_("The year is closed, so each plan is compared with 100 percent."))
     elif interval:
-        yield from map(words, live_status.comparison_rule(interval))
+        yield from map(words, released.comparison_rule(interval))
     yield words(_("A plan’s status is the first of these that applies, using unrounded figures:"))
-    for status, text in rules_of(reader.document):
-        yield {"kind": "rule", "name": ["s", status.value, reader.status(status.value)], "text": text}
+    for status, text in released.legend(reader.document):
+        yield {"kind": "rule", "name": ["s", status, reader.status(status)], "text": text}
     yield words(
         _(
             "Figures are exact in the data file and rounded only for display. “—” means nothing was recorded and "
@@ -233,33 +231,6 @@ def method_words():
                 "Reported and verified figures are never mixed, and no one verifies their own report."
             ),
         ),
-    ]
-
-
-def rules_of(document):
-    if "is_final" not in document["progress"]:
-        return status_rules()
-    if not covers_whole_year(document):
-        return live_status.status_rules()
-    unverified = Unrated.UNVERIFIED, dict(live_status.status_rules())[Unrated.UNVERIFIED]
-    return [unverified if rule[0] == Status.NOT_STARTED else rule for rule in status_rules()]
-
-
-def status_rules():
-    """For figures that are compared on the report's own date."""
-    return [
-        (
-            Status.STOPPED,
-            _(
-                "the council decided to stop the plan; it keeps its weight and planned curve, and its reported and "
-                "verified figures stay as they were on that date"
-            ),
-        ),
-        (Status.DONE, _("100 percent has been verified")),
-        (Status.NOT_STARTED, _("nothing is planned up to this date and nothing has been verified")),
-        (Status.ON_TRACK, _("verified is at least 95 percent of planned, or nothing is planned yet")),
-        (Status.AT_RISK, _("verified is at least 80 percent of planned")),
-        (Status.BEHIND, _("verified is less than 80 percent of planned")),
     ]
 
 
