@@ -22,7 +22,7 @@ class StoredFileQuerySet(models.QuerySet):
         allowed = Q(pk__in=[])
         for queryset in access.visible_ids(user):
             allowed |= Q(pk__in=queryset)
-        return self.filter(allowed)
+        return self.filter(allowed, access.not_withheld_from(user, "pk"))
 
 
 class StoredFile(models.Model):
@@ -179,6 +179,36 @@ class ValueCorrection(models.Model):
     def __str__(self):
         kind, what = kind_in_words(self.model), column_in_words(self.model, self.field)
         return f"{kind} {key_in_words(self.object_key)}: {what}"
+
+
+class Withholding(models.Model):
+    """A file, or the text of the row ``model`` and ``row_id``, that the public no longer sees.
+
+    Restoring deletes this row; the audit log keeps both steps. ``role`` is the name of a group.
+    """
+
+    file = models.OneToOneField(StoredFile, models.CASCADE, null=True, blank=True, related_name="withholding")
+    model = models.CharField(_("record type"), blank=True)
+    row_id = models.BigIntegerField(null=True, blank=True)
+    role = models.CharField(_("role"))
+    reason = NormalisedTextField(_("reason"))
+    at = models.DateTimeField(_("at"), default=timezone.now)
+
+    class Meta:
+        verbose_name = _("withheld item")
+        verbose_name_plural = _("withheld items")
+        default_permissions = ()
+        constraints = [
+            once(["model", "row_id"], "withholding_once"),
+            always(
+                Q(file__isnull=True, row_id__isnull=False) | Q(file__isnull=False, row_id__isnull=True),
+                "withholding_of_file_or_text",
+            ),
+            always(~Q(reason=""), "withholding_has_reason"),
+        ]
+
+    def __str__(self):
+        return self.reason
 
 
 class AcknowledgedFinding(models.Model):

@@ -1,10 +1,11 @@
 """The plans of a year: what was promised, what was reported, what was verified."""
 
 from actionplans.models.baseline import Baseline, BaselineActivity, BaselineTarget, BaselineWords
+from actionplans.models.evidence import Evidence
 from actionplans.models.funding import Funding, Payment, PaymentReversal
 from actionplans.models.indicator import Indicator
 from actionplans.models.leading import LeadReport, institutions_of
 from actionplans.models.month import MonthLock
 from actionplans.models.plan import ActionPlan, Activity, PlanProposal
-from actionplans.models.progress import Evidence, IndicatorReading, ProgressEntry, Verification
-from actionplans.models.visit import SupervisionVisit
+from actionplans.models.progress import IndicatorReading, ProgressEntry, Verification
+from actionplans.models.visit import SupervisionVisit, VisitWithdrawal

@@ -253,11 +253,9 @@ class ActivityQuerySet(models.QuerySet):
         return Q(~Exists(recent), start__lte=since)
 
     def returned(self):
-        """Activities whose newest entry was returned: a corrected one is awaited, also once the year is closed."""
+        """Activities with a report that awaits correction, also once the year is closed."""
         entries = self.model._meta.get_field("entries").related_model.objects
-        standing = entries.not_undone().with_verdict().filter(activity=OuterRef("pk"))
-        newest = standing.order_by("-pk").values("verdict")[:1]
-        return self.correctable().alias(newest=Subquery(newest)).filter(newest="returned")
+        return self.filter(pk__in=entries.to_correct().values("activity"))
 
     def correctable(self):
         """Activities that would take the correction of a returned report: neither dropped nor of a stopped plan."""

@@ -1,4 +1,4 @@
-"""What was done: entries, their verification and the evidence behind them. Append-only."""
+"""What was done: entries, readings and their verification. Append-only."""
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -11,12 +11,12 @@ from actionplans.models.indicator import Indicator
 from actionplans.models.month import MonthLock
 from actionplans.models.plan import Activity
 from actionplans.models.visit import SupervisionVisit
+from compat.aliases import moved_names
 from core.db.constraints import always
 from core.db.validation import is_trusted
 from core.governance import gettext_lazy as _
 from council.models import ProgramYear
 from filing.append_only import AppendOnlyQuerySet
-from filing.models import StoredFile
 from persian import jalali
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
@@ -27,7 +27,7 @@ PERCENT = {"max_digits": 5, "decimal_places": 2}
 class RecordedQuerySet(AppendOnlyQuerySet):
     """Entries and readings: rows that a supervisor verifies or returns. ``verification_field`` names the row there."""
 
-    verification_field = ""
+    verification_field = subject_field = ""
 
     def with_verdict(self):
         """Add ``verdict``: that of the newest verification, None while it waits."""
@@ -47,11 +47,27 @@ class RecordedQuerySet(AppendOnlyQuerySet):
         return said.exclude(said=Verification.Verdict.RETURNED)
 
     def not_undone(self):
-        """Exclude the rows of undone imports, which ask for no correction and block no revocation."""
+        """Exclude withdrawn rows and undone imports, which ask for no correction and block no revocation."""
         return self.filter(~self.undo_exists())
 
     def undo_exists(self):
         return Exists(Verification.objects.filter(is_undo=True, **{self.verification_field: OuterRef("pk")}))
+
+    def awaiting_correction(self):
+        """Returned rows, until a newer row has their date or a later-dated one is entered after the return.
+
+        Undone rows neither wait nor answer. Adds the return's reason and time as ``why`` and ``seen_at``.
+        """
+        link, subject = self.verification_field, self.subject_field
+        returns = Verification.objects.filter(verdict=Verification.Verdict.RETURNED, is_undo=False)
+        newer = Verification.objects.filter(**{link: OuterRef(link)}, pk__gt=OuterRef("pk"))
+        newest = Verification.objects.filter(**{link: OuterRef("pk")}).order_by("-pk")
+        rows = self.filter(pk__in=returns.filter(~Exists(newer)).values(link))
+        rows = rows.annotate(why=Subquery(newest.values("reason")[:1]), seen_at=Subquery(newest.values("at")[:1]))
+        others = self.model.objects.not_undone().filter(**{subject: OuterRef(subject)})
+        same_date = others.filter(as_of=OuterRef("as_of"), pk__gt=OuterRef("pk"))
+        later_date = others.filter(as_of__gt=OuterRef("as_of"), recorded_at__gt=OuterRef("seen_at"))
+        return rows.filter(~Exists(same_date), ~Exists(later_date))
 
     def waiting(self):
         """Not yet seen by the supervisor."""
@@ -59,7 +75,11 @@ class RecordedQuerySet(AppendOnlyQuerySet):
 
 
 class ProgressEntryQuerySet(RecordedQuerySet):
-    verification_field = "entry"
+    verification_field, subject_field = "entry", "activity"
+
+    def to_correct(self):
+        """Those that await a correction and can still get one."""
+        return self.awaiting_correction().filter(activity__in=Activity.objects.correctable())
 
     def with_figure(self):
         """Add ``figure``: the percent of the newest verification, or the reported one while it waits."""
@@ -120,9 +140,9 @@ class Recorded(models.Model):
             )
 
     def corrects_returned(self):
-        """Whether the newest row before this one, about the same, was returned. One query."""
-        rows = type(self).objects.not_undone().with_verdict().filter(**self.same_subject).exclude(pk=self.pk)
-        return rows.order_by("-pk").values_list("verdict", flat=True).first() == Verification.Verdict.RETURNED
+        """Whether this row answers one that awaits correction. One query."""
+        rows = type(self).objects.awaiting_correction().filter(**self.same_subject).exclude(pk=self.pk)
+        return rows.filter(as_of__lte=self.as_of or jalali.today()).exists()
 
     def check_plan_is_open(self, year):
         """Progress belongs to an approved plan of a running year; a stopped plan has none after the day it stopped.
@@ -219,7 +239,11 @@ class ProgressEntry(Recorded):
 
 
 class IndicatorReadingQuerySet(RecordedQuerySet):
-    verification_field = "reading"
+    verification_field, subject_field = "reading", "indicator"
+
+    def to_correct(self):
+        """Those that await a correction and can still get one."""
+        return self.awaiting_correction().exclude(indicator__plan__stopped_on__lte=jalali.today())
 
     def visible_to(self, user):
         if user.has_perm("actionplans.view_indicatorreading"):
@@ -282,7 +306,8 @@ class Verification(models.Model):
     percent = models.DecimalField(_("verified percent"), **PERCENT, null=True, blank=True)
     value = models.DecimalField(_("verified value"), max_digits=18, decimal_places=2, null=True, blank=True)
     reason = NormalisedTextField(_("reason"), blank=True)
-    is_undo = models.BooleanField(default=False, db_default=False, editable=False)  # a return that undoes an import
+    is_undo = models.BooleanField(default=False, db_default=False, editable=False)  # a return by the reporting side
+    is_withdrawal = models.BooleanField(null=True, blank=True, editable=False)  # an undo of one row, not of an import
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
@@ -293,7 +318,10 @@ class Verification(models.Model):
         verbose_name_plural = _("verifications")
         ordering = ["-pk"]
         permissions = [("verify_progress", _("Can verify and return progress"))]
-        indexes = [models.Index(fields=["entry", "-id"], name="verification_newest")]
+        indexes = [
+            models.Index(fields=["entry", "-id"], name="verification_newest"),
+            models.Index(fields=["entry", "reading"], condition=Q(verdict="returned"), name="verification_returns"),
+        ]
         constraints = [
             always(
                 Q(entry__isnull=False, reading__isnull=True) | Q(entry__isnull=True, reading__isnull=False),
@@ -319,6 +347,15 @@ class Verification(models.Model):
     @property
     def subject(self):
         return self.entry or self.reading
+
+    @property
+    def undo_label(self):
+        return str(_("Entered by mistake") if self.is_withdrawal else _("Import undone"))
+
+    @property
+    def cited_visit(self):
+        """The visit, unless it was withdrawn."""
+        return None if hasattr(self.visit, "withdrawal") else self.visit
 
     def clean(self):
         """Nobody verifies their own entry; another figure than the reported one needs a reason."""
@@ -348,52 +385,4 @@ class Verification(models.Model):
             )
 
 
-class EvidenceQuerySet(models.QuerySet):
-    def visible_to(self, user):
-        """The file itself: public evidence of approved plans, or any evidence for those who may view it.
-
-        Caption and hash are shown to everyone either way.
-        """
-        if user.has_perm("actionplans.view_evidence"):
-            return self
-        return self.filter(
-            Q(entry__activity__plan__approved_by__isnull=False)
-            | Q(reading__indicator__plan__approved_by__isnull=False),
-            is_public=True,
-        )
-
-    def photos(self):
-        """Public evidence that staff show as a photo, while its report stands verified. Adds ``verified_at``."""
-        about = Q(entry=OuterRef("entry")) | Q(reading=OuterRef("reading"))
-        newest = Verification.objects.filter(about).order_by("-pk")
-        rows = self.filter(is_public=True, thumbnail__isnull=False).alias(said=Subquery(newest.values("verdict")[:1]))
-        return rows.filter(said=Verification.Verdict.VERIFIED).annotate(verified_at=Subquery(newest.values("at")[:1]))
-
-
-class Evidence(models.Model):
-    """A file that shows that something was done. Private unless released; its caption and hash are shown either way."""
-
-    entry = optional_link(ProgressEntry, _("progress report"), related_name="evidence")
-    reading = optional_link(IndicatorReading, _("indicator reading"), related_name="evidence")
-    file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
-    caption = NormalisedCharField(_("caption"), max_length=200)
-    is_public = models.BooleanField(_("public"), default=False)
-    thumbnail = optional_link(StoredFile, _("photo"), related_name="+", editable=False)  # set while shown as a photo
-    added_by = user_link(_("added by"), editable=False)
-    added_at = models.DateTimeField(_("added at"), default=timezone.now, editable=False)
-
-    objects = EvidenceQuerySet.as_manager()
-
-    class Meta:
-        verbose_name = _("evidence")
-        verbose_name_plural = _("evidence")
-        ordering = ["pk"]
-        constraints = [
-            always(
-                Q(entry__isnull=False, reading__isnull=True) | Q(entry__isnull=True, reading__isnull=False),
-                "evidence_of_one_row",
-            )
-        ]
-
-    def __str__(self):
-        return self.caption
+__getattr__ = moved_names(__name__)

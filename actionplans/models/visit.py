@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from actionplans.models.plan import ActionPlan
 from council.models import ProgramYear
+from filing.access import not_withheld_from
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian import jalali
@@ -23,12 +24,19 @@ class SupervisionVisitQuerySet(AppendOnlyQuerySet):
 
     def with_file_for(self, user):
         """Visits whose file this user may open: released ones for everybody who sees the visit."""
-        visits = self.visible_to(user)
+        visits = self.visible_to(user).filter(not_withheld_from(user))
         return visits if user.has_perm("actionplans.view_supervisionvisit") else visits.filter(is_file_public=True)
 
 
+class StandingVisits(models.Manager.from_queryset(SupervisionVisitQuerySet)):
+    """A withdrawn visit counts nowhere, and stays in ``ever``."""
+
+    def get_queryset(self):
+        return super().get_queryset().filter(withdrawal__isnull=True)
+
+
 class SupervisionVisit(models.Model):
-    """One visit of the supervisor to one plan or several of a year. Append-only: a later visit corrects an earlier."""
+    """One visit of the supervisor to one plan or several of a year. Append-only: a mistaken one is withdrawn."""
 
     year = models.ForeignKey(ProgramYear, on_delete=models.PROTECT, related_name="visits", verbose_name=_("year"))
     visited_on = models.DateField(_("visit date"))
@@ -40,7 +48,8 @@ class SupervisionVisit(models.Model):
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("recorded at"), default=timezone.now, editable=False)
 
-    objects = SupervisionVisitQuerySet.as_manager()
+    objects = StandingVisits()
+    ever = SupervisionVisitQuerySet.as_manager()
 
     class Meta:
         verbose_name = _("supervision visit")
@@ -73,7 +82,19 @@ class SupervisionVisit(models.Model):
     @property
     def key(self):
         """The natural key: year, day, and the how-manieth visit of that day."""
-        ordinal = SupervisionVisit.objects.filter(
-            year=self.year_id, visited_on=self.visited_on, pk__lte=self.pk
-        ).count()
+        ordinal = SupervisionVisit.ever.filter(year=self.year_id, visited_on=self.visited_on, pk__lte=self.pk).count()
         return f"{self.year.year}/visit@{self.visited_on.isoformat()}#{ordinal}"
+
+
+class VisitWithdrawal(models.Model):
+    """Marks a visit as entered by mistake. The audit log says who did so, when and why."""
+
+    visit = models.OneToOneField(SupervisionVisit, on_delete=models.CASCADE, related_name="withdrawal")
+
+    class Meta:
+        verbose_name = _("withdrawn visit")
+        verbose_name_plural = _("withdrawn visits")
+        default_permissions = ()
+
+    def __str__(self):
+        return str(self.visit)

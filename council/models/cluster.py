@@ -222,12 +222,12 @@ class ProgramYearQuerySet(models.QuerySet):
     def in_turn(self):
         """That year first: the newest running one, else approved or closed, else reported, else the first.
 
-        Never the clock's year: a programme that is only planned begins with its first.
+        Never the clock's year: a programme that is only planned begins with its first. A reopened year ranks as closed.
         """
         planned = models.Q(state=ProgramYear.State.PLANNING, reported_plan_count=None)
         rank = models.Case(
-            models.When(state=ProgramYear.State.RUNNING, then=0),
-            models.When(state__in=[ProgramYear.State.APPROVED, ProgramYear.State.CLOSED], then=1),
+            models.When(state=ProgramYear.State.RUNNING, reopened_at=None, then=0),
+            models.When(~models.Q(state=ProgramYear.State.PLANNING), then=1),
             models.When(reported_plan_count__isnull=False, then=2),
             default=3,
             output_field=models.SmallIntegerField(),
@@ -269,6 +269,7 @@ class ProgramYear(models.Model):
         _("status"), max_length=8, choices=State.choices, default=State.PLANNING, editable=False, db_index=True
     )
     approved_on = models.DateField(_("approved on"), null=True, blank=True, editable=False)
+    reopened_at = models.DateTimeField(_("reopened at"), null=True, blank=True, editable=False)
     verification_interval = models.PositiveSmallIntegerField(
         _("progress is verified"),
         choices=Interval.choices,
@@ -321,6 +322,15 @@ class ProgramYear(models.Model):
     @property
     def key(self):
         return str(self.year)
+
+    @property
+    def is_reopened(self) -> bool:
+        return self.state == self.State.RUNNING and self.reopened_at is not None
+
+    @property
+    def was_closed(self) -> bool:
+        """Closed, or reopened for corrections: either way it is described as a closed year."""
+        return self.state == self.State.CLOSED or self.is_reopened
 
     @property
     def is_network_year(self) -> bool:

@@ -1,0 +1,68 @@
+"""Files attached to reports and readings."""
+
+from typing import Any
+
+from django.db import models
+from django.db.models import OuterRef, Q, Subquery
+from django.utils import timezone
+
+from accounts.current_user import AnyUser
+from actionplans.models.progress import IndicatorReading, ProgressEntry, Verification
+from core.db.constraints import always
+from core.governance import gettext_lazy as _
+from filing.access import not_withheld_from
+from filing.models import StoredFile
+from persian.fields import NormalisedCharField, optional_link, user_link
+
+
+class EvidenceQuerySet(models.QuerySet):
+    def visible_to(self, user: AnyUser) -> "EvidenceQuerySet":
+        """The file itself: public evidence of approved plans, or any evidence for those who may view it.
+
+        Caption and hash are shown to everyone either way.
+        """
+        if user.has_perm("actionplans.view_evidence"):
+            return self
+        return self.filter(
+            Q(entry__activity__plan__approved_by__isnull=False)
+            | Q(reading__indicator__plan__approved_by__isnull=False),
+            not_withheld_from(user),
+            is_public=True,
+        )
+
+    def photos(self) -> models.QuerySet[Any]:
+        """Public evidence that staff show as a photo, while its report stands verified. Adds ``verified_at``."""
+        about = Q(entry=OuterRef("entry")) | Q(reading=OuterRef("reading"))
+        newest = Verification.objects.filter(about).order_by("-pk")
+        rows = self.filter(not_withheld_from(None), is_public=True, thumbnail__isnull=False)
+        rows = rows.alias(said=Subquery(newest.values("verdict")[:1]))
+        return rows.filter(said=Verification.Verdict.VERIFIED).annotate(verified_at=Subquery(newest.values("at")[:1]))
+
+
+class Evidence(models.Model):
+    """A file that shows that something was done. Private unless released; its caption and hash are shown either way."""
+
+    entry = optional_link(ProgressEntry, _("progress report"), related_name="evidence")
+    reading = optional_link(IndicatorReading, _("indicator reading"), related_name="evidence")
+    file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
+    caption = NormalisedCharField(_("caption"), max_length=200)
+    is_public = models.BooleanField(_("public"), default=False)
+    thumbnail = optional_link(StoredFile, _("photo"), related_name="+", editable=False)  # set while shown as a photo
+    added_by = user_link(_("added by"), editable=False)
+    added_at = models.DateTimeField(_("added at"), default=timezone.now, editable=False)
+
+    objects = EvidenceQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = _("evidence")
+        verbose_name_plural = _("evidence")
+        ordering = ["pk"]
+        constraints = [
+            always(
+                Q(entry__isnull=False, reading__isnull=True) | Q(entry__isnull=True, reading__isnull=False),
+                "evidence_of_one_row",
+            )
+        ]
+
+    def __str__(self) -> str:
+        return self.caption

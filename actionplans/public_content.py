@@ -1,0 +1,70 @@
+"""The files and texts of reports, verdicts and visits that can be withheld."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import Q
+
+from actionplans.models import Evidence, IndicatorReading, ProgressEntry, SupervisionVisit, Verification
+from filing.withholding import Content, register
+
+SUPERVISOR = ["actionplans.verify_progress"]
+STAFF_OR_SUPERVISOR = ["actionplans.record_progress", *SUPERVISOR]
+REPORTS: dict[Any, str] = {ProgressEntry: "entry", IndicatorReading: "reading"}
+ENTRY_TEXTS = ["narrative", "fall_reason", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
+
+
+def same_words(row: Any, fields: Sequence[str], **scope: Any) -> Iterable[Any]:
+    """Obstacles are carried from month to month, and one reason can be given for many reports."""
+    same = Q(pk__in=[])
+    for name in fields:
+        if text := getattr(row, name):
+            same |= Q(**{name: text})
+    return list(type(row).objects.filter(same, **scope).exclude(pk=row.pk).order_by("pk"))
+
+
+REPORT = register(
+    Content(
+        "report",
+        ProgressEntry,
+        STAFF_OR_SUPERVISOR,
+        texts=ENTRY_TEXTS,
+        repeats=lambda row: same_words(row, ENTRY_TEXTS, activity__plan=row.plan),
+    )
+)
+READING = register(
+    Content(
+        "reading",
+        IndicatorReading,
+        STAFF_OR_SUPERVISOR,
+        texts=["note"],
+        repeats=lambda row: same_words(row, ["note"], indicator__plan=row.plan),
+    )
+)
+VERDICT = register(
+    Content(
+        "verdict",
+        Verification,
+        SUPERVISOR,
+        texts=["reason"],
+        condition=Q(is_undo=False),
+        parents=REPORTS,
+        record=lambda row: row.subject,
+        repeats=lambda row: same_words(row, ["reason"], is_undo=row.is_undo, by=row.by_id),
+    )
+)
+UNDO = register(replace(VERDICT, name="undo", permissions=STAFF_OR_SUPERVISOR, condition=Q(is_undo=True)))
+EVIDENCE = register(
+    Content(
+        "evidence",
+        Evidence,
+        STAFF_OR_SUPERVISOR,
+        file="file",
+        condition=Q(is_public=True),
+        parents=REPORTS,
+        record=lambda row: row.entry or row.reading,
+    )
+)
+VISIT = register(Content("visit", SupervisionVisit, SUPERVISOR, texts=["findings", "findings_en"]))
+VISIT_FILE = register(Content("visit-file", SupervisionVisit, STAFF_OR_SUPERVISOR, file="file"))
