@@ -6,6 +6,7 @@ from accounts import address_changes, personal_data, waiting
 from accounts.start import on_start
 from actionplans.planning import beginnings
 from council import effects, redating, subjects
+from council.panels import member_panels
 from filing import access, data_checks, hidden_rows
 from market import firm_export, uploads
 from market.admin import buyer_applications
@@ -45,6 +46,7 @@ def register_findings() -> None:
 def register_cases() -> None:
     access.register("papers of cases", lambda user: CaseEvidence.objects.visible_to(user).values("file_id"))
     clock.register(gettext_noop("figures of cases"), publish_nightly)
+    member_panels.register(20, case_queues.running_year_panel)
     desk_panels.register(40, cases_own.firm_panel)
     waiting.register(24, case_queues.waiting_items, is_cacheable=True)
     waiting.register_own_pages(20, cases_own.own_pages)

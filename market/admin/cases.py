@@ -25,6 +25,7 @@ from filing.corrections import CORRECTED
 from filing.versions import RowVersionField
 from market.admin.office_cases import is_correctable, office_case_edit
 from market.cases import firm_views, reading
+from market.cases.counts import running_year
 from market.cases.forms import CHOOSE, CaseForm
 from market.cases.letters import decision_outcome
 from market.cases.periods import period_name, published_periods
@@ -158,6 +159,9 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
+
+    def changelist_view(self, request, extra_context=None):
+        return super().changelist_view(request, {"counts": running_year()} | (extra_context or {}))
 
     shown_buyer = column(gettext_lazy("buyer"), "shown_buyer", isolated, order=None)
 

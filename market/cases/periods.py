@@ -106,20 +106,9 @@ def awards(figures: Figures) -> Awards | None:
 
 
 def headline_period(document: Figures) -> tuple[Figures, int | None]:
-    """The figures for all years; if they have no share won, the latest whole period that has one, and its number."""
-    if awards(document) is None:
-        for place, period in reversed(list(enumerate(published_periods(document), 1))):
-            if "years" in period and awards(period):
-                return period, place
-    return document, None
-
-
-def headline_name(document: Figures) -> str:
-    """Says why later periods are passed over, since their local share may well be lower."""
-    figures, place = headline_period(document)
-    if place is None or place == len(published_periods(document)):
-        return period_name(figures)
-    return _("%(period)s; too few local wins were reported to give a later share") % {"period": period_name(figures)}
+    """The newest period, whatever its outcome, and its number if there are several."""
+    periods = published_periods(document)
+    return periods[-1], len(periods) if len(periods) > 1 else None
 
 
 def period_name(figures: Figures) -> str:

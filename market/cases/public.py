@@ -11,6 +11,7 @@ from django.views.decorators.http import require_safe
 from core.cache.caching import public_page
 from council.models import AgendaItem, Institution, Meeting, Statement
 from council.models.cluster import in_language
+from market.cases.counts import finished_years
 from market.cases.periods import awards, cell_share, is_complete, period_name, published_periods
 from market.cases.sums import CATEGORIES, QUARTERS, REASONS, SUPPLY, WINNERS
 from market.models import CaseFigures, ProcurementCase
@@ -56,13 +57,14 @@ SEASONS = {
 @require_safe
 @public_page
 def case_figures(request):
-    """The newest publication. Four queries and the frame's one, for ten cases or 100,000: it reads one stored row."""
-    figures = newest()
+    """The yearly counts and the newest publication. The number of queries does not depend on the number of cases."""
+    figures, years = newest(), finished_years()
     document = chosen_period(request, figures.document) if figures else None
     context = {
         "room": "market",
         "figures": figures,
-        "sample": bool(figures and figures.is_sample),
+        "years": years,
+        "sample": bool(figures and figures.is_sample) or any(year.is_sample for year in years),
         "headline": headline(document) if figures else None,
         "tables": tables(document) if figures else [],
         "period": period_name(document) if figures else "",

@@ -5,7 +5,10 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
+from council.models import Seat
+from market.cases.counts import running_year
 from market.models import ProcurementCase
+from persian.jalali import today
 
 State = ProcurementCase.State
 
@@ -41,3 +44,13 @@ def item(user, state, title, hint):
 
 def cases_in(state):
     return f"{reverse('admin:market_procurementcase_changelist')}?{urlencode({'state__exact': state})}"
+
+
+def running_year_panel(_subject, user):
+    """For council members and the secretariat. One query, and another if there are counts."""
+    counts = running_year()
+    if counts is None or not (
+        user.has_perm("council.view_meeting") or Seat.objects.in_force(today()).filter(user=user)
+    ):
+        return None
+    return {"template": "market/cases/running_year.html", "context": {"counts": counts, "is_sample": counts.is_sample}}

@@ -15,7 +15,7 @@ from members.models import Capability
 
 WINNERS, CATEGORIES, REASONS, QUARTERS, SUPPLY = "winners", "categories", "reasons", "quarters", "supply"
 SUPPORT = {
-    "filers": Count("filer_key", distinct=True),
+    "filers": Count("reporter", distinct=True),
     "buyers": Count("buyer_key", distinct=True),
 }
 MEASURES = {"cases": Count("pk", distinct=True), "amount": Sum("amount")} | SUPPORT
@@ -56,8 +56,14 @@ def support_of(cases):
     return Support(**cases.order_by().aggregate(**SUPPORT))
 
 
+def has_firm_reports(cases):
+    """The minimum of reporters protects firms. In a period without any, each purchase counts as a reporter."""
+    return cases.filter(filer_key__startswith="firm-").exists()
+
+
 def figures_of(cases):
     """The figures of one period; it has no tables if too few reported. The number of queries is fixed."""
+    cases = cases.annotate(reporter=F("filer_key" if has_firm_reports(cases) else "pk"))
     outside = cases.filter(winner__in=ProcurementCase.OUTSIDE)
     support = support_of(outside)
     document = {"all": None, "outside": None, "tables": {}}

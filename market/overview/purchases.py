@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from core.charts.bars import stacked_bar
 from council.models.cluster import in_language
-from market.cases.periods import Awards, awards, headline_name, headline_period, is_complete
+from market.cases.periods import Awards, awards, headline_period, is_complete, period_name
 from market.cases.sums import REASONS, SUPPLY, WINNERS
 from market.models import ProcurementCase
 from persian.numbers import number, percent, rial_in_words, with_percent_sign
@@ -36,7 +36,7 @@ def summary_of(document: Row) -> Row | None:
     won, outside, tables = awards(figures), figures["outside"], figures["tables"]
     if not won and not outside:
         return None
-    summary: Row = {"all": None, "outside": total(outside), "period": headline_name(document), "period_number": place}
+    summary: Row = {"all": None, "outside": total(outside), "period": period_name(figures), "period_number": place}
     if won:
         parts = locations(tables[WINNERS], won)
         summary |= {

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_safe
 from core import modules
 from core.cache.caching import public_page
 from core.charts.bars import stacked_bar
+from market.cases.counts import headline_counts
 from market.cases.public import newest
 from market.findings import reading
 from market.findings.views import PER_PAGE, asked_of, read_sections, section_options
@@ -34,6 +35,7 @@ def board(request: HttpRequest) -> HttpResponse:
         "has_tenders": bool(tenders) or modules.is_on("tenders"),
         "tenders": tenders,
         "figures": figures,
+        "counts": headline_counts(),
         "purchases": summary_of(figures.document) if figures else None,
     }
     return render(request, "market/board.html", context | analysis(request))

@@ -2,6 +2,7 @@
 
 from django.db.models import Q
 
+from market.cases.sums import has_firm_reports
 from market.cases.suppression import NewCase, Support
 from market.models import ProcurementCase
 from market.services.case_cells import new_cases
@@ -26,9 +27,11 @@ def may_show_amount(case: ProcurementCase) -> bool:
     batch = ProcurementCase.objects.filter(batch=case.batch)
     rows: list[NewCase] = new_cases(batch.filter(~DISCLOSED | Q(pk=case.pk)))
     own = next(row for row in rows if row.pk == case.pk)
+    by_reporter = has_firm_reports(batch)
     for cell in own.cells:
         others = [row for row in rows if row is not own and cell in row.cells]
-        if not Support(len({row.filer for row in others}), len({row.buyer for row in others})).is_enough:
+        reporters = {row.filer if by_reporter else row.pk for row in others}
+        if not Support(len(reporters), len({row.buyer for row in others})).is_enough:
             return False
     return True
 

@@ -18,7 +18,7 @@ from ops.demo.context import Demo, pick
 from persian.codes import random_code
 from persian.jalali import year_bounds
 
-REPORTING_PERCENT = 70
+OFFICE_PERCENT, REGULARS_PERCENT, REGULAR_REPORTERS = 45, 40, 4
 
 
 def award_tenders(demo: Demo, year: ProgramYear) -> None:
@@ -40,22 +40,31 @@ def award_tenders(demo: Demo, year: ProgramYear) -> None:
 
 
 def report_purchases(demo: Demo, year: ProgramYear) -> None:
-    """Most members report one purchase a year, drawn from the sample's own, on any day."""
+    """The office and a few firms report most purchases, which are drawn from the sample's own."""
     examples = [pair for pair in rows_of(demo.samples, "case") if pair[1]["state"] == ProcurementCase.State.COUNTED]
     if not examples:
         return
     first, rows = year_bounds(year.year)[0], []
     members = Firm.objects.active().filter(is_sample=True, active_since__lte=first).order_by("slug")
-    for slug in members.values_list("slug", flat=True):
-        day = first + dt.timedelta(days=pick(0, 364, "purchase day", slug, year.year))
-        if pick(1, 100, "reports", slug, year.year) > REPORTING_PERCENT or day + cases.DECIDED >= demo.today:
+    slugs = list(members.values_list("slug", flat=True))
+    for index in range(pick(22, 32, "purchases", year.year)):
+        day = first + dt.timedelta(days=pick(0, 364, "purchase day", index, year.year))
+        if day + cases.DECIDED >= demo.today:
             continue
-        place, example = examples[pick(0, len(examples) - 1, "purchase", slug, year.year)]
+        place, example = examples[pick(0, len(examples) - 1, "purchase", index, year.year)]
         copied = ("buyer", "category", "winner", "claimed", "reasons", "state", "supply", "able")
         row = {name: example[name] for name in copied if name in example}
-        row |= {"code": random_code(CODE_GROUPS), "firm": slug, "account": "firm", "decided_on": day}
+        row |= {"code": random_code(CODE_GROUPS), "decided_on": day} | reporter(slugs, index, year.year)
         rows.append((place, row | {"amount": demo.price(example["amount"], year.year)}))
     cases.write_cases(rows, demo.loading)
+
+
+def reporter(slugs: list[str], *seed: int) -> dict[str, str]:
+    draw = pick(1, 100, "reporter", *seed)
+    if draw <= OFFICE_PERCENT or not slugs:
+        return {"account": "facilitator"}
+    firms = slugs[:REGULAR_REPORTERS] if draw <= OFFICE_PERCENT + REGULARS_PERCENT else slugs
+    return {"account": "firm", "firm": firms[pick(0, len(firms) - 1, "reporting firm", *seed)]}
 
 
 def publish_purchases(demo: Demo) -> None:

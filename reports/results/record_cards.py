@@ -6,7 +6,8 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from core.charts.trends import ROOMY, Period, Series
-from market.cases.periods import awards, headline_name, headline_period
+from market.cases.counts import headline_counts
+from market.cases.periods import awards, headline_period, period_name
 from market.cases.public import newest
 from market.cases.sums import WINNERS
 from market.overview.purchases import locations
@@ -73,12 +74,20 @@ def _period(row: YearResults, note: str = "") -> Period:
 
 
 def purchases() -> dict[str, Any] | None:
+    """The newest year's counts, then the newest published amounts. Two queries."""
+    counts, amounts = headline_counts(), purchase_amounts()
+    if counts is None:
+        return amounts
+    return (amounts or {}) | {"counts": counts, "is_sample": counts.is_sample or bool(amounts and amounts["is_sample"])}
+
+
+def purchase_amounts() -> dict[str, Any] | None:
     """The shares won, or only the amount that left the province while they are withheld. One query."""
     publication = newest()
     if publication is None:
         return None
     figures, place = headline_period(publication.document)
-    card = {"period": headline_name(publication.document), "period_number": place, "is_sample": publication.is_sample}
+    card = {"period": period_name(figures), "period_number": place, "is_sample": publication.is_sample}
     if won := awards(figures):
         text = _("Local firms won %(share)s of reported purchases, by value")
         rows = [
