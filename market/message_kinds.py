@@ -6,7 +6,13 @@ from market.models import AnswerPartner, Need, NeedAnswer, NeedLetters, NeedQues
 from market.needs.people import agents_of, buyer_people
 from members.recipients import is_recipient, is_still_with_firm
 from post import kinds
-from post.models import Message
+from post.models import Message, MessageQuerySet
+
+
+def drop_unsent(messages: MessageQuerySet, *outdated: kinds.Kind) -> None:
+    """News of a step that was undone must not leave, even if the step is then taken again."""
+    unsent = messages.filter(state__in=[Message.State.WAITING, Message.State.FAILED])
+    unsent.filter(kind_name__in=[kind.name for kind in outdated]).drop(Message.DropReason.SUPERSEDED)
 
 
 def need_of(message: Message) -> Need | None:
@@ -86,6 +92,7 @@ CHANGE = kinds.register("market.change", _("Change to a request or tender"), che
 CANCELLATION = kinds.register("market.cancellation", _("Cancelled request or tender"), check=is_still_cancelled)
 DEADLINE = kinds.register("market.deadline", _("Request deadline reached"), check=is_outcome_owed)
 OUTCOME = kinds.register("market.outcome", _("Outcome of a request"), check=reaches_firm)
+REOPENING = kinds.register("market.reopening", _("Reopened request or tender"), check=reaches_firm)
 QUESTION = kinds.register("market.question", _("Question to a buyer"), check=is_question_waiting)
 REPLY = kinds.register("market.reply", _("Buyer’s reply to a question"), check=is_open_to_member)
 PARTNER_REQUEST = kinds.register("market.partner_request", _("Joint bid"), check=is_partner_still_asked)

@@ -8,8 +8,8 @@ from market.findings import views as findings
 from market.needs.buyer_account import buyer_account
 from market.needs.firm import joint
 from market.needs.firm import views as firm
+from market.needs.mine import reopening, writing
 from market.needs.mine import views as mine
-from market.needs.mine import writing
 from market.needs.public import views as needs
 from market.overview import views as overview
 from market.purchases import views as purchases
@@ -40,6 +40,9 @@ urlpatterns = [
     path("needs/mine/<int:number>/edit/", mine.need_edit, name="need_edit"),
     path("needs/mine/<int:number>/case/", mine.need_case, name="need_case"),
     path("needs/mine/<int:number>/correct/", purchases.purchase_correct, name="purchase_correct"),
+    path("needs/mine/<int:number>/reopen/", reopening.need_reopen, name="need_reopen"),
+    path("needs/mine/<int:number>/restore/", reopening.need_restore, name="need_restore"),
+    path("needs/mine/<int:number>/deadline/", reopening.need_deadline, name="need_deadline"),
     path("needs/mine/<int:number>/won/", purchases.purchase_won, name="purchase_won"),
     path("needs/mine/<int:number>/answers/<int:pk>/write/", writing.need_write, name="need_write"),
     path("needs/mine/<int:number>/<slug:act>/", mine.need_act, name="need_act"),

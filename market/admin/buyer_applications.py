@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.db.models import F
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -21,6 +22,7 @@ from market.services import buyer_applications as services
 
 PAGE = "admin:market_buyer_applications"
 SHOWN = 50
+PENDING_FIRST = (F("declined_at").desc(nulls_first=True), "applied_at", "pk")
 
 
 class DecisionForm(forms.Form):
@@ -37,7 +39,7 @@ def buyer_applications(request: Any) -> HttpResponse:
     context = framed(Need)(
         request,
         title=_("Buyer applications"),
-        applications=BuyerApplication.objects.visible_to(request.user)[:SHOWN],
+        applications=BuyerApplication.objects.visible_to(request.user).order_by(*PENDING_FIRST)[:SHOWN],
         institutions=Institution.objects.all(),
     )
     return render(request, "admin/market/buyer_applications.html", context)
@@ -50,7 +52,7 @@ def decide(request: Any) -> str:
         raise ValidationError(_("This application has already been dealt with."))
     application, institution = form.cleaned_data["application"], form.cleaned_data.get("institution")
     if action == "decline":
-        services.decline_application(application=application)
+        services.decline_application(application=application, by=request.user)
         return _("The application was declined. The applicant will be notified.")
     if action == "remove":
         services.remove_application(application=application)
@@ -69,6 +71,5 @@ def waiting_items(user: User) -> list[WaitingItem]:
     if not user.has_perm(APPOINT):
         return []
     hint = _("Check with the organisation that the applicant represents it.")
-    return [
-        WaitingItem(BuyerApplication.objects.count(), _("Buyer applications"), reverse(PAGE), hint, kind=Kind.PERSON)
-    ]
+    count = BuyerApplication.objects.filter(declined_at=None).count()
+    return [WaitingItem(count, _("Buyer applications"), reverse(PAGE), hint, kind=Kind.PERSON)]

@@ -23,6 +23,7 @@ from council.models import Institution
 from filing.admin import ReadOnlyAdmin
 from filing.corrections import CORRECTED
 from filing.versions import RowVersionField
+from market.admin.case_reopening import case_reopen, is_reopenable
 from market.admin.office_cases import is_correctable, office_case_edit
 from market.cases import firm_views, reading
 from market.cases.counts import running_year
@@ -63,6 +64,9 @@ class CheckForm(ActForm):
         label=gettext_lazy("Note for reviewers (hidden from the reporter)"), max_length=2000, required=False,
         widget=forms.Textarea({"rows": 3}),
     )  # fmt: skip
+
+    def clean(self):
+        return self.cleaned_data | {"clears_buyer": self.data.get("buyer") == ""}
 
 
 class CountForm(ActForm):
@@ -129,10 +133,10 @@ ACTS = {
 
 
 def offered(user, case):
-    """The names of the acts that this person may take now; none on a case of their own."""
-    if services.is_own(case, user):
-        return []
-    return [name for name, act in ACTS.items() if case.state in act.on and user.has_perm(act.permission)]
+    """The names of the acts that this person may take now, and whether others are left to a colleague."""
+    acts = [name for name, act in ACTS.items() if case.state in act.on and user.has_perm(act.permission)]
+    allowed = {one for one in {ACTS[name].permission for name in acts} if services.may_handle(case, user, one)}
+    return [name for name in acts if ACTS[name].permission in allowed], bool(acts and not allowed)
 
 
 @admin.register(ProcurementCase)
@@ -155,7 +159,10 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
     list_filter = [("state", ChoiceTabs), "winner", "reasons", jalali_year_filter("decided_on")]
     list_select_related = ["category", "buyer", "firm", "institution"]
     search_fields = ["code", "need_number", "buyer_name"]
-    own_pages = [path("<int:pk>/correct/", office_case_edit, name="market_case_correct")]
+    own_pages = [
+        path("<int:pk>/correct/", office_case_edit, name="market_case_correct"),
+        path("<int:pk>/reopen/", case_reopen, name="market_case_reopen"),
+    ]
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
@@ -211,7 +218,7 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
 
     def desk(self, request, case, forms):
         """Everything on one screen, in a fixed number of queries."""
-        acts = offered(request.user, case)
+        acts, is_own = offered(request.user, case)
         able = reading.able_members(case.category)
         return self.frame(
             request,
@@ -220,7 +227,8 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
             forms={name: forms.get(name) or ACTS[name].form(initial=initial(case)) for name in acts},
             refused=next(iter(forms.values()), None),
             lost=next((form for name, form in forms.items() if name not in acts), None),
-            is_own=services.is_own(case, request.user),
+            is_own=is_own,
+            can_reopen=not is_own and is_reopenable(case, request.user),
             able=list(able[: reading.SUGGESTED]),
             able_count=able.count(),
             look_alikes=list(services.look_alikes(case).visible_to(request.user).select_related(*RELATED)[:10]),
@@ -237,7 +245,7 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
 
 def initial(case):
     named = {"names_buyer": case.names_buyer, "names_firm": case.names_firm}
-    return named | {"seen": case.row_version, "buyer": case.buyer_id}
+    return named | {"seen": case.row_version, "buyer": case.buyer_id, "note": case.note}
 
 
 def take(request, case, name, form):

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from council.documents.addresses import absolute
 from council.models import Cluster
-from market.message_kinds import CASE_DECISION
+from market.message_kinds import CASE_DECISION, drop_unsent
 from market.models import ProcurementCase
 from market.needs.people import agents_of, as_recipients
 from members.recipients import Topic, recipients_of
@@ -15,6 +15,7 @@ from post.services import letter
 
 State = ProcurementCase.State
 SUBJECTS = {
+    State.SUBMITTED: _("Case %(code)s will be reviewed again"),
     State.COUNTED: _("Case %(code)s is included in the statistics"),
     State.REJECTED: _("Case %(code)s was not accepted"),
 }
@@ -23,15 +24,20 @@ SUBJECTS = {
 def tell_filer(case):
     """One message for each person who acts for the filer now; of the office's own cases for who filed it.
 
-    Called in the transaction that decided; code and state make the key, so that no cause is told twice. Gives how many.
+    Called in the transaction that decided; unsent messages about an earlier decision are dropped. Gives how many.
     """
+    drop_unsent(Message.objects.about(case).exclude(key__startswith=key_prefix(case)), CASE_DECISION)
     return queue(write_to(recipient, case) for recipient in recipients(case)).reached
 
 
 def decision_outcome(case):
     """What was queued when the case was decided."""
-    queued = Message.objects.about(case).filter(kind_name=CASE_DECISION.name).count()
+    queued = Message.objects.about(case).filter(key__startswith=key_prefix(case)).count()
     return Outcome(queued, unreachable=() if queued else (str(case.firm or case.institution or case.filed_by),))
+
+
+def key_prefix(case):
+    return f"case/{case.code}/{case.state}/{case.row_version}/"
 
 
 def recipients(case):
@@ -44,7 +50,7 @@ def write_to(to, case):
     with translation.override(case.firm.language if case.firm_id else to.language):
         url = absolute(*place_of(case))
         context = {"person": to.name, "case": case, "url": url, "cluster": Cluster.objects.first()}
-        subject, key = SUBJECTS[case.state] % {"code": case.code}, f"case/{case.code}/{case.state}/{to.key}"
+        subject, key = SUBJECTS[case.state] % {"code": case.code}, f"{key_prefix(case)}{to.key}"
         options = {"subject": subject, "key": key, "about": case, "owner": to.user}
         return letter(to.address, "market/email/case", context, kind=CASE_DECISION, **options)
 

@@ -1,4 +1,4 @@
-"""Applications for a buyer account that staff have not decided yet."""
+"""Applications for a buyer account that staff have not approved."""
 
 from django.db import models
 from django.utils import timezone
@@ -17,7 +17,7 @@ class BuyerApplicationQuerySet(models.QuerySet["BuyerApplication"]):
 
 
 class BuyerApplication(models.Model):
-    """Deleted when it is decided. Nothing in it is verified, not even the contact."""
+    """Deleted when it is approved or removed. Nothing in it is verified, not even the contact."""
 
     organisation = NormalisedCharField(_("organisation"), max_length=200)
     name = NormalisedCharField(_("full name"), max_length=120)
@@ -26,6 +26,7 @@ class BuyerApplication(models.Model):
     text = NormalisedTextField(_("text"), max_length=2000, blank=True)
     language = models.CharField(_("language"), max_length=2, default="fa")
     applied_at = models.DateTimeField(_("time"), default=timezone.now, editable=False)
+    declined_at = models.DateTimeField(_("declined at"), null=True, editable=False)
 
     objects = BuyerApplicationQuerySet.as_manager()
 
@@ -38,3 +39,8 @@ class BuyerApplication(models.Model):
 
     def __str__(self) -> str:
         return str(self.organisation)
+
+    @property
+    def key(self) -> str:
+        """The audit log outlives the application, so it names nobody."""
+        return str(self.pk)

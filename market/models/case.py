@@ -118,9 +118,9 @@ class ProcurementCase(models.Model):
 
     TRANSITIONS = {
         State.SUBMITTED: {State.CHECKED},
-        State.CHECKED: {State.COUNTED, State.REJECTED},
-        State.COUNTED: set(),
-        State.REJECTED: set(),
+        State.CHECKED: {State.COUNTED, State.REJECTED, State.SUBMITTED},
+        State.COUNTED: {State.SUBMITTED},
+        State.REJECTED: {State.SUBMITTED},
     }
     WAITING = (State.SUBMITTED, State.CHECKED)
 

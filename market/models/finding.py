@@ -100,7 +100,7 @@ class Finding(models.Model):
         State.ACCEPTED: {State.ADDRESSED, State.REJECTED},
         State.ADDRESSED: {State.ACCEPTED, State.CLOSED},
         State.CLOSED: {State.ADDRESSED, State.ACCEPTED},
-        State.REJECTED: set(),
+        State.REJECTED: {State.IDENTIFIED},
     }
     PUBLIC = (State.ACCEPTED, State.ADDRESSED, State.CLOSED)
 

@@ -97,7 +97,7 @@ class Need(models.Model):
         State.CLOSED: {State.DECIDED},
         State.DECIDED: set(),
         State.WITHDRAWN: set(),
-    }
+    }  # the ways back are in market.services.need_reopening
 
     number = models.PositiveIntegerField(_("number"), unique=True, editable=False)
     institution = required_link(Institution, _("buyer"), related_name="needs")

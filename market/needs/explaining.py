@@ -35,7 +35,7 @@ class ReplyForm(forms.Form):
 
     text = NormalisedCharField(
         label=gettext_lazy("your answer"),
-        help_text=gettext_lazy("All firms can read it. It cannot be changed once published."),
+        help_text=gettext_lazy("All firms can read it. Once published, it can be corrected only by an addendum."),
         max_length=2000,
         widget=forms.Textarea({"rows": 3}),
     )

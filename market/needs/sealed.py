@@ -15,7 +15,7 @@ AUDITED_MODELS = [*BID_MODELS, NeedQuestion._meta.label_lower]  # all that audit
 
 
 def sealed_bids() -> QuerySet[NeedAnswer]:
-    """A withdrawn bid, and every bid on a withdrawn request, stays sealed for good."""
+    """A withdrawn bid, and every bid on a withdrawn request, stays sealed."""
     unsealed = Need.objects.unsealed(timezone.now()).values("pk")
     return NeedAnswer.objects.filter(Q(state=NeedAnswer.State.WITHDRAWN) | ~Q(need__in=unsealed))
 

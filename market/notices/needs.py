@@ -16,6 +16,7 @@ from members.models import Firm
 from members.recipients import Topic, audience_of
 from persian.numbers import number
 from post.audience import announce, audience
+from post.models import Message
 from post.outcome import queue
 from post.services import send_missing, written
 
@@ -49,7 +50,7 @@ def announcement(composer, firm, to, key, *, asks):
     )
 
 
-def tell_everybody(composer, version, prefix, write, *, is_cancelled=False):
+def tell_everybody(composer, version, prefix, write, *, is_cancelled=False, with_former=False):
     """One message to each person of a firm that is involved, and to each who got the announcement.
 
     ``write(firm, recipient, key)`` makes it. An announcement that has not left yet is replaced, or dropped. The outcome
@@ -59,7 +60,7 @@ def tell_everybody(composer, version, prefix, write, *, is_cancelled=False):
     told = audience(need, [kinds.ANNOUNCEMENT], per="firm")
     firms = Firm.objects.active().in_bulk({person.facts["firm"] for person in told})
     entitled = audience_of(firms.values(), Topic.MEMBERSHIP)
-    involved = audience_for(need, involved_firms(need), members_only=not is_cancelled)
+    involved = audience_for(need, involved_firms(need), members_only=not (is_cancelled or with_former))
     direct = {}
 
     def make(person, key):
@@ -110,7 +111,34 @@ def tell_cancelled(need, answers=()):
         context = {"kind": "withdrawn", "has_bid": firm.pk in bidders}
         return composer.write(kinds.CANCELLATION, "need", subject, to, key=key, firm=firm, context=context)
 
-    return tell_everybody(composer, "cancelled", f"need-withdrawn/{need.pk}", write, is_cancelled=True)
+    kinds.drop_unsent(Message.objects.about(need), kinds.REOPENING)
+    prefix = f"need-withdrawn/{need.pk}/{need.row_version}"
+    return tell_everybody(composer, prefix, prefix, write, is_cancelled=True)
+
+
+def tell_restored(need):
+    """The cancellation was a mistake."""
+    composer, subject = Composer(need), _("Not cancelled after all: %(need)s")
+
+    def write(firm, to, key):
+        return composer.write(kinds.REOPENING, "reopened", subject, to, key=key, firm=firm)
+
+    kinds.drop_unsent(Message.objects.about(need), kinds.CANCELLATION)
+    prefix = f"need-restored/{need.pk}/{need.row_version}"
+    return tell_everybody(composer, prefix, prefix, write, is_cancelled=not need.is_open, with_former=True)
+
+
+def tell_reopened(need, answers, why):
+    """The outcome was undone. To the same firms as ``tell_outcome``."""
+    composer, subject = Composer(need), _("Outcome withdrawn: %(need)s")
+    people = audience_for(need, {firm for _answer, firm in firms_behind(answers)}, members_only=False)
+    kinds.drop_unsent(Message.objects.about(need), kinds.OUTCOME, kinds.REOPENING)
+    made = [
+        composer.write(kinds.REOPENING, "reopened", subject, to, key=key, firm=firm, context={"why": why})
+        for firm in people.reached
+        for key, to in keyed(f"need-reopened/{need.pk}/{need.row_version}/{firm.pk}", people.of(firm))
+    ]
+    return queue(made, unreachable=people.unreachable)
 
 
 def firms_behind(answers):
@@ -128,7 +156,7 @@ def tell_outcome(need, answers):
         context = {"kind": "outcome", "is_chosen": is_chosen}
         made += [
             composer.write(kinds.OUTCOME, "need", subject, to, key=key, firm=firm, context=context)
-            for key, to in keyed(f"need-outcome/{need.pk}/{answer.pk}/{firm.pk}", people.of(firm))
+            for key, to in keyed(f"need-outcome/{need.pk}/{need.row_version}/{answer.pk}/{firm.pk}", people.of(firm))
         ]
     return queue(made, unreachable=people.unreachable)
 

@@ -15,8 +15,11 @@ from council.documents.addresses import absolute
 from council.models import Cluster, Institution
 from council.office.letters import tell_office
 from council.services.agents import appoint_agent
-from market.message_kinds import BUYER_DECLINED
+from filing.services import record_change
+from market.message_kinds import BUYER_DECLINED, drop_unsent
 from market.models import BuyerApplication
+from persian import clock
+from post.models import Message
 from post.services import send_letter
 
 
@@ -27,7 +30,7 @@ def apply_as_buyer(
     """Applying again for the same organisation updates the application. The secretariat is emailed about changes."""
     details = {"name": name, "position": position, "text": text, "language": translation.get_language()}
     application, _is_new = BuyerApplication.objects.update_or_create(
-        contact=contact, organisation=organisation, defaults=details
+        contact=contact, organisation=organisation, defaults=details | {"declined_at": None}
     )
     with translation.override(settings.LANGUAGE_CODE):
         lines = [
@@ -53,6 +56,9 @@ def remove_application(*, application: BuyerApplication) -> None:
 def approve_application(*, application: BuyerApplication, institution: Institution, by: User) -> None:
     """Appoints the applicant, unless somebody has already done so under “Representatives”."""
     remove_application(application=application)
+    if application.declined_at:
+        drop_unsent(Message.objects.about(application), BUYER_DECLINED)
+        record_change(application, by=by, old="rejected", new="approved")
     user = User.objects.find(application.contact)
     if user is None:
         user = open_account(identifier=application.contact, full_name=application.name, is_proved=False)
@@ -64,9 +70,11 @@ def approve_application(*, application: BuyerApplication, institution: Instituti
 
 
 @transaction.atomic
-def decline_application(*, application: BuyerApplication) -> None:
-    """The message repeats nothing that was typed, because the address may belong to somebody else."""
-    remove_application(application=application)
+def decline_application(*, application: BuyerApplication, by: User | None = None) -> None:
+    """It can still be approved. The message repeats nothing that was typed: the address may be somebody else's."""
+    if not BuyerApplication.objects.filter(pk=application.pk, declined_at=None).update(declined_at=clock.now()):
+        raise ValidationError(_("This application has already been dealt with."))
+    record_change(application, by=by, old="", new="rejected")
     with translation.override(application.language):
         send_letter(
             application.contact,
@@ -75,6 +83,7 @@ def decline_application(*, application: BuyerApplication) -> None:
             subject=_("Your application for a buyer account was declined"),
             key=f"buyer-declined/{uuid.uuid4()}",
             kind=BUYER_DECLINED,
+            about=application,
         )
 
 

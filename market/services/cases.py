@@ -1,5 +1,6 @@
 """What happens to a case: filed, checked, counted or rejected, released. Each act is one transaction under its lock."""
 
+from django.contrib.auth.backends import ModelBackend
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
@@ -23,6 +24,7 @@ OFFICE = "office"  # the filer of what staff file themselves
 MOST_EVIDENCE = 10
 ABOVE = "category__parent__parent"  # the branch of a case, with the case
 RELEASED = "released"
+CHECK, DECIDE, RELEASE = "market.check_case", "market.decide_case", "market.release_case"
 
 
 class CaseChanged(ValidationError):  # noqa: N818  (what happened, not a fault)
@@ -127,13 +129,13 @@ def rows_of_purchase(case):
     return rows.order_by("pk").values_list("pk", flat=True)
 
 
-def hold(case, *, by, seen):
+def hold(case, *, by, seen, permission=DECIDE):
     """The locked case, as this person saw it. Raises ValidationError for one's own case, CaseChanged when late.
 
     ``seen``: the ``row_version`` that the page showed.
     """
     case = lock_case(case)
-    refuse_own(case, by)
+    refuse_own(case, by, permission)
     if case.row_version != seen:
         raise CaseChanged(
             _(
@@ -148,8 +150,10 @@ def hold(case, *, by, seen):
 
 def is_own(case, user):
     """Whether this person filed the case, or acts or acted for the firm, the institution or the buyer in it."""
-    if case.filed_by_id == user.pk:
-        return True
+    return case.filed_by_id == user.pk or is_party(case, user)
+
+
+def is_party(case, user):
     if case.firm_id and case.firm.representatives.filter(user=user).exists():
         return True
     sides = {key for key in (case.institution_id, case.buyer_id) if key}
@@ -159,9 +163,18 @@ def is_own(case, user):
     return agencies.exists() or seats.exists()
 
 
-def refuse_own(case, by):
-    """Nobody judges what they filed, or a side that they stand for. Raises ValidationError."""
-    if is_own(case, by):
+def may_handle(case, user, permission):
+    """One's own case is left to a colleague, if there is one. Whoever only recorded it comes before a party."""
+    if not is_own(case, user):
+        return True
+    is_as_close = is_party if is_party(case, user) else is_own
+    colleagues = ModelBackend().with_perm(permission, include_superusers=False).filter(is_staff=True)
+    return all(is_as_close(case, colleague) for colleague in colleagues.exclude(pk=user.pk))
+
+
+def refuse_own(case, by, permission=DECIDE):
+    """Raises ValidationError unless ``may_handle``."""
+    if not may_handle(case, by, permission):
         raise ValidationError(
             _("You reported this case or represent one of the parties, so someone else must handle it."), code="own"
         )
@@ -180,19 +193,19 @@ def move(case, state, *, by, why="", fields=()):
 
 
 @transaction.atomic
-def check_case(*, case, by, seen, supply, able_members=None, buyer=None, note=""):
+def check_case(*, case, by, seen, supply, able_members=None, buyer=None, note="", clears_buyer=False):
     """Record what staff found: whether members could have supplied, and how many.
 
     ``buyer``: the institution that the filer's words mean, if it is one. Raises ValidationError by field.
     """
-    case = hold(case, by=by, seen=seen)
+    case = hold(case, by=by, seen=seen, permission=CHECK)
     if supply == Supply.YES and not able_members:
         raise ValidationError(
             {"able_members": _("Enter how many members could have supplied it (at least one).")}, code="how_many"
         )
     case.checked_supply, case.able_members = supply, able_members if supply == Supply.YES else None
-    case.buyer, case.note = buyer or case.buyer, note
-    refuse_own(case, by)  # the buyer may have become an institution for which this person stands
+    case.buyer, case.note = None if clears_buyer else buyer or case.buyer, note
+    refuse_own(case, by, CHECK)  # the buyer may have become an institution for which this person stands
     case.checked_by, case.checked_at = by, clock.now()
     fields = ["checked_supply", "able_members", "buyer", "note", "checked_by", "checked_at"]
     found = f"{supply} {able_members}" if supply == Supply.YES else supply
@@ -246,7 +259,7 @@ def release_case(*, case, by, seen, names_buyer, names_firm, why):
     Raises ValidationError: before it counts, without a reason, or when the firm did not agree to be named.
     """
     lock_batch(case)
-    case = hold(case, by=by, seen=seen)
+    case = hold(case, by=by, seen=seen, permission=RELEASE)
     if case.state != State.COUNTED:
         raise ValidationError(
             _("Names can be released only for a case that has been checked and counted."), code="not_counted"

@@ -39,7 +39,7 @@ def accept_finding(*, finding, by, seen=None):
     if seen is not None and seen != finding.row_version and finding.state == State.IDENTIFIED:
         text = _("The finding changed after you opened this page. Review the current version before accepting it.")
         raise ValidationError(text, code="changed")
-    move(finding, State.ACCEPTED, by=by, accepted_on=today())
+    move(finding, State.ACCEPTED, by=by, accepted_on=max(finding.accepted_on or today(), finding.identified_on))
     return settle(finding, by=by)
 
 
@@ -115,13 +115,18 @@ def close_finding(*, finding, by, entry=None, reading=None, note=""):
 
 @transaction.atomic
 def reopen_finding(*, finding, by, why):
-    """Its proof does not hold, or it came back: addressed again, or accepted when no plan is left."""
+    """Its proof does not hold, or it came back: addressed again, or accepted when no plan is left.
+
+    A rejected finding returns to review. If it had been accepted, accepting it again keeps that date.
+    """
     finding = lock_finding(finding)
     why = normalise(why).strip()
     if not why:
         raise ValidationError(_("Enter a reason for reopening the finding."), code="required")
+    if finding.state == State.REJECTED:
+        return move(finding, State.IDENTIFIED, by=by, why=why, rejected_on=None, rejected_because="")
     if finding.state != State.CLOSED:
-        raise ValidationError(_("Only a closed finding can be reopened."), code="wrong_state")
+        raise ValidationError(_("Only a closed or rejected finding can be reopened."), code="wrong_state")
     no_proof = {"closed_on": None, "closing_entry": None, "closing_reading": None, "closing_note": ""}
     if has_live_plan(finding):
         return settle(move(finding, State.ADDRESSED, by=by, why=why, **no_proof), by=by)
@@ -187,7 +192,7 @@ def require_open(finding):
     if finding.state == State.CLOSED:
         raise ValidationError(_("The finding is closed. Reopen it first."), code="wrong_state")
     if finding.state == State.REJECTED:
-        raise ValidationError(_("The finding was rejected. Create a new one."), code="wrong_state")
+        raise ValidationError(_("The finding was rejected. Reopen it first."), code="wrong_state")
 
 
 def require_addressed(finding):

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from filing.corrections import CORRECTED
 from filing.services import record_change
 from market.models import Need, ProcurementCase
-from market.notices.needs import tell_cancelled
+from market.notices.needs import tell_cancelled, tell_restored
 from market.services.cases import file_case
 from market.services.needs import check_day, lock_need
 from persian.text import search_key
@@ -64,7 +64,7 @@ def contradicts(need, winner):
 def follow_case(need, case, *, by):
     """A locked request takes amount and date from its case, a tender its outcome too. Raises ValidationError.
 
-    The outcome of a request is final, because the bidders were told of it.
+    The outcome of a request changes only by reopening it, because the bidders were told of it.
     """
     facts = {"outcome": need.outcome, "decided_on": case.decided_on}
     if need.is_state_purchase:
@@ -80,6 +80,7 @@ def follow_case(need, case, *, by):
         return
     if "decided_on" in changed:
         check_day(need, case.decided_on)
+    was_cancelled = need.outcome == Outcome.CANCELLED
     for name, value in changed.items():
         setattr(need, name, value)
     need.row_version += 1
@@ -88,6 +89,8 @@ def follow_case(need, case, *, by):
     record_change(need, by=by, old=need.state, new=CORRECTED, why=f"case {case.code}")
     if changed.get("outcome") == Outcome.CANCELLED:
         tell_cancelled(need)
+    elif was_cancelled and "outcome" in changed:
+        tell_restored(need)
 
 
 def buyer_among(need):

@@ -18,4 +18,4 @@ def rows(cast, firm):
     CaseFigures.objects.create(number=1, added=5, document=document)
     codes = {"firm_case": case.code, "firm_case_edit": case.code, "own_case": union.code, "own_case_edit": union.code}
     pages = {f"market:{name} code": code for name, code in codes.items()}
-    return pages | {"admin:market_case_correct pk": build_cases.case().pk}
+    return pages | {"admin:market_case_correct pk": build_cases.case().pk, "admin:market_case_reopen pk": case.pk}

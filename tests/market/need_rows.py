@@ -11,6 +11,7 @@ from tests.members import build_firms
 
 FIRM_PAGES = ["firm_need", "firm_need_ask", "firm_need_withdraw", "firm_need_partners", "firm_need_join"]
 BUYER_PAGES = ["need_detail", "need_own", "need_desk", "need_edit", "need_act", "need_case", "need_write"]
+BUYER_PAGES += ["need_reopen", "need_restore", "need_deadline"]
 
 
 def rows(cast, firm):
