@@ -28,7 +28,7 @@ from post.outcome import Outcome, can_reach, queue
 from post.services import Attachment, letter, written
 
 NEW, CHANGED, CANCELLED, TOMORROW = "new", "changed", "cancelled", "tomorrow"
-CLOSED, BOUGHT, PAUSED, RESUMED = "closed", "bought", "paused", "resumed"  # for joint purchases
+CLOSED, BOUGHT, PAUSED, RESUMED, REOPENED = "closed", "bought", "paused", "resumed", "reopened"  # for joint purchases
 KINDS = {
     NEW: message_kinds.INVITATION,
     CHANGED: message_kinds.CHANGE,
@@ -36,6 +36,7 @@ KINDS = {
     TOMORROW: message_kinds.REMINDER,
     CLOSED: message_kinds.ANSWERS_CLOSED,
     BOUGHT: message_kinds.PURCHASE,
+    REOPENED: message_kinds.PURCHASE,
     PAUSED: message_kinds.PAUSE,
     RESUMED: message_kinds.CHANGE,
 }
@@ -168,7 +169,7 @@ class Writer:
     def is_urgent(self) -> bool:
         """A change or cancellation of a gathering of today or tomorrow cannot wait for the morning."""
         day = self.notice.held_on
-        return self.kind in (CHANGED, CANCELLED) and day is not None and (day - today()).days <= 1
+        return self.kind in (CHANGED, CANCELLED, RESUMED) and day is not None and (day - today()).days <= 1
 
     def subject(self) -> str:
         is_moved = MOVING & set(self.notice.corrected.split())
@@ -179,6 +180,7 @@ class Writer:
             TOMORROW: _("Tomorrow: %(notice)s"),
             CLOSED: _("See who is buying with you: %(notice)s"),
             BOUGHT: _("Joint purchase completed: %(notice)s"),
+            REOPENED: _("Outcome withdrawn: %(notice)s"),
             PAUSED: _("On hold: %(notice)s"),
             RESUMED: _("Going ahead again: %(notice)s"),
         }

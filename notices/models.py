@@ -67,7 +67,7 @@ class Notice(models.Model):
         SENT = "sent", _("sent")
         CANCELLED = "cancelled", pgettext_lazy("notices", "cancelled")
 
-    TRANSITIONS = {State.SENT: {State.CANCELLED}, State.CANCELLED: set()}
+    TRANSITIONS = {State.SENT: {State.CANCELLED}, State.CANCELLED: {State.SENT}}
 
     title = NormalisedCharField(_("title"), max_length=120)
     title_en = NormalisedCharField(_("title in English"), max_length=120, blank=True)

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from actionplans.models import ActionPlan
 from filing.services import move_row, record_change, require_step
 from members.models import Firm
 from notices import audience, letters, sending, states
@@ -213,6 +214,14 @@ def note_who_came(*, notice: Notice, came: Mapping[int, int | None], others: int
     found.others_came = others
     found.save(update_fields=["others_came"])
     return others + sum(filter(None, came.values()))
+
+
+@transaction.atomic
+def link_plan(*, notice: Notice, plan: ActionPlan | None, by: User) -> None:
+    """Correct the plan that a gathering counts for. Nobody is told, as messages do not name it."""
+    Notice.objects.filter(pk=notice.pk).update(plan=plan)
+    why = f"plan linked: {plan.key}" if plan else "plan taken off"
+    record_change(notice, by=by, old=notice.state, new=notice.state, why=why)
 
 
 def remind() -> None:

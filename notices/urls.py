@@ -23,6 +23,7 @@ urlpatterns = [
     path("follow/<str:topic>/<str:token>/", following.follow_code, name="follow_code"),
     path("<int:pk>/", desk.notice_detail, name="notice"),
     path("<int:pk>/correct/", correcting.notice_correct, name="correct"),
+    path("<int:pk>/reopen/", correcting.notice_reopen, name="reopen"),
     path("<int:pk>/door/", desk.notice_door, name="door"),
     path("<int:pk>/list.pdf", desk.notice_sheet, name="sheet"),
 ]

@@ -32,6 +32,7 @@ SHARED_PAGES = {
         "notices:new",
         "notices:notice",
         "notices:correct",
+        "notices:reopen",
         "notices:door",
         "notices:buying",
     ),

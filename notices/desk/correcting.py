@@ -1,4 +1,4 @@
-"""The page on which a notice, a gathering or a joint purchase is corrected after it was sent."""
+"""The pages on which a notice, a gathering or a joint purchase is corrected or reopened after it was sent."""
 
 from typing import Any
 
@@ -14,6 +14,7 @@ from django.views.decorators.cache import never_cache
 
 from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
+from core.admin.confirmation import ReasonForm
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from core.forms.layouts import English, Group, laid_out
@@ -23,6 +24,7 @@ from notices.buying.services import correct_call
 from notices.desk.forms import NoticeForm
 from notices.desk.reporting import report
 from notices.models import Notice
+from notices.reopening import reopen_notice
 from notices.services import has_amounts
 from notices.states import is_current
 
@@ -100,3 +102,20 @@ def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect(back)
     context = {"room": "members", "form": form, "back": back, "title": title}
     return render(request, "notices/correct.html", context, status=REFUSED if is_post else 200)
+
+
+@never_cache
+@login_required
+@read_or_write
+def notice_reopen(request: HttpRequest, pk: int) -> HttpResponse:
+    notice = get_object_or_404(Notice.objects.visible_to(request.user), pk=pk)
+    back = reverse("notices:buying" if notice.unit else "notices:notice", args=[pk])
+    form = ReasonForm(request.POST if request.method == "POST" else None)
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            outcome = reopen_notice(notice=notice, by=signed_in_user(request), **form.cleaned_data)
+            messages.success(request, _("Saved."))
+            report(request, notice, outcome)
+            return redirect(back)
+    context = {"room": "members", "notice": notice, "form": form, "back": back}
+    return render(request, "notices/reopen.html", context, status=REFUSED if form.is_bound else 200)

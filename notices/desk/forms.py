@@ -124,6 +124,9 @@ class DoorForm(forms.Form):
         self.fields = boxes | self.fields
         for field in self.fields.values():
             field.widget = forms.TextInput({"inputmode": "numeric", "autocomplete": "off"})
+        plan, plans = PlanField(), PlanField.offered(self.initial.get("plan"))
+        if plans.exists():
+            plan.queryset, self.fields["plan"] = plans, plan
         self.initial["others"] = localised(others) if others else None
         self.keys = [reply.pk for reply in replies]
 

@@ -22,6 +22,7 @@ from django.views.decorators.http import require_safe
 from accounts.closed_forms import closed_form
 from accounts.models import User
 from accounts.waiting import Desk
+from actionplans.plan_field import check_plan_year
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from filing.idempotency import claim_post
@@ -138,10 +139,15 @@ def notice_door(request: Any, pk: int) -> HttpResponse:
     """Record each firm's attendance."""
     notice = own_notice(request, pk)
     replies = list(services.coming(notice).select_related("firm"))
-    form = DoorForm(request.POST or None, replies=replies, others=notice.others_came)
-    if request.method == "POST" and form.is_valid():
+    form = DoorForm(request.POST or None, replies=replies, others=notice.others_came, initial={"plan": notice.plan_id})
+    has_new_plan = form.is_valid() and "plan" in form.data and "plan" in form.changed_data
+    if has_new_plan:
+        check_plan_year(form, notice.held_on)
+    if form.is_valid():
         with refusal_in(form):
             count = services.note_who_came(notice=notice, came=form.came(), others=form.cleaned_data["others"] or 0)
+            if has_new_plan:
+                services.link_plan(notice=notice, plan=form.cleaned_data["plan"], by=request.user)
             text = ngettext("%(count)s person attended.", "%(count)s people attended.", count)
             messages.success(request, text % {"count": localised(count)})
             return redirect("notices:notice", notice.pk)

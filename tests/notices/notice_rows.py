@@ -24,7 +24,7 @@ def rows(cast, firm):
         "notices:follow_mine token": mine_token(reader),
         "notices:follow_stop token": end_token(reader, "jobs"),
         "notices:buying pk": call.pk,
-        **{f"notices:{name} pk": notice.pk for name in ("notice", "correct", "door", "sheet")},
+        **{f"notices:{name} pk": notice.pk for name in ("notice", "correct", "reopen", "door", "sheet")},
         **{f"notices:{name} token": read_token(notice, firm, cast["firm_a"]) for name in ("read", "calendar")},
         "notices:stop token": stop_token(firm),
     }

@@ -93,6 +93,13 @@ class NoticeActions:
         self.send(form, {"why": reason})
         self.revise(notice, reason, state="cancelled")
 
+    @action(weight=3)
+    def reopen_notice(self):
+        gatherings = [one for one in self.subjects if one.kind == "gathering" and one.ends > self.now]
+        notice = self.pick([one for one in gatherings if one.state == "cancelled"])
+        self.send(self.sender_of(notice).open(url("notices:reopen", notice.row.pk)).form("why"), {"why": "Mistake"})
+        self.revise(notice)
+
     @action(weight=8)
     def record_joint_purchase(self):
         notice = self.pick([one for one in self.overdue("purchase") if one.firm.is_active])
