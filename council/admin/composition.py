@@ -18,7 +18,7 @@ from council.forms import SeatElectionForm
 from council.importing.seats import blank_seats, seats_importer
 from council.models import Institution, Seat, SeatElection
 from council.proposal_links import asked_proposal, back_to_proposal
-from council.services.elections import tell_seated
+from council.services.elections import tell_seated, tell_unseated
 from council.services.programme import default_seat_start
 from council.vacancies import vacant_seats
 from filing.public_images import LOGO_PIXELS, image_field, store_image
@@ -172,9 +172,20 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         return super().render_change_form(request, context, *args, obj=obj, **kwargs)
 
     def save_model(self, request, obj, form, change):
+        if change and "user" in form.changed_data:
+            tell_unseated(Seat.objects.get(pk=obj.pk))
         super().save_model(request, obj, form, change)
         if "user" in form.changed_data:
             tell_seated(obj)
+
+    def delete_model(self, request, obj):
+        tell_unseated(obj)
+        super().delete_model(request, obj)
+
+    def delete_queryset(self, request, queryset):
+        for seat in queryset:
+            tell_unseated(seat)
+        super().delete_queryset(request, queryset)
 
     def importer(self, request):
         return seats_importer()

@@ -115,8 +115,8 @@ class CouncilRuleAdmin(RuleAdmin):
     list_display = ["valid_from", "in_words", "chair_casting_vote"]
 
     def is_used(self, rule: Any) -> bool:
-        """A decision's snapshot names the rule by its first day."""
-        return bool(Decision.objects.filter(snapshot__rule__valid_from=rule.key).exists())
+        """A decision's snapshot names the rule by its first day. A revoked decision keeps its own copy of the rule."""
+        return bool(Decision.objects.adopted().filter(snapshot__rule__valid_from=rule.key).exists())
 
 
 @admin.register(MailRule)
@@ -126,4 +126,4 @@ class MailRuleAdmin(RuleAdmin):
     list_display = ["valid_from", "in_words", "majority_of"]
 
     def is_used(self, rule: Any) -> bool:
-        return bool(rule.ballots.exists())
+        return bool(rule.ballots.exclude(decision__state=Decision.State.WITHDRAWN).exists())

@@ -41,3 +41,4 @@ def dismiss_agent(*, agent, by):
     """The person acts for the institution no more; what they wrote stays. Of two who press at once one does it."""
     if InstitutionAgent.objects.current().filter(pk=agent.pk).update(left_at=timezone.now()):
         record_change(agent, by=by, old=APPOINTED, new=DISMISSED)
+        tell_appointed(agent.user, lambda: _("You no longer represent %(name)s.") % {"name": agent.institution})

@@ -84,8 +84,7 @@ def undo_elections(decision, by, why):
             )
             url = reverse("admin:council_seat_change", args=[seat.pk])
             raise BlockedError(text % {"person": seat.shown_person}, url=url, code="used") from used
-        if seat.user is not None and not seat.is_sample:
-            tell_appointed(seat.user, lambda: _("Your appointment to the council was revoked."))
+        tell_unseated(seat)
     for election in decision.seat_elections.filter(replaces__isnull=False).order_by("pk"):
         resume_seat(election.replaces, decision, by=by, why=why)
 
@@ -175,6 +174,11 @@ def tell_seated(seat):
             lambda: _("You now have a seat on the council: %(role)s.") % {"role": seat.get_role_display()},
             "council:desk",
         )
+
+
+def tell_unseated(seat: Seat) -> None:
+    if seat.user is not None and not seat.is_sample:
+        tell_appointed(seat.user, lambda: _("Your appointment to the council was revoked."))
 
 
 def end_replaced(election, day, decision, by):

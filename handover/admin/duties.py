@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.invitations import tell_appointed
 from core.admin.admin import WorkingDaysAdmin, column
 from core.admin.tabs import ChoiceTabs
 from core.forms.errors import refusal_told
@@ -103,6 +104,9 @@ class NetworkOfficerAdmin(CouncilAdmin, admin.ModelAdmin):
             return
         super().save_model(request, obj, form, change)
         record_change(obj, by=request.user, old=form.initial["role"], new="ended" if obj.valid_to else obj.role)
+        if obj.valid_to and "valid_to" in form.changed_data:
+            text = gettext_lazy("Your last day as a representative of %(network)s is %(day)s.")
+            tell_appointed(obj.user, lambda: text % {"network": obj.network, "day": format_day(obj.valid_to)})
 
     shown_from = column(gettext_lazy("start date"), "valid_from", format_day)
     shown_to = column(gettext_lazy("end date"), "valid_to", format_day)
