@@ -172,6 +172,8 @@ NAMES = {
 
 # Names that left a module which still exists. That module ends with ``__getattr__ = moved_names(__name__)``.
 ATTRIBUTES = {
+    "actionplans.models.progress.Evidence": "actionplans.models.evidence.Evidence",
+    "actionplans.models.progress.EvidenceQuerySet": "actionplans.models.evidence.EvidenceQuerySet",
     "filing.loading.remove_bytes": "filing.content.remove_bytes",
     "filing.services.hear": "filing.audit.dry_run.hear",
     "market.notices.needs.Reader": "market.notices.released.Reader",
