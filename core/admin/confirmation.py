@@ -38,12 +38,13 @@ def confirm_step(
     success_url: str = "",
     details: str = "",
     context: Mapping[str, Any] | None = None,
+    template: str = "admin/confirm_step.html",
 ) -> HttpResponse:
     """Show the page, or call ``perform(**form.cleaned_data)`` and redirect with the message ``done``.
 
     The caller checks permissions. A ValidationError from ``perform`` is shown with the input. One from ``check`` is
     shown in place of the form, so that nobody types a reason in vain. ``details`` names a template to show below the
-    consequences, which can use ``context``.
+    consequences, which can use ``context``. ``template`` replaces the page for users outside the admin.
     """
     form = form_class(data=request.POST, files=request.FILES) if request.method == "POST" else form_class()
     refusals = refusals_from(check) if check else []
@@ -65,7 +66,7 @@ def confirm_step(
         details=details,
     )
     status = REFUSED if form.is_bound else 200
-    return render(request, "admin/confirm_step.html", {**page, **(context or {})}, status=status)
+    return render(request, template, {**page, **(context or {})}, status=status)
 
 
 def refusals_from(check: Callable[[], object]) -> list[tuple[str, str]]:
