@@ -6,11 +6,13 @@ Gregorian dates; the caller says where the Jalali months end.
 """
 
 from bisect import bisect_left, bisect_right
+from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 from functools import wraps
 from operator import attrgetter
 
+from actionplans import status_rules
 from actionplans.facts import (
     DEFAULT_TIMING,
     RETURNED,
@@ -32,35 +34,14 @@ from core.db.periods import has_ended
 from persian.jalali import to_jalali
 
 __all__ = [
-    "ActivityFacts",
-    "ActivityFigures",
-    "BaselineFacts",
-    "EntryFacts",
-    "LaterKnown",
-    "PlanFacts",
-    "PlanFigures",
-    "Point",
-    "Status",
-    "YearFacts",
-    "YearFigures",
-    "activity_figures",
-    "baseline_in_force",
-    "days_off_balance",
-    "known_later",
-    "later_known",
-    "next_due",
-    "plan_figures",
-    "plan_series",
-    "planned_share",
-    "series",
-    "status_of",
-    "weights_in_force",
-    "year_figures",
-]
+    "ActivityFacts", "ActivityFigures", "BaselineFacts", "EntryFacts", "LaterKnown", "PlanFacts", "PlanFigures",
+    "Point", "Status", "YearFacts", "YearFigures", "activity_figures", "baseline_in_force", "days_off_balance",
+    "known_later", "later_known", "next_due", "plan_figures", "plan_series", "planned_share", "series", "status_of",
+    "weights_in_force", "year_figures",
+]  # fmt: skip
 
 FULL = 100
-ON_TRACK_FROM = Fraction(95, 100)
-AT_RISK_FROM = Fraction(80, 100)
+CLEARLY_LOWER = 5  # points
 
 
 def once(function):
@@ -89,13 +70,13 @@ def newest(lines, activity, day):
 def baseline_in_force(baselines, day, approved_on):
     """The newest of a plan's baselines with ``in_force_on`` up to the day, or None.
 
-    Version 1 of a plan in force by the year's ``approved_on`` also covers the days before it; a plan added later counts
-    only from its own day.
+    If the plan was in force by the year's ``approved_on``, its first day's newest version also covers the days before
+    it; a plan added later counts only from its own day.
     """
     begun = [baseline for baseline in baselines if baseline.in_force_on <= day]
     if begun:
         return max(begun, key=lambda baseline: baseline.version)
-    first = min(baselines, key=lambda baseline: baseline.version, default=None)
+    first = min(baselines, key=lambda baseline: (baseline.in_force_on, -baseline.version), default=None)
     if first is not None and approved_on is not None and first.in_force_on <= approved_on:
         return first
     return None
@@ -141,24 +122,18 @@ def weighted_percent(baseline, lines, day, percent_of):
 
 
 def status_of(*, stopped_on, day, planned, verified):
-    """The first rule that fits, on unrounded figures."""
+    """The status of current, verified work that is compared with ``planned``."""
     if has_ended(day, stopped_on, end_included=False):
         return Status.STOPPED
-    if verified == FULL:
-        return Status.DONE
-    if planned == 0:
-        return Status.NOT_STARTED if verified == 0 else Status.ON_TRACK
-    if verified >= ON_TRACK_FROM * planned:
-        return Status.ON_TRACK
-    return Status.AT_RISK if verified >= AT_RISK_FROM * planned else Status.BEHIND
+    return Status.DONE if verified == FULL else status_rules.rating(Fraction(planned), Fraction(verified))
 
 
 def expected_share(plan, row, day, compared_on):
     """The least that any schedule in force between ``compared_on`` and ``day`` planned by ``compared_on``."""
     share = planned_share(row, compared_on)
-    replaced = [one.version for one in plan.baselines if compared_on < one.in_force_on <= day]
+    replaced = [one.version for one in plan.versions if compared_on < one.in_force_on <= day]
     for version in replaced if share else ():
-        earlier = max((one for one in plan.baselines if one.version < version), key=attrgetter("version"), default=None)
+        earlier = max((one for one in plan.versions if one.version < version), key=attrgetter("version"), default=None)
         if earlier:
             old = earlier.by_activity.get(row.activity)
             share = min(share, planned_share(old, compared_on) if old else 0)
@@ -186,24 +161,25 @@ def expected_percent(plan, baseline, day, cutoff):
     return Fraction(sum(row.hundredths * comparison(plan, row, day, cutoff)[1] for row in baseline.activities), FULL)
 
 
-def rating(day, planned, expected, verified):
-    """The status of verified work. Where nothing was expected yet, it is on track from its planned start."""
-    status = status_of(stopped_on=None, day=day, planned=expected, verified=verified)
-    return Status.ON_TRACK if status == Status.NOT_STARTED and planned else status
-
-
-def activity_figures(plan, row, day, cutoff=None):
+def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
     """One activity of the baseline in force. A stopped plan keeps its planned curve, its values stay."""
     until = last_day_that_counts(plan, day)
     reported, verified = newest(plan.reported, row.activity, until), newest(plan.verified, row.activity, until)
     compared_on, share = comparison(plan, row, day, cutoff)
     planned, expected = Fraction(FULL * planned_share(row, day)), Fraction(FULL * share)
-    if verified:
-        status = rating(day, planned, expected, verified.verified_percent)
-    else:
-        status = Unrated.UNVERIFIED if planned else Status.NOT_STARTED
-    if cutoff and expected and status != Status.DONE and not (verified and verified.as_of == compared_on):
-        status = Unrated.UPDATE_OVERDUE
+    done, verified_on = (Fraction(verified.verified_percent), verified.as_of) if verified else (Fraction(0), None)
+    work = status_rules.Work(
+        planned=planned,
+        expected=expected,
+        verified=done,
+        reported_on=reported and reported.as_of,
+        verified_on=verified_on,
+        finish=row.finish,
+        cutoff=cutoff,
+        is_overdue=bool(cutoff and expected and done != FULL and verified_on != compared_on),
+        is_final=is_final,
+        is_stopped=done != FULL and has_ended(day, plan.stopped_on, end_included=False),
+    )
     return ActivityFigures(
         facts=row,
         planned=planned,
@@ -213,7 +189,8 @@ def activity_figures(plan, row, day, cutoff=None):
         verified_entry=verified,
         expected=expected,
         compared_on=compared_on,
-        display_status=status,
+        display_status=status_rules.display_status(work),
+        is_overdue=work.is_overdue,
     )
 
 
@@ -232,38 +209,53 @@ def count_left_out(rows, latest):
 
 def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
     """The plan at the end of the day, or None while no baseline of it is in force."""
-    baseline = baseline_in_force(plan.baselines, day, approved_on)
+    baseline = baseline_in_force(plan.versions, day, approved_on)
     if baseline is None:
         return None
     cutoff, latest = plan_cutoff(plan, day, timing), newest_date(plan, baseline, plan.verified, day)
-    rows = tuple(activity_figures(plan, row, day, cutoff) for row in baseline.activities)
-    planned, verified = planned_percent(baseline, day), verified_percent(plan, baseline, day)
-    expected = roll_up((row.facts.weight, row.expected) for row in rows)
-    is_open = cutoff is not None and verified != FULL
-    is_silent = is_open and (latest is None or latest < cutoff)
-    is_overdue = is_silent and any(row.display_status == Unrated.UPDATE_OVERDUE for row in rows)
-    if not is_open:
-        status = status_of(stopped_on=plan.stopped_on, day=day, planned=planned, verified=verified)
-    elif latest is None:
-        status = Status.NOT_STARTED
-    elif is_overdue:
-        then = expected_percent(plan, baseline, day, latest - timing.allowance)
-        status = rating(latest, planned_percent(baseline, latest), then, verified)
-    else:
-        status = rating(day, planned, expected, verified)
+    rows = tuple(activity_figures(plan, row, day, cutoff, is_final=timing.is_final(day)) for row in baseline.activities)
+    reported, verified = reported_percent(plan, baseline, day), verified_percent(plan, baseline, day)
+    is_silent = cutoff is not None and verified != FULL and (latest is None or latest < cutoff)
+    work = status_rules.Work(
+        planned=planned_percent(baseline, day),
+        expected=roll_up((row.facts.weight, row.expected) for row in rows),
+        verified=verified,
+        reported_on=newest_date(plan, baseline, plan.reported, day),
+        verified_on=latest,
+        finish=max((row.finish for row in baseline.activities), default=day),
+        cutoff=cutoff,
+        is_overdue=is_silent and any(row.is_overdue for row in rows),
+        is_final=timing.is_final(day),
+        is_stopped=has_ended(day, plan.stopped_on, end_included=False),
+    )
+    shown, is_stale = status_rules.display_status(work), reported != FULL and not work.has_current_report
+    then = expected_percent(plan, baseline, day, latest - timing.allowance) if latest and is_silent else work.expected
+    first = plan.versions[0]
     return PlanFigures(
         number=plan.number,
         baseline=baseline,
-        planned=planned,
-        reported=reported_percent(plan, baseline, day),
+        planned=work.planned,
+        reported=reported,
         verified=verified,
-        status=status,
+        status=status_rules.api_status(work, then),
         activities=rows,
-        expected=expected,
-        update_overdue=is_overdue,
-        left_out=count_left_out(rows, latest) if is_open and latest else 0,
-        is_final=timing.is_final(day),
+        expected=work.expected,
+        update_overdue=is_stale if shown == Unrated.UNVERIFIED else work.is_overdue,
+        left_out=count_left_out(rows, latest) if latest and shown not in (Status.STOPPED, Status.DONE) else 0,
+        is_final=work.is_final,
+        display_status=shown,
+        is_amended=any(one.schedule != first.schedule for one in plan.versions[1:] if one.version <= baseline.version),
+        first_approved=by_first_version(plan, baseline, day, verified),
     )
+
+
+def by_first_version(plan, baseline, day, verified):
+    """Verified progress by the plan as first approved, if no activity was added and it is clearly lower."""
+    first = plan.versions[0]
+    if first is baseline or baseline.by_activity.keys() - first.by_activity.keys():
+        return None
+    figure = verified_percent(plan, first, day)
+    return figure if verified - figure >= CLEARLY_LOWER else None
 
 
 def roll_up(weighted):
@@ -278,7 +270,7 @@ def year_figures(facts, day):
     plans = tuple(plan for plan in plans if plan is not None)
     if facts.approved_on is None:
         return YearFigures(day=day, planned=None, reported=None, verified=None, plans=plans)
-    return YearFigures(
+    year = YearFigures(
         day=day,
         planned=roll_up((plan.weight, plan.planned) for plan in plans),
         reported=roll_up((plan.weight, plan.reported) for plan in plans),
@@ -287,6 +279,8 @@ def year_figures(facts, day):
         expected=roll_up((plan.weight, plan.expected) for plan in plans),
         is_final=facts.timing.is_final(day),
     )
+    status = status_rules.year_status(year)
+    return replace(year, display_status=status, update_overdue=status_rules.is_year_overdue(year, status))
 
 
 def curve_point(parts, point, day, timing):
@@ -330,7 +324,7 @@ def series(facts, day):
         return ()
     points = []
     for point in curve_days(facts, day):
-        pairs = [(plan, baseline_in_force(plan.baselines, min(point, day), facts.approved_on)) for plan in facts.plans]
+        pairs = [(plan, baseline_in_force(plan.versions, min(point, day), facts.approved_on)) for plan in facts.plans]
         parts = [(baseline.weight, plan, baseline) for plan, baseline in pairs if baseline]
         points.append(curve_point(parts, point, day, facts.timing))
     return tuple(points)
@@ -338,9 +332,9 @@ def series(facts, day):
 
 def plan_series(plan, facts, day):
     """One plan's curve over the same days; it begins with the plan's own first day in force."""
-    points, current = [], baseline_in_force(plan.baselines, day, facts.approved_on)
+    points, current = [], baseline_in_force(plan.versions, day, facts.approved_on)
     for point in curve_days(facts, day):
-        baseline = current if current and point > day else baseline_in_force(plan.baselines, point, facts.approved_on)
+        baseline = current if current and point > day else baseline_in_force(plan.versions, point, facts.approved_on)
         if baseline is not None:
             points.append(curve_point([(FULL, plan, baseline)], point, day, facts.timing))
     return tuple(points)
@@ -377,13 +371,13 @@ def next_due(figures):
 
 def weights_in_force(facts, day):
     """The sum of the plan weights in force on a day, in percent; a stopped plan keeps its weight."""
-    in_force = [baseline_in_force(plan.baselines, day, facts.approved_on) for plan in facts.plans]
+    in_force = [baseline_in_force(plan.versions, day, facts.approved_on) for plan in facts.plans]
     return sum((baseline.weight for baseline in in_force if baseline is not None), Decimal(0))
 
 
 def days_off_balance(facts, since):
     """(day, sum) for ``since`` and each later day on which weights change and do not sum to 100.00, oldest first."""
-    changes = {baseline.in_force_on for plan in facts.plans for baseline in plan.baselines}
+    changes = {baseline.in_force_on for plan in facts.plans for baseline in plan.versions}
     days = sorted({since} | {day for day in changes if since <= day <= facts.end})
     sums = ((day, weights_in_force(facts, day)) for day in days)
     return tuple((day, total) for day, total in sums if total != FULL)

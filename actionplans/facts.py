@@ -13,13 +13,15 @@ from fractions import Fraction
 from functools import cached_property
 from typing import NamedTuple
 
+from persian.jalali import to_jalali
+
 VERIFIED = "verified"
 RETURNED = "returned"
 LONGEST_MONTH, DAYS_TO_VERIFY = 31, 35
 
 
 class Status(StrEnum):
-    """How a plan stands on a day, in the order in which the rules are tried."""
+    """How a plan stands on a day. These are the API's values; pages also show ``Unrated`` and ``Outcome``."""
 
     STOPPED = "stopped"
     DONE = "done"
@@ -34,9 +36,21 @@ class Unrated(StrEnum):
 
     UPDATE_OVERDUE = "update_overdue"
     UNVERIFIED = "unverified"
+    AWAITING = "awaiting"
+    NO_REPORT = "no_report"
+    NO_FINAL_REPORT = "no_final_report"
 
 
-DisplayStatus = Status | Unrated
+class Outcome(StrEnum):
+    """How far unfinished work came in a closed year."""
+
+    ALMOST_COMPLETE = "almost_complete"
+    MOSTLY_DONE = "mostly_done"
+    PARTLY_DONE = "partly_done"
+    NOT_DONE = "not_done"
+
+
+DisplayStatus = Status | Unrated | Outcome
 
 
 @dataclass(frozen=True)
@@ -91,6 +105,12 @@ class BaselineFacts:
     weight: Decimal
     activities: tuple[ActivityFacts, ...]
     decision_number: str = ""
+    is_paper: bool = False  # entered from paper minutes, or a correction of such an entry
+
+    @cached_property
+    def schedule(self) -> frozenset[tuple[Hashable, ...]]:
+        """All that the plan's own figures depend on."""
+        return frozenset((row.activity, row.weight, row.start, row.finish, row.is_milestone) for row in self.activities)
 
     @cached_property
     def by_activity(self) -> dict[Hashable, ActivityFacts]:
@@ -125,8 +145,16 @@ class PlanFacts:
     later: dict[dt.date, "LaterKnown"] | None = None
 
     @cached_property
+    def versions(self) -> list[BaselineFacts]:
+        """The baselines that count, oldest first. A corrected paper entry replaces the mistyped one."""
+        rows = sorted(self.baselines, key=lambda baseline: baseline.version)
+        while len(rows) > 1 and rows[1].is_paper:
+            del rows[0]
+        return rows
+
+    @cached_property
     def approved_on(self) -> dt.date:
-        return min(baseline.in_force_on for baseline in self.baselines)
+        return min(baseline.in_force_on for baseline in self.versions)
 
     @cached_property
     def reported(self):
@@ -169,6 +197,7 @@ class ActivityFigures:
     expected: Fraction = Fraction(0)  # planned by ``compared_on``
     compared_on: dt.date = dt.date.min
     display_status: DisplayStatus = Status.NOT_STARTED
+    is_overdue: bool = False  # unfinished work was expected, and it has no current verified report
 
     @property
     def missed_deadline(self) -> bool:
@@ -186,6 +215,11 @@ class ReportDates:
     def verified_up_to(self) -> dt.date | None:
         """The date of the newest verified report."""
         return max((row.verified_entry.as_of for row in self.activities if row.verified_entry), default=None)
+
+    @cached_property
+    def reported_up_to(self) -> dt.date | None:
+        """The date of the newest report that was not returned."""
+        return max((row.reported_entry.as_of for row in self.activities if row.reported_entry), default=None)
 
     @cached_property
     def comparison_dates(self) -> tuple[dt.date, dt.date] | None:
@@ -214,13 +248,15 @@ class PlanFigures(ReportDates):
     update_overdue: bool = False
     left_out: int = 0  # started, unfinished activities without a verified report in the month of the newest one
     is_final: bool = False
+    display_status: DisplayStatus = Status.NOT_STARTED
+    is_amended: bool = False  # in its activities, their weights or their dates
+    first_approved: Fraction | None = None  # verified progress by the first version, where that is clearly lower
 
     @property
-    def display_status(self) -> DisplayStatus:
-        if self.update_overdue:
-            return Unrated.UPDATE_OVERDUE
-        is_unknown = self.planned and not self.has_verification and self.status != Status.STOPPED
-        return Unrated.UNVERIFIED if is_unknown else self.status
+    def lacks_final_report(self) -> bool:
+        """Unfinished, with no verified report in or after the month of its last finish. Holds before closing too."""
+        finish = max(row.facts.finish for row in self.activities)
+        return self.status not in (Status.STOPPED, Status.DONE) and not reaches_month(self.verified_up_to, finish)
 
     @property
     def gap(self) -> Fraction:
@@ -256,16 +292,12 @@ class YearFigures(ReportDates):
     plans: tuple[PlanFigures, ...]
     expected: Fraction | None = None
     is_final: bool = False
+    display_status: DisplayStatus = Status.NOT_STARTED
+    update_overdue: bool = False
 
     @property
     def activities(self):
         return tuple(row for plan in self.plans for row in plan.activities)
-
-    @property
-    def update_overdue(self) -> bool:
-        """Whether an update is overdue and no plan under way has current figures."""
-        shown = {plan.display_status for plan in self.plans}
-        return Unrated.UPDATE_OVERDUE in shown and not shown & {Status.ON_TRACK, Status.AT_RISK, Status.BEHIND}
 
     @property
     def has_roll_up(self):
@@ -306,6 +338,11 @@ class LaterKnown(NamedTuple):
 
     def __add__(self, other):
         return LaterKnown(*(one + more for one, more in zip(self, other, strict=True)))
+
+
+def reaches_month(day: dt.date | None, other: dt.date) -> bool:
+    """Whether ``day`` is in or after the Jalali month of ``other``."""
+    return day is not None and bool(day >= other or to_jalali(day)[:2] == to_jalali(other)[:2])
 
 
 def timelines(entries):

@@ -27,7 +27,7 @@ CHUNK = 2000
 
 
 def year_timing(year: Any) -> Timing:
-    return Timing(year.verification_interval, year.end, year.state == year.State.CLOSED, jalali.today())
+    return Timing(year.verification_interval, year.end, year.was_closed, jalali.today())
 
 
 def put_together(year: Any, plans: Iterable[Any], baselines: Any, entries: Any, later: Any = None) -> YearFacts:
@@ -71,6 +71,7 @@ def read_baselines(where: dict[str, Any]) -> dict[int, list[BaselineFacts]]:
             "baseline__in_force_on",
             "baseline__weight",
             "baseline__decision__number",
+            "baseline__decision__paper_minutes",
             "activity_id",
             "activity__number",
             "activity__slips",
@@ -83,11 +84,11 @@ def read_baselines(where: dict[str, Any]) -> dict[int, list[BaselineFacts]]:
         )
     )
     heads, activities = {}, defaultdict(list)
-    for baseline, plan, version, in_force_on, weight, decision, *row in rows:
-        heads[baseline] = (plan, version, in_force_on, weight, decision)
+    for baseline, plan, version, in_force_on, weight, decision, paper, *row in rows:
+        heads[baseline] = (plan, version, in_force_on, weight, decision, paper)
         activities[baseline].append(activity_facts(*row))
     by_plan = defaultdict(list)
-    for baseline, (plan, version, in_force_on, weight, decision) in heads.items():
+    for baseline, (plan, version, in_force_on, weight, decision, paper) in heads.items():
         by_plan[plan].append(
             BaselineFacts(
                 version=version,
@@ -95,6 +96,7 @@ def read_baselines(where: dict[str, Any]) -> dict[int, list[BaselineFacts]]:
                 weight=weight,
                 activities=tuple(activities[baseline]),
                 decision_number=decision or "",
+                is_paper=paper is not None,
             )
         )
     return by_plan

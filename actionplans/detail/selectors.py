@@ -8,30 +8,24 @@ from typing import Any
 from django.db.models import OuterRef, Q, Subquery
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import ngettext
 
 from accounts.models import User
 from actionplans.arithmetic import PlanFigures, Status
 from actionplans.change_lines import share
-from actionplans.facts import DisplayStatus, Unrated
+from actionplans.facts import DisplayStatus
 from actionplans.figures import PlanProgress
+from actionplans.headline import LOOKS, shown_percent
 from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, ProgressEntry, Verification
 from actionplans.standing import word_of
 from actionplans.status_text import benchmark, plan_note
 from council.models import ProgramYear
 from persian.jalali import today
-from persian.numbers import BILLION, MILLION, number, percent, points_between, rial_in_words, with_percent_sign
+from persian.numbers import BILLION, MILLION, number, points_between, rial_in_words
 from persian.pairs import in_language
 
 STATUSES: dict[DisplayStatus, tuple[str, Any]] = {
-    Status.ON_TRACK: ("ok", gettext_lazy("On track")),
-    Status.AT_RISK: ("risk", gettext_lazy("At risk")),
-    Status.BEHIND: ("late", gettext_lazy("Behind schedule")),
-    Status.DONE: ("done", gettext_lazy("Completed")),
-    Status.STOPPED: ("stop", gettext_lazy("Stopped")),
-    Status.NOT_STARTED: ("draft", gettext_lazy("Not started")),
-    Unrated.UPDATE_OVERDUE: ("late", gettext_lazy("Update overdue")),
-    Unrated.UNVERIFIED: ("draft", gettext_lazy("No verified report yet")),
+    status: (look.admin_tone, look.label) for status, look in LOOKS.items()
 }
 
 
@@ -44,10 +38,6 @@ class Badge:
 def length(value: Any) -> str:
     """A percentage for an SVG attribute."""
     return f"{min(max(float(value), 0), 100):.1f}%"
-
-
-def shown_percent(value: Any) -> str:
-    return str(with_percent_sign(number(value) if value in (0, 100) else percent(value)))
 
 
 def progress_bar(figures: PlanFigures) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from typing import Any
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
-from actionplans.arithmetic import ON_TRACK_FROM, Status
+from actionplans.arithmetic import Status
 from core.charts.plot import Plot, Point
 from persian.jalali import month_ends
 from persian.numbers import points_between, with_percent_sign
@@ -18,6 +18,7 @@ from reports.pages.charts import Axis
 from reports.pages.status import is_final
 from reports.pages.words import Words
 
+ON_TRACK_FROM = Fraction(95, 100)
 STYLES = {"planned": "context", "reported": "second", "verified": "main"}
 WIDE_HEIGHT, NARROW_HEIGHT = 336, 208  # pixels, as in charts.css
 COMPACT_HEIGHT = 184  # on a wide screen, as in year.css

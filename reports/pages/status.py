@@ -4,6 +4,7 @@ import datetime as dt
 from typing import Any
 
 from actionplans.facts import DisplayStatus, PlanFigures, Status, Timing, Unrated
+from actionplans.headline import LOOKS
 from actionplans.status_text import plan_note
 from core import governance
 from council.models import ProgramYear
@@ -27,7 +28,7 @@ def is_final(year_end: dt.date, day: dt.date) -> bool:
 
 
 def status_word(status: DisplayStatus, *, final: bool) -> str:
-    return str((FINAL_WORDS if final else STATUS_WORDS)[status])
+    return str(LOOKS[status].label)
 
 
 def plan_status(figures: PlanFigures) -> dict[str, str]:

@@ -7,6 +7,7 @@ from django.utils.safestring import mark_safe
 from django.utils.translation import get_language
 
 from actionplans.facts import Status, Unrated
+from actionplans.headline import count_text
 from persian.digits import localised
 from persian.jalali import day_and_month, format_day, month_end_name, titled_year, to_jalali, year_name, year_of
 from persian.numbers import number, percent, points_between, with_percent_sign
@@ -224,7 +225,7 @@ def plans_with(status, amount):
             "%(count)s has no verified report yet", "%(count)s have no verified report yet", amount
         ),
     }
-    return phrases[status]
+    return phrases.get(status) or count_text(status, amount)
 
 
 def sentence(text):

@@ -5,8 +5,9 @@ from collections import Counter
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from actionplans.facts import Status, Unrated
+from actionplans.facts import Status
 from actionplans.figures import default_day
+from actionplans.headline import LOOKS
 from actionplans.status_text import benchmark
 from core.governance import gettext as _
 from reports.pages.addresses import decision_url, open_graph, source_url
@@ -18,7 +19,7 @@ from reports.pages.year_notices import files_of_day
 from reports.reading import DECISIONS_SHOWN
 
 ORDER = [Status.DONE, Status.ON_TRACK, Status.AT_RISK, Status.BEHIND, Status.NOT_STARTED, Status.STOPPED]
-DISPLAY_ORDER = [*ORDER[:4], *Unrated, *ORDER[4:]]
+DISPLAY_ORDER = list(LOOKS)
 
 
 def year_frame(rows, words):
