@@ -14,10 +14,11 @@ from django.views.decorators.http import require_safe
 from actionplans.measures import awaiting_totals
 from core.admin.pages import REFUSED, for_who_may, framed
 from council.models import ProgramYear
+from editions.admin.undoing import UNDO_PAGES, require_draft
 from editions.freezing_jobs import begin_freezing
 from editions.kinds import years_without_edition
 from editions.models import EditionJob, EditionNote, YearEdition
-from editions.services import begin_edition, drop_edition, take_back_edition, write_note
+from editions.services import begin_edition, remove_note, write_note
 from editions.services.preparing import renewed
 from editions.todo import tasks_of
 from persian.digits import localised
@@ -67,7 +68,13 @@ class NoteForm(forms.Form):
             del self.fields["corrective_action"]
 
     def has_changed(self):
-        return super().has_changed() and (self.task.is_done or any(map(self.typed, self.fields)))
+        is_needed = self.task.is_done and not self.task.is_optional
+        return super().has_changed() and (is_needed or any(map(self.typed, self.fields)))
+
+    @property
+    def is_cleared(self):
+        """Whether a saved optional note was emptied, which removes it."""
+        return self.task.is_done and self.task.is_optional and not any(map(self.typed, self.fields))
 
     def typed(self, name):
         return (self[name].data or "").strip()
@@ -122,6 +129,8 @@ def edition_prepare(request, year):
     year = ProgramYear.objects.filter(year=year).first()
     if year is None:
         raise Http404
+    if undo_page := UNDO_PAGES.get(request.POST.get("act") or request.GET.get("act")):
+        return undo_page(request, year)
     page = Page(request, year)
     if request.method == "POST" and page.act():
         return redirect("admin:editions_prepare", year.year)
@@ -138,7 +147,8 @@ class Page:
         self.draft = next((renewed(row) for row in editions if not row.is_frozen), None)
         self.frozen = [row for row in editions if row.is_frozen]
         self.job = EditionJob.objects.filter(edition__year=year).order_by("-pk").first()
-        self.erratum = ErratumForm()
+        unpublished = editions[0] if editions and not editions[0].published_at else None
+        self.erratum = ErratumForm(initial={name: getattr(unpublished, name, "") for name in ErratumForm.base_fields})
         self.read_tasks()
 
     def read_tasks(self):
@@ -163,8 +173,6 @@ class Page:
             "begin": self.begin,
             "note": self.note,
             "freeze": self.freeze,
-            "drop": self.drop,
-            "back": self.take_back,
         }
         act = acts.get(self.request.POST.get("act", ""))
         try:
@@ -190,7 +198,7 @@ class Page:
 
     def note(self):
         """Keep the words on all subjects that stand in the fields, or none of them."""
-        self.require_draft()
+        require_draft(self.draft)
         kept = self.keep()
         if kept == 0:
             self.refused = [_("There were no changes to save.")]
@@ -201,18 +209,32 @@ class Page:
     def keep(self):
         """How many words were kept, proposals that stand in the boxes among them; None when one is refused."""
         sent = [form for form in self.forms.values() if form.is_bound]
-        if self.wrong_forms():
+        is_reworded = self.bind_erratum()
+        if self.is_refused:
             return None
+        cleared = [form.task for form in sent if form.is_cleared]
         said = [(form.task, form.said()) for form in sent]
         said = [(task, words) for task, words in said if words]
         with transaction.atomic():
             for task, words in said:
                 write_note(edition=self.draft, kind=task.kind, subject=task.subject, by=self.request.user, **words)
-        return len(said)
+            for task in cleared:
+                remove_note(edition=self.draft, kind=task.kind, subject=task.subject)
+            if is_reworded:
+                begin_edition(year=self.year, by=self.request.user, **self.erratum.cleaned_data)
+        return len(said) + len(cleared) + is_reworded
+
+    def bind_erratum(self):
+        """Whether the draft's erratum was sent with other words."""
+        if not (self.frozen and "erratum" in self.request.POST):
+            return False
+        self.erratum = ErratumForm(self.request.POST, initial=self.erratum.initial)
+        self.refused = None if self.erratum.is_valid() else self.erratum
+        return self.erratum.has_changed()
 
     def freeze(self):
         """What stands in the boxes is kept first, as whoever freezes has it before them."""
-        self.require_draft()
+        require_draft(self.draft)
         kept = self.keep()
         if kept is None:
             return False
@@ -220,24 +242,6 @@ class Page:
             self.read_tasks()
         begin_freezing(edition=self.draft, by=self.request.user)
         return True
-
-    def drop(self):
-        self.require_draft()
-        drop_edition(edition=self.draft, by=self.request.user)
-        messages.success(self.request, _("The draft report was discarded. None of it had been published."))
-        return True
-
-    def take_back(self):
-        """The newest frozen edition, with the reason."""
-        if not self.frozen:
-            raise ValidationError(_("This year has no final annual report."))
-        take_back_edition(edition=self.frozen[0], by=self.request.user, why=self.request.POST.get("why", ""))
-        messages.success(self.request, _("%(edition)s was withdrawn.") % {"edition": self.frozen[0]})
-        return True
-
-    def require_draft(self):
-        if self.draft is None:
-            raise ValidationError(_("No annual report is being prepared for this year any more. See the list below."))
 
     def context(self):
         rows = [(task, self.forms.get(name_of(task))) for task in self.tasks]

@@ -2,5 +2,5 @@
 
 from editions.services.closing import publish_closing_report
 from editions.services.freezing import freeze_edition, tail_of
-from editions.services.preparing import begin_edition, drop_edition, write_note
+from editions.services.preparing import begin_edition, drop_edition, remove_note, write_note
 from editions.services.publishing import propose_edition, run_publication, take_back_edition, withdraw_edition

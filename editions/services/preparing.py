@@ -31,13 +31,24 @@ def begin_edition(*, year, by, erratum="", erratum_en=""):
         newest = year.editions.select_related("decision").order_by("-number").first()
         require_decided(newest)
         edition = YearEdition(year=year, number=newest.number + 1 if newest else 1, begun_by=by)
+    is_reworded = (edition.erratum, edition.erratum_en) != (erratum, erratum_en)
     edition.erratum, edition.erratum_en = erratum, erratum_en
     edition.as_of = default_day(year)
     edition.full_clean(exclude=["decision"])
     edition.save()
     if is_new:
         record_change(edition, by=by, old="", new=State.DRAFT, why=edition.erratum)
+        if newest and newest.state == State.FROZEN:
+            copy_notes(newest, edition)
+    elif is_reworded:
+        record_change(edition, by=by, old=State.DRAFT, new=State.DRAFT, why=edition.erratum)
     return edition
+
+
+def copy_notes(unpublished, edition):
+    """Withdrawing a report must not cost the reasons that were typed for it."""
+    notes = unpublished.notes.values("kind", "subject", "reason", "corrective_action", "by_id", "at")
+    EditionNote.objects.bulk_create(EditionNote(edition=edition, **note) for note in notes)
 
 
 def require_decided(newest):
@@ -59,6 +70,12 @@ def write_note(*, edition, kind, subject, reason, corrective_action="", by):
     note.full_clean()
     note.save()
     return note
+
+
+@transaction.atomic
+def remove_note(*, edition, kind, subject):
+    """Raises ValidationError once the report is final."""
+    lock_draft(edition).notes.filter(kind=kind, subject=subject).delete()
 
 
 @transaction.atomic

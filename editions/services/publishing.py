@@ -71,6 +71,17 @@ def take_back_edition(*, edition, by, why):
     Its document and its place in the chain stay for ever, as of every frozen edition.
     """
     edition = lock_edition(edition)
+    check_withdrawable(edition)
+    row = TakenBackEdition(edition=edition, reason=normalise(why), by=by)
+    row.full_clean()
+    row.save(force_insert=True)
+    if edition.decision is not None:  # a deferred proposal may be taken up again, and must not publish it then
+        take_off(edition, edition.decision, by=by)
+    record_change(edition, by=by, old=State.FROZEN, new="taken back", why=row.reason)
+    return row
+
+
+def check_withdrawable(edition):
     if edition.state != State.FROZEN:
         text = _(
             "Only a final annual report that has not been published can be withdrawn. To correct a published report, "
@@ -84,13 +95,6 @@ def take_back_edition(*, edition, by, why):
             _("The annual report is linked to a proposed decision. Remove it from that decision first."),
             code="proposed",
         )
-    row = TakenBackEdition(edition=edition, reason=normalise(why), by=by)
-    row.full_clean()
-    row.save(force_insert=True)
-    if edition.decision is not None:  # a deferred proposal may be taken up again, and must not publish it then
-        take_off(edition, edition.decision, by=by)
-    record_change(edition, by=by, old=State.FROZEN, new="taken back", why=row.reason)
-    return row
 
 
 def take_off(edition, decision, *, by):

@@ -6,10 +6,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from actionplans.services.earlier_approval import record_earlier_approval
 from council.models import Cluster
 from council.services.paper_decisions import Paper
+from editions.models import EditionNote
 from editions.services import begin_edition
 from post.tasks.clock import works
 from tests import build
 from tests.actionplans.build_desk import PDF
+from tests.forms import submit_form
 from tests.journeys import Person, press
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -48,3 +50,12 @@ def test_year_running_at_setup_needs_reasons(staff):
 
 def test_year_approved_here_needs_reasons(staff):
     assert REQUIRED in prepare(staff, on_paper=False).text
+
+
+def test_optional_reason_can_be_removed(client, staff):
+    url, names = prepare(staff).url, ("behind:1403/1-reason", "behind:1403/1-corrective_action")
+    client.force_login(staff)
+    submit_form(client, url, dict.fromkeys(names, "Wrong plan"), button="Save all fields")
+    assert EditionNote.objects.exists()
+    submit_form(client, url, dict.fromkeys(names, ""), button="Save all fields")
+    assert not EditionNote.objects.exists()
