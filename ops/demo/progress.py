@@ -32,12 +32,19 @@ def content_of(demo: Demo, plan: ActionPlan) -> dict[str, Any]:
 
 
 def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
-    """What is done by the end of the day, at this share of the planned pace."""
-    year = jalali.year_of(day)
-    elapsed = Fraction((day - activity.start).days + 1, (activity.finish - activity.start).days + 1)
-    ends_the_year = jalali.to_jalali(activity.finish)[1] == 12
+    """What is reported by the end of the day, in fives, at this share of the planned pace.
+
+    Each activity starts and ends off its dates, and has good and bad months. It never falls from month to month.
+    """
+    if day < activity.start:
+        return 0
+    year, month, _day = jalali.to_jalali(day)
+    salt, ends_the_year = (year, activity.plan.number, activity.start), jalali.to_jalali(activity.finish)[1] == 12
+    late_start, late_finish = pick(-7, 21, "start", *salt), pick(-20, 0 if ends_the_year else 40, "finish", *salt)
+    worked = (day - activity.start).days + 1 - late_start + pick(-9, 9, month, *salt)
+    elapsed = Fraction(worked, max((activity.finish - activity.start).days + 1 - late_start + late_finish, 1))
     most = min(100, 10 * pick(8, 11, year, activity.plan.number)) if ends_the_year else 100  # not all gets done
-    return max(0, min(most, round(100 * elapsed * pace)))
+    return max(5, min(most, 5 * round(20 * elapsed * pace)))
 
 
 def report_progress(demo: Demo, year: ProgramYear) -> None:

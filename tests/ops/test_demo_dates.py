@@ -62,11 +62,17 @@ def test_a_row_moves_by_whole_years_and_30_esfand_becomes_the_29th():
     }
 
 
-def test_punctual_work_has_no_lead():
-    year = ProgramYear(year=1405)
+@pytest.mark.parametrize("number", [1404, 1405, 1406])
+def test_work_is_uneven_and_never_falls(number):
+    year, days, leads = ProgramYear(year=number), month_ends(number), []
     for plan in DataFile(KHUZESTAN / content.LIVE_FILE, content.LIVE).content["plan"]:
         for row in (activity_of(year, activity) for activity in plan["activity"]):
             row.plan = ActionPlan(year=year, number=plan["number"])
             schedule = SimpleNamespace(start=row.start, finish=row.finish, is_milestone=False)
-            for day in month_ends(1405)[:9]:
-                assert percent_done(row, day, ON_TIME) == round(100 * planned_share(schedule, day))
+            done = {day: percent_done(row, day, ON_TIME) for day in days}
+            assert list(done.values()) == sorted(done.values())
+            leads += [done[day] - 100 * planned_share(schedule, day) for day in days if row.start < day < row.finish]
+    assert sum(abs(lead) < 1 for lead in leads) < len(leads) / 4
+    assert min(leads) < -10
+    assert max(leads) > 5
+    assert sum(leads) < 0
