@@ -10,11 +10,13 @@ from dataclasses import dataclass
 from django.db.models import Case, DateField, DecimalField, OuterRef, Value, When
 from django.db.models.functions import Least
 from django.utils.functional import Promise
+from django.utils.translation import gettext as _
 
 from actionplans.models import Indicator
 from core import modules
 from council.models import ProgramYear
 from persian.jalali import today
+from persian.numbers import number, with_percent_sign
 
 
 @dataclass(frozen=True)
@@ -27,6 +29,8 @@ class Measure:
     ``is_yearly``: the count restarts from zero each year. False for a share, or a level such as the number of members.
     ``module``: the key of the module whose data it counts. Forms do not offer it while that module is off.
     ``incomplete(first, last)``: an SQL condition that holds while the count lacks answers that are not published.
+    ``hint``: what somebody who chooses it must know. ``is_retired``: only indicators that already have it keep it.
+    ``response(plan)``: for a survey's total, how many firms answered and how many were asked; None while unknown.
     """
 
     key: str
@@ -37,6 +41,9 @@ class Measure:
     is_yearly: bool = True
     module: str = ""
     incomplete: Callable | None = None
+    hint: str | Promise = ""
+    is_retired: bool = False
+    response: Callable | None = None
 
 
 _measures = {}
@@ -60,9 +67,9 @@ def choices():
 def offered(current="", *, general_only=False):
     """The ``choices()`` that make sense now. The ``current`` key stays, so that saving a form does not lose it."""
     found = [
-        (measure.key, measure.label)
+        (measure.key, f"{measure.label} ({measure.hint})" if measure.hint else measure.label)
         for measure in (general() if general_only else _measures.values())
-        if measure.key == current or not measure.module or modules.is_on(measure.module)
+        if measure.key == current or (not measure.is_retired and (not measure.module or modules.is_on(measure.module)))
     ]
     is_unknown = current and current not in dict(found)
     return [("", "—"), *found, *([(current, current)] if is_unknown else [])]
@@ -105,3 +112,22 @@ def breakdown_of(indicator, last, most=None):
     """(head, rows) of an indicator's count; all rows, or the first ``most``."""
     head, rows = find(indicator.measure).breakdown(indicator.plan_id, indicator.plan.year.start, last)
     return head, list(rows[:most])
+
+
+def response_of(indicator: Indicator) -> dict[str, int] | None:
+    """``firms`` and ``asked`` of the survey whose total the indicator counts. No query for any other indicator."""
+    measure = find(indicator.measure)
+    return measure.response(indicator.plan_id) if measure and measure.response else None
+
+
+def response_text(response: dict[str, int] | None) -> str:
+    if not response:
+        return ""
+    share = with_percent_sign(number(100 * response["firms"] / response["asked"], 0))
+    facts = {"count": number(response["firms"]), "asked": number(response["asked"]), "share": share}
+    return _("%(count)s of %(asked)s firms answered the survey (%(share)s).") % facts
+
+
+def note_of(indicator: Indicator) -> str:
+    """What to print under the indicator's value: a total falls when firms skip the survey."""
+    return response_text(response_of(indicator))

@@ -21,7 +21,7 @@ def within(name: str, first: Any, last: Any, **more: Any) -> Q:
 
 
 def active(first: Any, last: Any) -> Any:
-    """Networks that did something together. A joint bid counts on the day on which its request was decided."""
+    """Business networks that did something together. A joint bid counts on the day its request was decided."""
     answered = {
         "joint_answers__confirmed_at__isnull": False,
         "joint_answers__former_member": False,
@@ -31,7 +31,8 @@ def active(first: Any, last: Any) -> Any:
     return Network.objects.filter(
         within("actions__done_on", first, last)
         | within("joint_answers__answer__need__decided_on", first, last, **answered)
-        | within("notices__bought_on", first, last)
+        | within("notices__bought_on", first, last),
+        kind=Network.Kind.BUSINESS,
     )
 
 

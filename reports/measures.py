@@ -8,13 +8,14 @@ A count is never an indicator's value by itself: it would change after it was ve
 to it. Staff record it as a reading, which the supervisor verifies; the yearly page shows today's count beside it.
 """
 
-from django.db.models import Count, DecimalField, Exists, FloatField, IntegerField, OuterRef, Q, Subquery, Sum, Value
+from django.db.models import Count, DecimalField, Exists, F, FloatField, IntegerField, OuterRef, Q, Subquery, Sum, Value
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast, Coalesce, Round
 
 from actionplans.measures import Measure
 from core.db.pagination import how_many
 from council.models.cluster import in_language
+from members.aggregates import GROWING, LEAST_FIRMS, LEAST_TOTAL
 from members.aggregates import MEASURES as SURVEY_MEASURES
 from members.models import Firm, PublishedReturn, ReturnRound
 from members.snapshots import snapshot_of
@@ -115,6 +116,32 @@ def jobs(plan, first, last):
     return Subquery(answers.annotate(people=people).values("people"), output_field=DecimalField())
 
 
+def respondents(**survey):
+    return how_many(PublishedReturn.objects.filter(until=None, **survey))
+
+
+def same_firms(first):
+    """The year's survey with its published growth, under the conditions of ``members.aggregates.shown_growth``."""
+    rows = ReturnRound.objects.filter(year__start=first).annotate(
+        both=Cast(KT("published__growth__0"), IntegerField()),
+        added=Cast(KT(f"published__growth__{1 + GROWING.index('staff')}"), IntegerField()),
+    )
+    answers = respondents(round=OuterRef("pk")) + respondents(round__year__year=OuterRef("year__year") - 1)
+    rows = rows.alias(in_one_year=answers - 2 * F("both"))
+    return rows.filter(Q(in_one_year=0) | Q(in_one_year__gte=LEAST_FIRMS), both__gte=LEAST_TOTAL).order_by()
+
+
+def jobs_added(plan, first, last):
+    """The change in staff of the firms that answered both this year's survey and the one before."""
+    return Subquery(same_firms(first).values("added"), output_field=DecimalField())
+
+
+def survey_response(plan):
+    survey = ReturnRound.objects.filter(year__plans=plan).first()
+    total = snapshot_of(survey).total() if survey else None
+    return {"firms": total.firms, "asked": max(survey.asked, total.firms)} if total and survey.asked else None
+
+
 def survey_not_closed(first, last):
     return ~Exists(ReturnRound.objects.filter(year__start=first, closed_on__isnull=False))
 
@@ -125,7 +152,7 @@ def joint_contracts(plan, first, last):
 
 
 def active_networks(plan, first, last):
-    """Networks whose members did something together; the same for every plan."""
+    """Business networks whose members did something together; the same for every plan."""
     return how_many(joint_acts.active(first, last), different="pk")
 
 
@@ -185,6 +212,11 @@ def of_returns(plan, first, last):
     return [_("Firms"), _("People employed")], [[total.firms, total.staff]] if total else []
 
 
+def of_same_firms(plan, first, last):
+    return [_("Jobs added by the same firms")], [[row.added] for row in same_firms(first)]
+
+
+FIVE_EMPLOYERS = gettext_lazy("needs five employers; with fewer, enter the value yourself")
 MEASURES = [
     Measure(
         "people-trained",
@@ -229,6 +261,17 @@ MEASURES = [
         is_yearly=False,
         module="surveys",
         incomplete=survey_not_closed,
+        is_retired=True,
+        response=survey_response,
+    ),
+    Measure(
+        "jobs-added",
+        gettext_lazy("change in jobs in the same firms"),
+        jobs_added,
+        of_same_firms,
+        module="surveys",
+        incomplete=survey_not_closed,
+        hint=gettext_lazy("needs five firms that answered the survey in both years"),
     ),
     Measure(
         "taken-on",
@@ -237,6 +280,7 @@ MEASURES = [
         hires_breakdown,
         module="jobs",
         incomplete=hires_incomplete,
+        hint=FIVE_EMPLOYERS,
     ),
     Measure(
         "taken-on-from-courses",
@@ -245,6 +289,7 @@ MEASURES = [
         hires_breakdown,
         module="jobs",
         incomplete=hires_incomplete,
+        hint=FIVE_EMPLOYERS,
     ),
     Measure(
         "joint-contracts",

@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.desks.progress import chosen_year, frame
-from actionplans.measures import breakdown_of, find, last_day, with_live
+from actionplans.measures import breakdown_of, find, last_day, note_of, with_live
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import take_reading
 from core.admin.pages import for_who_may
@@ -44,6 +44,10 @@ class Line:
     @property
     def label(self):
         return find(self.indicator.measure).label
+
+    @property
+    def note(self):
+        return note_of(self.indicator)
 
     @property
     def is_news(self):

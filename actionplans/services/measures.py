@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from actionplans.measures import breakdown_of, find, with_live
+from actionplans.measures import breakdown_of, find, note_of, with_live
 from actionplans.models import Indicator
 from actionplans.services.progress import Attachment, record_reading
 from persian.jalali import format_day
@@ -32,7 +32,8 @@ def take_reading(*, indicator, as_of, by):
     value, is_incomplete = counted.values_list("live", "is_incomplete").get()
     if value is None:
         text = _("Nothing was recorded. This total is published after its period closes, with at least five responses.")
-        raise ValidationError(text, code="too_few")
+        advice = _("You can enter a value on the plan’s progress page instead.")
+        raise ValidationError(f"{text} {advice}", code="too_few")
     value = value.quantize(CENT)
     with released():
         head, rows = breakdown_of(indicator, as_of)
@@ -42,4 +43,11 @@ def take_reading(*, indicator, as_of, by):
     caption = _("Breakdown: %(measure)s") % {"measure": label}
     note = _("Counted automatically by the portal: %(measure)s") % {"measure": label}
     evidence = Attachment(file, caption=caption, is_public=True)
-    return record_reading(indicator=indicator, as_of=as_of, value=value, by=by, note=note, files=[evidence])
+    return record_reading(
+        indicator=indicator,
+        as_of=as_of,
+        value=value,
+        by=by,
+        note=f"{note}\n{note_of(indicator)}".strip(),
+        files=[evidence],
+    )

@@ -4,14 +4,11 @@ import datetime as dt
 
 from council.models import ProgramYear
 from handover.models import Criterion, Duty
-from handover.models.criterion import HALF_YEAR
 from handover.services.assessing import assess
 from handover.services.duties import accept_duty, start_shadowing, transfer_duty
-from members.models import Network
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from persian.jalali import year_of
-from reports import joint_acts
 
 State = Duty.State
 HIGHEST_SCORE = 4
@@ -58,9 +55,8 @@ def assess_counted(demo: Demo, day: dt.date, *, only_changed: bool = False) -> N
 
 def score_of(demo: Demo, measure: str, count: int, day: dt.date) -> int | None:
     """None for a measure that has no scale here."""
-    if measure == "active-networks":  # its count includes the umbrella network
-        business = joint_acts.active(day - HALF_YEAR, day).filter(kind=Network.Kind.BUSINESS).distinct().count()
-        return len([step for step in NETWORK_STEPS if business >= step])
+    if measure == "active-networks":
+        return len([step for step in NETWORK_STEPS if count >= step])
     if measure == "paying-members":
         return len([step for step in MEMBER_STEPS if count >= step])
     if measure == "dues-income":

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext, pgettext
 
 from actionplans.indicator_results import headline_result
+from actionplans.measures import note_of
 from actionplans.models import Indicator
 from core.charts.bars import meter, segments
 from reports.pages.addresses import Addresses, decision_url
@@ -97,6 +98,7 @@ def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
         "value": "" if result.value is None else figure(result.value, result, words),
         "unit": words.name(indicator.unit, unit_for(result.value, indicator.unit_en)),
         "goal": goal(result, words),
+        "note": note_of(indicator),
         "status": status,
         "word": word,
         "bar": bar(result),

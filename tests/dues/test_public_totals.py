@@ -189,4 +189,4 @@ def test_an_indicator_is_offered_no_count_of_a_module_that_is_off(firm):
     everything = offered("")
     switch_modules(choices={"dues": False, "jobs": False, "surveys": False}, by=None)
 
-    assert everything - offered("dues-income") == {"paying-members", "jobs", "taken-on", "taken-on-from-courses"}
+    assert everything - offered("dues-income") == {"paying-members", "jobs-added", "taken-on", "taken-on-from-courses"}

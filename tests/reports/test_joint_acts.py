@@ -12,7 +12,7 @@ from market.models import NeedAnswer
 from members.models import JointAction, Network
 from notices.models import Notice, NoticeReply
 from persian.jalali import today
-from reports import courses_kept, people_counts
+from reports import courses_kept, joint_acts, people_counts
 from tests import build
 from tests.market import build_joint, build_needs
 from tests.reports.build_year import day, small_year
@@ -100,7 +100,7 @@ def test_the_yearly_page_counts_a_new_act_and_a_new_indicator_at_once(client, mo
     """Neither leaves a line in the book, under which the other counts are kept."""
     monkeypatch.setattr(courses_kept, "may_be_taken_back", lambda: False)
     monkeypatch.setattr(people_counts, "KEPT", courses_kept.KeptCourses())
-    plan, network = small_year().one, Network.objects.create(name="شبکه نرم‌افزار")
+    plan, network = small_year().one, Network.objects.create(kind="business", name="شبکه نرم‌افزار")
     build.indicator(plan, measure="active-networks")
 
     def counts():
@@ -111,3 +111,9 @@ def test_the_yearly_page_counts_a_new_act_and_a_new_indicator_at_once(client, mo
     assert counts() == ["۱"]
     build.indicator(plan, measure="people-trained")
     assert counts() == ["۱", "۰"]
+
+
+def test_umbrella_network_is_not_counted(networks):
+    before = set(joint_acts.active(today(), today()))
+    purchase(Network.objects.create(kind="business", key="all", name="فراگیر", kind=Network.Kind.INCLUSIVE, founded_on=today()), today())
+    assert set(joint_acts.active(today(), today())) == before

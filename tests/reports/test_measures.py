@@ -37,12 +37,12 @@ def test_the_counts_of_courses_are_those_worked_out_by_hand():
 
     assert live(year.one, SHAHRIVAR) == {
         "people-trained": 2, "people-completed": 1, "certificates": 1, "firms-reached": 1,
-        "pass-share": Decimal("50.00"), "satisfaction": None, "active-firms": 2, "jobs": None,
+        "pass-share": Decimal("50.00"), "satisfaction": None, "active-firms": 2, "jobs": None, "jobs-added": None,
         "taken-on": 0, "taken-on-from-courses": 0, "joint-contracts": 0, "active-networks": 0,
     }  # fmt: skip
     assert live(year.one, LAST) == {
         "people-trained": 3, "people-completed": 2, "certificates": 2, "firms-reached": 2,
-        "pass-share": Decimal("75.00"), "satisfaction": None, "active-firms": 2, "jobs": None,
+        "pass-share": Decimal("75.00"), "satisfaction": None, "active-firms": 2, "jobs": None, "jobs-added": None,
         "taken-on": 0, "taken-on-from-courses": 0, "joint-contracts": 0, "active-networks": 0,
     }  # fmt: skip
 
@@ -59,7 +59,7 @@ def test_a_plan_without_courses_counts_nobody_and_shows_no_share():
 
     assert live(year.two, LAST) == {
         "people-trained": 0, "people-completed": 0, "certificates": 0, "firms-reached": 0,
-        "pass-share": None, "satisfaction": None, "active-firms": 0, "jobs": None,
+        "pass-share": None, "satisfaction": None, "active-firms": 0, "jobs": None, "jobs-added": None,
         "taken-on": 0, "taken-on-from-courses": 0, "joint-contracts": 0, "active-networks": 0,
     }  # fmt: skip
 
@@ -110,7 +110,7 @@ def test_all_counts_of_a_year_are_one_question(django_assert_num_queries):
     with django_assert_num_queries(1):
         rows = list(with_live(Indicator.objects.filter(plan=year.one), LAST).order_by("number"))
 
-    assert [row.live for row in rows] == [3, 2, 2, 2, Decimal("75.00"), None, 2, None, 0, 0, 0, 0]
+    assert [row.live for row in rows] == [3, 2, 2, 2, Decimal("75.00"), None, 2, None, None, 0, 0, 0, 0]
 
 
 def test_a_course_of_another_year_or_without_results_does_not_count():

@@ -1,0 +1,59 @@
+"""The indicators that are counted from the annual survey."""
+
+import pytest
+
+from actionplans import measures
+from actionplans.models import Indicator
+from actionplans.services import take_reading
+from council.models import ProgramYear
+from members.models import ReturnRound
+from reports.results.figures import survey_of
+from tests import build
+from tests.members import build_firms
+from tests.reports.build_year import small_year
+
+pytestmark = [pytest.mark.django_db, pytest.mark.engines, pytest.mark.usefixtures("english")]
+
+
+def two_surveys(*, both, skipping, staff=12):
+    """Firms of ten people answer twice; the large ones skip the second survey."""
+    made, before = small_year(), build.year(1402, state="closed")
+    firms = [build_firms.firm(active_since=build_firms.LONG_AGO) for _number in range(both + skipping)]
+    for place, firm in enumerate(firms):
+        build_firms.firm_return(firm, before, staff=10 if place < both else 90, women=4)
+    for firm in firms[:both]:
+        build_firms.firm_return(firm, made.one.year, staff=staff, women=4)
+    ReturnRound.objects.update(asked=len(firms))
+    return made
+
+
+def count(indicator):
+    return measures.with_live(Indicator.objects.filter(pk=indicator.pk)).get().live
+
+
+@pytest.mark.parametrize(
+    ("both", "skipping", "staff", "added"), [(5, 5, 12, 10), (5, 0, 9, -5), (5, 1, 12, None), (4, 5, 12, None)]
+)
+def test_jobs_added_equals_results(both, skipping, staff, added):
+    made = two_surveys(both=both, skipping=skipping, staff=staff)
+    survey = survey_of(ProgramYear.objects.get(year=1403), list(ProgramYear.objects.all()))
+    assert count(build.indicator(made.one, measure="jobs-added")) == added
+    assert (survey and survey.jobs_added) == added
+
+
+def test_total_shows_response_rate(client):
+    made = two_surveys(both=5, skipping=5)
+    indicator = build.indicator(made.one, measure="jobs")
+    reading = take_reading(indicator=indicator, as_of=made.one.year.end, by=made.facilitator)
+    assert reading.value == 60
+    assert "5 of 10 firms answered the survey (50%)." in reading.note
+    assert "5 of 10 firms answered the survey (50%)." in client.get("/en/progress/1403/plans/1/").text
+
+
+def test_only_existing_indicators_keep_the_total():
+    assert dict(measures.offered()).keys() & {"jobs", "jobs-added"} == {"jobs-added"}
+    assert "jobs" in dict(measures.offered("jobs"))
+
+
+def test_hires_choice_states_its_minimum():
+    assert "needs five employers" in dict(measures.offered())["taken-on"]
