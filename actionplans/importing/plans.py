@@ -11,6 +11,7 @@ from actionplans.importing.columns import MONTH_COLUMNS, PROJECTS
 from actionplans.importing.dates import DATE_COLUMNS, row_period
 from actionplans.importing.quantities import figure_in, unit_around
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_stated_year
+from actionplans.importing.summaries import fold_summaries
 from actionplans.importing.words import Words
 from actionplans.importing.years import lines_in_year
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
@@ -65,7 +66,7 @@ class PlansOfFile:
         self.bare = {"weight", "plan_weight"}
 
     def read(self, sheets: list[Sheet]) -> list[ReadPlan]:
-        rows = rows_of_stated_year(plan_rows(sheets, self.checked, self.answers), self.year)
+        rows = rows_of_stated_year(fold_summaries(plan_rows(sheets, self.checked, self.answers)), self.year)
         self.year, in_year = lines_in_year([row.line for row in rows], self.year)
         amounts = Amounts(sheets, "amount", self.checked, self.answers)
         for row in (row for row in rows if row.line in in_year):

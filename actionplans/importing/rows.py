@@ -1,24 +1,21 @@
 """Which rows of a file of plans count, which plan each belongs to, and which year."""
 
-import re
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field
 
 from django.utils.translation import gettext as _
 
 from actionplans.importing.columns import KINDS
+from actionplans.importing.outline import Outline, read_outline
 from actionplans.importing.periods import named_year
 from actionplans.importing.references import LABEL, named, year_said
 from actionplans.importing.years import lines_in_year
 from persian.digits import localised
-from persian.text import plain
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
-from spreadsheets.reading.cells import Fault, cell_text
-from spreadsheets.reading.columns import NUMBERING, SUMS, head_key
+from spreadsheets.reading.columns import SUMS, head_key
 from spreadsheets.reading.sheets import Sheet
 
 ORDER = [kind.name for kind in KINDS]
-WHOLE_NUMBER, SUB_NUMBER = re.compile(r"(\d{1,3})[-.)]?"), re.compile(r"\d{1,3} ?[-–./٫_] ?\d{1,3}[-.)]?")
 FIGURES = {"amount", "weight", "plan_weight", "money_unit"}
 ONE_PLAN = "one_plan"  # the answer that names the plan of a sheet without any
 
@@ -32,18 +29,28 @@ class PlanRow:
     title: str = ""
     year: int | None = None
     is_plan: bool = False
+    steps: list[Line] = field(default_factory=list)  # the rows one level below it
+
+    @property
+    def is_summary(self) -> bool:
+        return bool(self.steps) and not self.is_plan
 
 
 def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[PlanRow]:
     """Sheets of plans first, so that the other sheets find them."""
     rows: list[PlanRow] = []
     for sheet in sorted(sheets, key=lambda sheet: ORDER.index(sheet.kind)):
-        numbers, above = outline_numbers(sheet), None
+        outline, above = read_outline(sheet, checked, answers), None
+        by_row: dict[int | None, PlanRow] = {}
         for line in lines_of(sheet, checked, answers):
-            if is_total(line):
+            if is_total(line) or line.row == outline.total:
                 line.skip(_("This row is a total or subtotal."))
-            elif row := plan_row(line, numbers.get(line.row), above):
+            elif row := plan_row(line, outline, above):
                 rows.append(above := row)
+                by_row[line.row] = row
+                parent = by_row.get(outline.parents.get(line.row))
+                if parent and parent.title == row.title and line.has("activity") and not row.is_plan:
+                    parent.steps.append(line)
     return rows
 
 
@@ -56,35 +63,21 @@ def is_total(line: Line) -> bool:
     return any(text in SUMS for text in texts) or (bool(said) and said <= FIGURES)
 
 
-def outline_numbers(sheet: Sheet) -> dict[int, int]:
-    """In a list numbered 1, 1-1, 1-2, 2 without a column for plans: by row, the number of the plan that it is."""
-    table, numbering = sheet.table, set(map(head_key, NUMBERING))
-    if "plan_title" in table.names:
-        return {}
-    for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
-        if head_key(head) in numbering or name == "activity_number":
-            cells = {row: cells[place] for row, cells in table.rows if place < len(cells)}
-            texts = {row: plain(cell_text(cell)) for row, cell in cells.items() if not isinstance(cell, Fault)}
-            if any(map(SUB_NUMBER.fullmatch, texts.values())):
-                return {row: int(found[1]) for row, text in texts.items() if (found := WHOLE_NUMBER.fullmatch(text))}
-    return {}
-
-
-def plan_row(line: Line, outline_number: int | None, above: PlanRow | None) -> PlanRow | None:
+def plan_row(line: Line, outline: Outline, above: PlanRow | None) -> PlanRow | None:
     """None, with a refusal or question, for a row that belongs to no plan. A year holds until another is named."""
     year, activity = year_said(line) or (above.year if above else None), line.text("activity")
     number, title = named(line.text("plan_number"), line.text("plan_title"))
     label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
     if line.sheet.kind == "outline" and not line.has("activity_number"):
         return PlanRow(line, number, activity, year, is_plan=True)
-    if label or outline_number:
+    if label or line.row in outline.plans:
         own_number, title = named("", label["name"] if label else activity)
-        return PlanRow(line, own_number or outline_number, title, year, is_plan=True)
+        return PlanRow(line, own_number or outline.plans.get(line.row), title, year, is_plan=True)
     if number is not None or title:
         return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
     if line.group and not (above and above.line.group == line.group):
         return PlanRow(line, *named("", line.group), year)
-    return replace(above, line=line, year=year, is_plan=False) if above else row_without_plan(line, year)
+    return PlanRow(line, above.number, above.title, year) if above else row_without_plan(line, year)
 
 
 def row_without_plan(line: Line, year: int | None) -> PlanRow | None:
@@ -101,7 +94,12 @@ def row_without_plan(line: Line, year: int | None) -> PlanRow | None:
 def rows_of_year(rows: list[PlanRow], year: int) -> list[PlanRow]:
     """The rows that count for the year, by what they state and by their dates. The others are listed as skipped."""
     rows = rows_of_stated_year(rows, year)
-    _source, lines = lines_in_year([row.line for row in rows], year)
+    source, lines = lines_in_year([row.line for row in rows], year)
+    if source != year:
+        text = _(
+            "The file’s dates are in %(other)s, but its progress will be recorded for %(year)s. Is it the right file?"
+        )
+        rows[0].line.checked.warnings.add(text % {"other": localised(source), "year": localised(year)})
     return [row for row in rows if row.line in lines]
 
 

@@ -12,13 +12,14 @@ from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
 from council.services.programme import first_day
 from filing.models import ImportBatch
-from persian.contacts import read_mobile
+from persian.contacts import read_email, read_mobile
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, pgettext, pgettext_lazy
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
+from spreadsheets.importing.contacts import optional_contact, usable_by
 from spreadsheets.importing.records import PassedOver, Records, importer_of
 from spreadsheets.importing.rows import Line, words_of
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
@@ -44,12 +45,19 @@ COLUMNS = (
         ("دستگاه", "سازمان", "اداره", "محل خدمت", "نماینده", "به نمایندگی از", "Organisation"),
     ),
     Column("is_voting", gettext_lazy("Has a vote"), ("حق رأی", "دارای حق رأی", "رأی", "Voting")),
-    Column("email", gettext_lazy("E-mail address"), ("ایمیل", "رایانامه", "پست الکترونیک", "Email"), join=FIRST),
+    Column(
+        "email",
+        gettext_lazy("E-mail address"),
+        ("ایمیل", "رایانامه", "پست الکترونیک", "Email"),
+        join=FIRST,
+        is_usable=usable_by(read_email),
+    ),
     Column(
         "mobile",
         gettext_lazy("Mobile number"),
         ("شماره همراه", "تلفن همراه", "موبایل", "شماره موبایل", "همراه", "Mobile"),
         join=FIRST,
+        is_usable=usable_by(read_mobile),
     ),
     Column("decree_number", gettext_lazy("Decree number"), ("شماره حکم", "حکم", "شماره ابلاغ")),
     Column("decree_on", gettext_lazy("Decree date"), ("تاریخ حکم", "تاریخ ابلاغ")),
@@ -94,12 +102,13 @@ class Seats(Records):
     def read(self, line: Line) -> Seat:
         line.refuse_merged("person")
         seat = Seat(
-            **{name: line.text(name) for name in ("person", "person_en", "email", "decree_number")},
+            **{name: line.text(name) for name in ("person", "person_en", "decree_number")},
             **{name: line.day(name) for name in ("decree_on", "valid_from", "valid_to")},
             role=line.choice("role", self.roles, Seat.Role.choices, otherwise=None),
             institution=self.institutions.one(line, "institution"),
             is_voting=self.has_vote(line),
-            mobile=mobile_in(line),
+            email=optional_contact(line, "email", read_email),
+            mobile=optional_contact(line, "mobile", read_mobile),
         )
         if any(other.role == seat.role for other in at_the_same_time(seat, self.held)):
             raise PassedOver(_("This person already holds a seat with this role in that period."))
@@ -140,15 +149,6 @@ class Seats(Records):
         record.full_clean()
         record.save(force_insert=True)
         return record
-
-
-def mobile_in(line: Line) -> str:
-    """A number that cannot receive an SMS is left out with a warning; the seat is still imported."""
-    try:
-        return read_mobile(line.text("mobile"))
-    except ValidationError:
-        line.warn(_("“%(number)s” is not a mobile number and was left out.") % {"number": line.text("mobile")})
-        return ""
 
 
 def at_the_same_time(seat: Seat, seats: dict[str, list[Seat]]) -> list[Seat]:

@@ -218,7 +218,7 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
 
     def desk(self, request, case, forms):
         """Everything on one screen, in a fixed number of queries."""
-        acts, is_own = offered(request.user, case)
+        acts, needs_colleague = offered(request.user, case)
         able = reading.able_members(case.category)
         return self.frame(
             request,
@@ -227,8 +227,9 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
             forms={name: forms.get(name) or ACTS[name].form(initial=initial(case)) for name in acts},
             refused=next(iter(forms.values()), None),
             lost=next((form for name, form in forms.items() if name not in acts), None),
-            is_own=is_own,
-            can_reopen=not is_own and is_reopenable(case, request.user),
+            needs_colleague=needs_colleague,
+            is_own=not acts and services.is_own(case, request.user),
+            can_reopen=not needs_colleague and is_reopenable(case, request.user),
             able=list(able[: reading.SUGGESTED]),
             able_count=able.count(),
             look_alikes=list(services.look_alikes(case).visible_to(request.user).select_related(*RELATED)[:10]),
@@ -254,7 +255,7 @@ def take(request, case, name, form):
         return REFUSED
     facts = dict(form.cleaned_data)
     try:
-        ACTS[name].service(case=case, by=request.user, **facts)
+        case = ACTS[name].service(case=case, by=request.user, **facts)
     except services.CaseChanged as late:
         form.add_error(None, late)
         return LATE

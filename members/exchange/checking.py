@@ -110,6 +110,8 @@ def check_file(
             for word in row.left_out:
                 text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": spec.LEFT_OUT}
                 checked.layout.skipped.add(text, sheet.name, number)
+            for text in row.dropped:
+                checked.layout.skipped.add(text, sheet.name, number)
             if len(checked.rows) % EVERY == 0:
                 tell(len(checked.rows), total)
     settle(checked, names, Row(sheets[0].table.head_row), said)

@@ -22,7 +22,9 @@ from members.exchange.kinds import (
 )
 from members.models import Capability, Firm
 from members.models.firm import allows_producers
+from persian.contacts import read_email, read_phone
 from persian.wording import gettext_lazy as _
+from spreadsheets.importing.contacts import usable_by
 from spreadsheets.reading.columns import FIRST, LAST_NAME, Column, Columns
 from spreadsheets.reading.sheets import Kind
 
@@ -98,7 +100,7 @@ ALL = [
     column("website", _("Website"), "سایت، وب سایت، آدرس سایت، نشانی وب، تارنما، Site، Web، URL", Plain()),
     column(
         "public_phone", _("Telephone for customers"), "تلفن مشتریان، تلفن عمومی، تلفن فروشگاه، تلفن مغازه، "
-        "Public Phone، Shop Phone", Plain(), join=FIRST,
+        "Public Phone، Shop Phone", Plain(), join=FIRST, is_usable=usable_by(read_phone),
     ),
     column(
         "contact_person", _("Contact person"), "مدیر عامل، مدیرعامل/مسئول، نام مدیر، مدیر، نام مدیر عامل، رابط، "
@@ -107,12 +109,12 @@ ALL = [
     ),
     column(
         "contact_email", _("Contact e-mail"), "ایمیل، رایانامه، پست الکترونیک، پست الکترونیکی، آدرس ایمیل، "
-        "نشانی ایمیل، Email، Mail، Email Address", Plain(), join=FIRST,
+        "نشانی ایمیل، Email، Mail، Email Address", Plain(), join=FIRST, is_usable=usable_by(read_email),
     ),
     column(
         "contact_phone", _("Contact phone"), "تلفن، شماره تلفن، شماره تماس، تلفن همراه، موبایل، شماره موبایل، همراه، "
         "شماره همراه، تلفن ثابت، تلفن شرکت، Phone، Phone No، Phone Number، Telephone، Tel، Mobile، Mobile No", Plain(),
-        join=FIRST,
+        join=FIRST, is_usable=usable_by(read_phone),
     ),
     column("is_listed", _("Listed in the directory"), "درج در فهرست عمومی، نمایش در فهرست", Flag()),
     column("shows_sections", _("Sections are public"), kind=Flag()),

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 from copy import copy
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -10,11 +11,14 @@ from django.core.exceptions import ValidationError
 from members.exchange.columns import GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
 from members.matching import match_key
 from members.models import Firm
-from persian.contacts import mobile_of
+from persian.contacts import Reader, mobile_of, read_mobile
+from persian.digits import to_latin
+from spreadsheets.importing.contacts import read_contact, usable_by
 from spreadsheets.reading.cells import says_nothing
 
 DEFAULTS = {field.name: field.get_default() for field in Firm._meta.fields}
 NUMBERS = ("national_id", "licence_number")
+CONTACTS = ("website", "public_phone", "contact_email", "contact_phone")
 Kind = Firm.LegalKind
 BLANK = Firm()  # of a row that was not looked at
 Refuse = Callable[["Row", str, ValidationError], None]
@@ -46,6 +50,7 @@ class Row:
     sheet: str = ""  # its name, where the file has several
     may_be_producer: bool = False  # it has no number but a column for a phone, and the cluster allows producers
     left_out: list[str] = field(default_factory=list)  # words that the user chose to ignore
+    dropped: list[str] = field(default_factory=list)  # sentences about contacts that could not be read
 
     @property
     def key(self) -> str:
@@ -86,7 +91,7 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
     """Each cell as its column reads it."""
     row = Row(number, sheet=sheet)
     for name, cell in cells.items():
-        if name in GIVEN_ONLY or name == PAGE.name:
+        if name in GIVEN_ONLY or name == PAGE.name or (name in CONTACTS and not says_nothing(cell)):
             continue
         try:
             value = None if says_nothing(cell) else columns.kinds[name].read(cell)
@@ -101,6 +106,7 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
             row.values[name] = value
     has_number = {*row.values, *row.bad} & {*NUMBERS}
     row.may_be_producer = not has_number and "contact_phone" in cells and columns.allows_producers
+    read_contacts(row, cells, columns)
     row.is_number = isinstance(cells.get("licence_number"), float)
     code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
     row.code, row.page = code.strip().upper(), page.strip("/ ").rpartition("/")[2]
@@ -108,6 +114,25 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
         row.values["name"] = row.values.pop("contact_person")
         row.blank.discard("name")
     return row
+
+
+def read_contacts(row: Row, cells: dict[str, Any], columns: FirmColumns) -> None:
+    """An unreadable cell is not a blank one, so it never empties a stored value.
+
+    A producer is identified by a mobile number: without one, its row is refused later.
+    """
+    for name in (name for name in CONTACTS if name in cells and name not in row.blank):
+        read = partial(clean_contact, name)
+        if name == "contact_phone" and row.legal_kind == Kind.PRODUCER and usable_by(read_mobile)(cells[name]):
+            read = partial(clean_contact, name, first=read_mobile)
+        value, left_out = read_contact(cells[name], read, columns.title(name))
+        row.values |= {name: value} if value else {}
+        row.dropped += filter(None, [left_out])
+
+
+def clean_contact(name: str, text: str, first: Reader = to_latin) -> str:
+    model_field: Any = Firm._meta.get_field(name)
+    return str(model_field.clean(first(text), None))
 
 
 def make_firm(row: Row, emptied: Iterable[str], asked: Iterable[str]) -> dict[str, list[str]]:

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from persian.digits import localised
 from persian.text import plain, search_key
 from persian.typed_days import MONTHS
+from spreadsheets.importing.asked_column import place_asked_column
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.money import factors_in
 from spreadsheets.importing.parts import ALL, may_be_parts, place_parts, split
@@ -43,6 +44,8 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         columns = kind.matcher(answers.heads.get(kind.name))
         table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns, table))
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
+            continue
+        if kind.asked and not place_asked_column(sheet, kind.asked, answers, checked, may_skip=len(sheets) > 1):
             continue
         copy = Sheet(sheet.kind, sheet.name if len(sheets) > 1 else "", replace(table), title=sheet.name)
         parts = place_parts(copy.table, answers)
@@ -113,7 +116,7 @@ def name_second_values(sheet: Sheet, name: str, places: list[int], checked: Chec
     text = _("“%(field)s” can hold only one value, so the value in “%(head)s” will not be saved.")
     texts = {at: text % {"field": table.columns.title(name), "head": table.heads[at]} for at in places}
     for number, cells in table.rows:
-        filled = [at for at in places if at < len(cells) and not (says_nothing(cells[at]) or is_nothing(cells[at]))]
+        filled = [at for at in table.best_first(name, cells) if not (says_nothing(cells[at]) or is_nothing(cells[at]))]
         for at in filled[1:]:
             if cells[at] != cells[filled[0]]:
                 checked.skipped.add(texts[at], sheet.name, number)

@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
+from spreadsheets.importing.asked_column import answer_key
 from spreadsheets.importing.spec import Answers
 from spreadsheets.reading.columns import match_keys
 from spreadsheets.reading.sheets import SKIP, Kind, heading_key, kind_key
@@ -67,6 +68,10 @@ def take_columns(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], she
     kind, keys = kind_for(set(names), kinds, sheet.get("kind", "")), match_keys(heads)
     matched = answers.heads.setdefault(kind.name, {})
     matched |= {keys[place]: name for place, name in changed.items()}
+    if kind.asked:
+        if any(shown[place] == kind.asked.name for place in changed):
+            answers.values.pop(answer_key(heads), None)
+        answers.values |= {answer_key(heads): str(place) for place, name in changed.items() if name == kind.asked.name}
     if row and is_same_row:
         answers.values |= {heading_key(sheet["title"]): row, kind_key(sheet["title"]): kind.name}
     if kind.name != sheet.get("kind", kind.name):

@@ -9,7 +9,7 @@ from spreadsheets.reading.limits import MAX_COLUMNS, old_records
 BOUNDSHEET, FORMAT, XF, ROW, COLINFO = 0x0085, 0x041E, 0x00E0, 0x0208, 0x007D
 FORMULA, NUMBER, RK, MULRK, BOOLERR = 0x0006, 0x0203, 0x027E, 0x00BD, 0x0205
 ERRORS = {0x00: "#NULL!", 0x07: "#DIV/0!", 0x0F: "#VALUE!", 0x17: "#REF!", 0x1D: "#NAME?", 0x24: "#NUM!", 0x2A: "#N/A"}
-HIDDEN_ROW = 0x20
+HIDDEN_ROW, OUTLINE_LEVEL = 0x20, 0x07
 
 
 def xls_appearances(stream: bytes) -> list[Appearance]:
@@ -34,6 +34,8 @@ def xls_appearances(stream: bytes) -> list[Appearance]:
 
 def read_record(sheet: Appearance, kind: int, data: bytes, styles: list[NumberFormat | None]) -> None:
     row, column = struct.unpack_from("<2H", data)
+    if kind == ROW and len(data) > 12 and data[12] & OUTLINE_LEVEL:
+        sheet.levels[row] = data[12] & OUTLINE_LEVEL
     if kind == ROW and len(data) > 12 and data[12] & HIDDEN_ROW:
         sheet.hidden_rows.add(row)
     elif kind == COLINFO and len(data) > 8 and data[8] & 1:

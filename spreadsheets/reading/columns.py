@@ -2,7 +2,7 @@
 
 import re
 import zlib
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -72,6 +72,7 @@ class Column:
     ``may_name_a_sum``: a value such as «مجموع فروش» does not make its row a total.
     ``pattern``: a regular expression for further headings, matched against their ``bare_key``.
     ``parts``: a regular expression for rival headings that can be imported together, such as instalments.
+    ``is_usable``: with FIRST, the cells that it accepts are preferred.
     """
 
     name: str
@@ -85,6 +86,7 @@ class Column:
     may_name_a_sum: bool = False
     pattern: str = ""
     parts: str = ""
+    is_usable: Callable[[Any], bool] | None = None
 
     def titles(self) -> Iterable[str]:
         yield self.name

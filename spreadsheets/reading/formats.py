@@ -45,6 +45,7 @@ class Appearance:
     hidden_rows: set[int] = field(default_factory=set)
     hidden_columns: set[int] = field(default_factory=set)
     merged: list[tuple[Position, Position]] = field(default_factory=list)
+    levels: dict[int, int] = field(default_factory=dict)  # of grouped rows
 
 
 def number_format(code: str) -> NumberFormat | None:

@@ -14,7 +14,7 @@ from spreadsheets.reading.formats import BUILT_IN, Appearance, NumberFormat, num
 from spreadsheets.reading.limits import ABOVE, CHUNK, MAX_COLUMNS, MAX_ROWS, damaged
 
 Attributes = dict[str, str]
-NOTABLE = re.compile(rb"<(?:\w+:)?f[ >/]|\bt=[\"']e[\"']|\bhidden=")
+NOTABLE = re.compile(rb"<(?:\w+:)?f[ >/]|\bt=[\"']e[\"']|\bhidden=|\boutlineLevel=[\"'][1-7]")
 REFERENCE = re.compile(r"([A-Z]+)(\d+)")
 TRUE = ("1", "true")
 
@@ -84,7 +84,7 @@ def xlsx_appearance(archive: zipfile.ZipFile, part: str) -> Appearance:
 
 
 def is_notable(archive: zipfile.ZipFile, part: str) -> bool:
-    """Whether the sheet has a formula, an error or something hidden; far cheaper than parsing it."""
+    """Whether the sheet has a formula, an error, a group or something hidden; far cheaper than parsing it."""
     with archive.open(part) as stream:
         before = b""
         while chunk := stream.read(CHUNK):
@@ -114,6 +114,8 @@ class XlsxSheet:
             self.row, self.column = int(attributes.get("r", self.row + 2)) - 1, -1
             if attributes.get("hidden") in TRUE:
                 self.appearance.hidden_rows.add(self.row)
+            if level := int(attributes.get("outlineLevel", 0)):
+                self.appearance.levels[self.row] = level
         elif name == "col" and attributes.get("hidden") in TRUE:
             first, last = max(int(attributes["min"]), 1), min(int(attributes["max"]), MAX_COLUMNS)
             self.appearance.hidden_columns.update(range(first - 1, last))
@@ -155,7 +157,7 @@ class OdsBook:
     def __init__(self) -> None:
         self.sheets: dict[str, Appearance] = {}
         self.sheet = Appearance()
-        self.row = self.column = self.defined_columns = 0
+        self.row = self.column = self.defined_columns = self.level = 0
         self.rows = range(0)
         self.repeated_rows = 1
         self.cell: Attributes = {}
@@ -171,6 +173,9 @@ class OdsBook:
             self.repeated_rows, self.column = int(attributes.get("table:number-rows-repeated", 1)), 0
             self.rows = range(self.row, min(self.row + self.repeated_rows, MAX_ROWS + ABOVE))
             self.sheet.hidden_rows.update(self.rows if is_hidden else ())
+            self.sheet.levels.update(dict.fromkeys(self.rows if self.level else (), self.level))
+        elif name == "table-row-group":
+            self.level += 1
         elif name == "table-column":
             first = self.defined_columns
             self.defined_columns += max(int(attributes.get("table:number-columns-repeated", 1)), 1)
@@ -190,6 +195,8 @@ class OdsBook:
             self.in_comment = False
         elif name == "table-row":
             self.row += max(self.repeated_rows, 1)
+        elif name == "table-row-group":
+            self.level -= 1
 
     def end_cell(self) -> None:
         first = self.column

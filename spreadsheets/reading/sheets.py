@@ -31,6 +31,20 @@ class Grouping:
 
 
 @dataclass(frozen=True)
+class AskedColumn:
+    """A field whose column is never guessed, ``unless`` the sheet has a column that only the portal's own sheet has.
+
+    ``may_replace``: fields whose columns are offered too, beside the unmatched ones.
+    """
+
+    name: str
+    question: Any
+    hint: Any
+    unless: str
+    may_replace: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
 class Kind:
     """One of the lists that a file may hold. It is known by its required columns.
 
@@ -46,6 +60,7 @@ class Kind:
     before: tuple[str, dict[str, str]] | None = None
     grouping: Grouping | None = None
     refine: Callable[[Table, list[str | None]], list[str | None]] | None = None
+    asked: AskedColumn | None = None
 
     @property
     def about(self) -> str:

@@ -12,7 +12,13 @@ from spreadsheets.reading.workbooks import Grid
 def packed_source(source: Source) -> list[Any]:
     """For JSON. Every cell comes back with its type, so that each step reads what the first one read."""
     grids = [
-        [[list(map(packed, row)) for row in grid.rows], list(grid.hidden_rows), list(grid.hidden_columns), grid.is_text]
+        [
+            [list(map(packed, row)) for row in grid.rows],
+            list(grid.hidden_rows),
+            list(grid.hidden_columns),
+            grid.is_text,
+            *grid.levels.items(),
+        ]
         for grid in map(source.grid, source.names)
     ]
     return [source.names, grids, source.unread]
@@ -21,8 +27,8 @@ def packed_source(source: Source) -> list[Any]:
 def unpacked_source(parts: list[Any]) -> Source:
     names, packed_grids, unread = parts
     grids = [
-        Grid([list(map(unpacked, row)) for row in rows], set(hidden_rows), set(hidden_columns), is_text)
-        for rows, hidden_rows, hidden_columns, is_text in packed_grids
+        Grid([list(map(unpacked, row)) for row in rows], set(hidden_rows), set(hidden_columns), is_text, dict(levels))
+        for rows, hidden_rows, hidden_columns, is_text, *levels in packed_grids
     ]
     return Source(names, dict(zip(names, grids, strict=True)), unread)
 

@@ -64,6 +64,7 @@ class Table:
     placement: Placement = field(default_factory=lambda: Placement([]))
     columns: Columns = field(default_factory=lambda: Columns([]))
     top: TopRows = field(default_factory=list)
+    levels: dict[int, int] = field(default_factory=dict)  # of grouped rows, by number
 
     def place(self, columns: Columns, placement: Placement) -> None:
         self.columns, self.placement, self.names = columns, placement, placement.names
@@ -121,11 +122,17 @@ class Table:
         pairs = zip(self.names, cells, strict=False)
         return any(name is not None and name != PASSED and not is_nothing(cell) for name, cell in pairs)
 
+    def best_first(self, name: str, cells: tuple[Any, ...]) -> list[int]:
+        """The places of a field that several columns fit. A usable value comes before one that would be left out."""
+        places = [at for at in self.placement.joined[name] if at < len(cells)]
+        is_usable = self.columns.columns[name].is_usable
+        return sorted(places, key=lambda at: not is_usable(cells[at])) if is_usable else places
+
     def values(self, cells: tuple[Any, ...]) -> dict[str, Any]:
         """By column; a row that ends early has nothing in the others."""
         values = {name: cell for name, cell in zip_longest(self.names, cells) if name is not None and name != PASSED}
-        for name, places in self.placement.joined.items():
-            values[name] = joined([cells[at] for at in places if at < len(cells)], self.columns.columns[name].join)
+        for name in self.placement.joined:
+            values[name] = joined([cells[at] for at in self.best_first(name, cells)], self.columns.columns[name].join)
         if self.columns.person and LAST_NAME.name in values:
             values[self.columns.person] = full_name(values.get(self.columns.person), values.pop(LAST_NAME.name))
         return values
@@ -213,6 +220,7 @@ def table_of(grid: Grid, columns: Columns, head_row: int | None = None) -> Table
         raise ValidationError(_("There are no rows below the column headings."), code="empty")
     if len(table.rows) > MAX_ROWS:
         raise too_many_rows()
+    table.levels = {number: grid.levels[number - 1] for number, _cells in table.rows if number - 1 in grid.levels}
     table.overlong = overlong_rows(table, rows) if grid.is_text else []
     return table
 

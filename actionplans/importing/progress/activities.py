@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.importing.references import PlanIndex, reference_text
 from actionplans.importing.rows import PlanRow
+from actionplans.importing.summaries import SUMMARY
 from actionplans.models import ActionPlan, Activity
 from actionplans.report_date import ReportDate
 from persian.digits import localised
@@ -41,9 +42,13 @@ class ActivityIndex:
     def match(self, rows: list[PlanRow]) -> dict[Line, Activity]:
         """Pass the rows without progress too: they keep their place among equal titles."""
         groups: dict[tuple[ActionPlan, str], list[Line]] = defaultdict(list)
-        for row in rows:
+        for row in sorted(rows, key=lambda row: row.is_summary):
             if plan := self.find_plan(row):
-                groups[plan, "" if row.is_plan else head_key(row.line.text("activity"))].append(row.line)
+                key = plan, "" if row.is_plan else head_key(row.line.text("activity"))
+                if row.is_summary and len(self.by_title[key]) <= len(groups.get(key, ())):  # unless it was approved too
+                    row.line.skip(SUMMARY)
+                else:
+                    groups[key].append(row.line)
         found: dict[Line, Activity] = {}
         itemised = {plan for plan, title in groups if title}
         for (plan, title), lines in groups.items():

@@ -1,6 +1,5 @@
 """The columns of a progress file, and the prefilled monthly sheet."""
 
-import re
 from dataclasses import replace
 
 from actionplans.importing.columns import ACTIVITIES, ACTIVITY, OUTLINE, PLAN, PROJECTS, ROWS
@@ -8,23 +7,12 @@ from actionplans.report_date import ReportDate
 from persian.pairs import in_language
 from persian.wording import gettext_lazy as _
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
-from spreadsheets.reading.columns import PASSED, Column, head_key
-from spreadsheets.reading.table import Table
+from spreadsheets.reading.columns import Column
+from spreadsheets.reading.sheets import AskedColumn
 
 # The columns of a file of plans that say which activity a row is, and in which year.
 IDENTIFYING = ("year", "plan_number", "plan_title", "activity_number", "activity", "start", "finish", "period")
-STATUS = "(?:[آا]خرین)?وضعیت(?:اجرا|انجام|فعالیت|اقدام|پیشرفت)?|.{0,10}status"
-NOT_WORK_DONE = re.compile(
-    "برنامهای|برنامهریزی|پیشبینی|انتظار|مالی|ریالی|قبل|planned|expected|target|financial|previous"
-)
-PROGRESS = Column(
-    "progress",
-    _("Progress"),
-    is_required=True,
-    is_per_row=True,
-    pattern=f"(?:درصد|میزان)?پیشرفت.{{0,20}}|(?:درصد|میزان)(?:تحقق|انجام|تکمیل|اجرا)|{STATUS}"
-    "|(?!in).{0,10}progress|(?:%|percent)(?:completed?|done)|completion",
-)
+PROGRESS = Column("progress", _("Progress"), is_per_row=True)
 TEXT_COLUMNS = (
     Column(
         "narrative", _("What was done"), ("اقدامات انجام‌شده", "شرح پیشرفت", "شرح عملکرد", "گزارش عملکرد", "Work done")
@@ -34,23 +22,21 @@ TEXT_COLUMNS = (
     Column("fall_reason", _("Reason for the decrease")),
 )
 LAST_REPORTED = Column("last_reported", _("Last reported (for reference)"))
-
-
-def prefer_actual_progress(table: Table, names: list[str | None]) -> list[str | None]:
-    """Never guess that planned or financial progress is meant, nor a status beside a column of figures."""
-    heads = {place: head_key(table.heads[place]) for place, name in enumerate(names) if name == PROGRESS.name}
-    actual = [place for place, head in heads.items() if not NOT_WORK_DONE.search(head)]
-    best = [place for place in actual if not re.fullmatch(STATUS, heads[place]) and table.column(place)] or actual
-    return [PASSED if place in heads and place not in best else name for place, name in enumerate(names)]
-
-
+WORK_DONE = AskedColumn(
+    PROGRESS.name,
+    _("Which column shows the work done so far?"),
+    _("A finished activity has 100% in it. Do not choose planned or weighted progress, or one month’s gain."),
+    unless=LAST_REPORTED.name,
+    may_replace=("narrative",),
+)
 KINDS = tuple(
     replace(
         kind,
         columns=(*(one for one in kind.columns if one.name in IDENTIFYING), PROGRESS, *TEXT_COLUMNS, LAST_REPORTED),
         subject="progress",
         before=None,
-        refine=prefer_actual_progress,
+        refine=None,
+        asked=WORK_DONE,
     )
     for kind in (ROWS, OUTLINE, ACTIVITIES, PROJECTS)
 )

@@ -12,6 +12,7 @@ from accounts.models import User
 from actionplans.importing.progress.activities import ActivityIndex, label
 from actionplans.importing.progress.columns import KINDS, TEXT_COLUMNS
 from actionplans.importing.progress.percentages import COLUMN, Percentages, percent_text
+from actionplans.importing.progress.year_figure import year_before_and_after
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import Activity, ProgressEntry
@@ -22,10 +23,11 @@ from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.jalali import format_day
 from persian.text import normalise
-from spreadsheets.importing.findings import place_of
-from spreadsheets.importing.rows import MOST_ASKED, ROW_ANSWER, Line
+from spreadsheets.importing.rows import ROW_ANSWER, Line
 from spreadsheets.importing.spec import Answers, Changed, Checked, Importer, Missing, Written
 from spreadsheets.reading.sheets import Sheet
+
+FALL_REASON, SHOWN_FALLS = f"{ROW_ANSWER}fall", 10
 
 
 def progress_importer(year: ProgramYear, by: User) -> Importer:
@@ -54,6 +56,7 @@ def check_progress(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) 
     elif day := stated_date(year, answers, checked):
         rows = rows_of_year(plan_rows(sheets, checked, answers), year.year)
         checked.content = ProgressFile(ReportDate(year, day), rows)
+        checked.content.explain_falls(answers, checked)
         checked.content.preview(checked)
     return checked
 
@@ -108,25 +111,38 @@ class ProgressFile:
         elif repetition := self.date.repetition(entry):
             line.skip(repetition)
         else:
-            self.explain_fall(line, entry)
             self.entries.append(entry)
 
-    def explain_fall(self, line: Line, entry: ProgressEntry) -> None:
-        """Ask for the reason of a decrease that the file does not explain."""
-        if not self.date.lacks_fall_reason(entry):
-            return
-        key, activity = f"{ROW_ANSWER}fall_{entry.activity_id}", self.date.activities[entry.activity_id]
-        entry.fall_reason = normalise(line.answers.values.get(key, ""))
-        if not entry.fall_reason and len(line.checked.missing) < MOST_ASKED:
-            is_lower = activity.before is not None and entry.percent < activity.before
-            old, new = (activity.before, entry.percent) if is_lower else (entry.percent, activity.after)
-            text = _("Why did “%(activity)s” decrease from %(old)s to %(new)s?")
-            title = text % {"activity": label(activity), "old": percent_text(old), "new": percent_text(new)}
-            hint = _("The reason will be public. If the figure or the date is wrong, correct it and upload again.")
-            line.checked.ask(Missing(key, f"{place_of(line.sheet.name, [line.row])}: {title}", hint=hint))
+    def explain_falls(self, answers: Answers, checked: Checked) -> None:
+        """Ask for one reason for all the decreases that the file does not explain."""
+        falls = [entry for entry in self.entries if self.date.lacks_fall_reason(entry)]
+        reason = normalise(answers.values.get(FALL_REASON, ""))
+        for entry in falls:
+            entry.fall_reason = reason
+        if falls and not reason:
+            title = ngettext(
+                "Why did the progress of %(count)s activity decrease?",
+                "Why did the progress of %(count)s activities decrease?",
+                len(falls),
+            )
+            lines = [*map(self.describe_fall, falls[:SHOWN_FALLS]), *(["…"] if falls[SHOWN_FALLS:] else [])]
+            lines.append(
+                _("The reason will be public. If the figure or the date is wrong, correct it and upload again.")
+            )
+            checked.ask(Missing(FALL_REASON, title % {"count": localised(len(falls))}, hint="\n".join(lines)))
+
+    def describe_fall(self, entry: ProgressEntry) -> str:
+        activity = self.date.activities[entry.activity_id]
+        is_lower = activity.before is not None and entry.percent < activity.before
+        old, new = (activity.before, entry.percent) if is_lower else (entry.percent, activity.after)
+        text = _("%(activity)s: from %(old)s to %(new)s")
+        return text % {"activity": label(activity), "old": percent_text(old), "new": percent_text(new)}
 
     def preview(self, checked: Checked) -> None:
+        now, then = year_before_and_after(self.date, self.entries)
         checked.figures = [
+            (_("Year’s reported progress, before"), now),
+            (_("After this import"), then),
             (_("New"), localised(len(self.entries))),
             (_("Skipped"), localised(len(self.rows) - len(self.entries))),
             (_("As of"), format_day(self.date.day)),
