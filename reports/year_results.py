@@ -2,6 +2,7 @@
 
 import datetime as dt
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import pairwise
@@ -32,12 +33,15 @@ class YearResult(Result):
 
 def read_results(progress: YearProgress) -> list[YearResult]:
     """In the order of plans and indicators. One query; empty, without a query, unless the figures are final."""
-    if not progress.figures.is_final:
-        return []
-    plans = {row.plan.pk: row for row in progress.plans}
+    return read_plan_results(progress.plans, progress.day) if progress.figures.is_final else []
+
+
+def read_plan_results(progress: Iterable[PlanProgress], day: dt.date) -> list[YearResult]:
+    """The same for any plans on any day. One query."""
+    plans = {row.plan.pk: row for row in progress}
     rows: QuerySet[Any] = Indicator.objects.filter(plan__in=list(plans)).order_by("plan__number", "number")
-    readings = IndicatorReading.objects.filter(indicator=OuterRef("pk"), as_of__lte=progress.day)
-    rows = with_verified(rows, progress.day, "verified_at").annotate(has_readings=Exists(readings))
+    readings = IndicatorReading.objects.filter(indicator=OuterRef("pk"), as_of__lte=day)
+    rows = with_verified(rows, day, "verified_at").annotate(has_readings=Exists(readings))
     targets: defaultdict[Indicator, dict[int, Decimal]] = defaultdict(dict)
     for row in rows.annotate(version=F("baseline_rows__baseline__version"), approved=F("baseline_rows__target")):
         targets[row][row.version] = row.approved
