@@ -27,6 +27,7 @@ from persian.identifiers import canonical_code
 from persian.text import search_key
 from persian.wording import gettext as _
 from persian.wording import ngettext, pgettext, released
+from spreadsheets.importing.contacts import optional_contact
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
 from spreadsheets.importing.wizard import import_steps
@@ -139,9 +140,10 @@ def address_of(line: Line, columns: list[str]) -> str:
             if other != name:
                 line.skip(text % {"head": line.head(other)})
         return address
-    for name, error in errors[:1]:
-        line.refuse(name, *error.messages)
-    return ""
+    salvaged = next(filter(None, (optional_contact(line, name, canonical_address) for name in columns)), "")
+    if errors and not salvaged and not line.has("firm_code"):  # without a firm, the address identifies the person
+        line.refuse(errors[0][0], *errors[0][1].messages)
+    return salvaged
 
 
 def find_firms(people: list[Person], course: Course) -> None:
