@@ -106,8 +106,13 @@ def awards(figures: Figures) -> Awards | None:
 
 
 def headline_period(document: Figures) -> tuple[Figures, int | None]:
-    """The newest period, whatever its outcome, and its number if there are several."""
+    """The newest period, whatever its outcome, and its number if there are several.
+
+    What version 1 left over of a year is not a fair sample, so all years take its place.
+    """
     periods = published_periods(document)
+    if periods[-1].get("is_remainder"):
+        return document, None
     return periods[-1], len(periods) if len(periods) > 1 else None
 
 

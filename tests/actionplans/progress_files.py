@@ -17,7 +17,16 @@ def review_url(batch):
     return reverse("admin:actionplans_import_review", args=[batch.pk])
 
 
-def upload(browser, rows, day="1403/06/31", year=1403):
+def upload(browser, rows, day="1403/06/31", year=1403, column=None):
+    """Send a file and, if asked, choose the column of progress: this heading, or else the first offered."""
+    page = send(browser, rows, day, year)
+    for box in page.tree.xpath("//select[starts-with(@name, 'value-file_column')]"):
+        options = [one.get("value") for one in box.xpath("option[@value!='']") if one.text.startswith(column or "")]
+        return answer(page, {box.name: options[0]})
+    return page
+
+
+def send(browser, rows, day="1403/06/31", year=1403):
     file = SimpleUploadedFile("progress.xlsx", rows if isinstance(rows, bytes) else xlsx(rows))
     return browser.open(import_url(year)).form("value-as_of").submit({"file": file, "value-as_of": day})
 

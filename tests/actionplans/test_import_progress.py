@@ -15,7 +15,17 @@ from editions.document.records import Records
 from filing.models import StateChange
 from tests import build
 from tests.actionplans import build_plans
-from tests.actionplans.progress_files import HEADS, answer, confirm, import_url, review_url, undo, undo_page, upload
+from tests.actionplans.progress_files import (
+    HEADS,
+    answer,
+    confirm,
+    import_url,
+    review_url,
+    send,
+    undo,
+    undo_page,
+    upload,
+)
 from tests.filing.sending import downloaded, saved
 from tests.simulation.browser import Browser
 
@@ -74,9 +84,48 @@ def api_entry(browser):
 def test_rows_become_ordinary_reports(clerk, facilitator):
     heads = ["عنوان برنامه", "شرح فعالیت", "وضعیت", "پیشرفت برنامه‌ای", "درصد پیشرفت"]
     rows = [["Market", "Survey", "جاری", 90, "۴۰٪"], ["", "Fair", "جاری", 90, ""], ["Brand", "Survey", "", 90, 0]]
-    confirm(upload(clerk, [heads, *rows]))
+    confirm(upload(clerk, [heads, *rows], column="درصد پیشرفت"))
     assert reported() == [("1/1", 40), ("2/1", 0)]
     assert set(ProgressEntry.objects.waiting().values_list("as_of", "recorded_by")) == {(DAY, facilitator.pk)}
+
+
+def test_column_is_asked_with_its_values(clerk):
+    page = send(clerk, [[*HEADS, "Total"], ["Market", "Survey", 10, 100], ["", "Fair", 10, 60]])
+    assert "Total: 100, 60" in page.text
+    assert answer(page, {}).find_form(button=WRITE) is None
+
+
+def test_matched_column_holds_for_one_file(clerk):
+    rows = [[*HEADS, "Total"], ["Market", "Survey", 10, 100]]
+    matching = upload(clerk, rows).form(button=WRITE).submit({"act": "match"})
+    confirm(answer(matching, {"column-0-2": "", "column-0-3": "progress"}))
+    assert reported() == [("1/1", 100)]
+    assert "Which column" in send(clerk, rows).text
+
+
+def test_right_file_corrects_a_wrong_one(clerk, batch):
+    confirm(upload(clerk, [HEADS, ["Market", "Survey", 100], ["", "Fair", 100]]))
+    preview = answer(upload(clerk, ROWS), {"value-row_fall": "Wrong file"})
+    assert preview.tree.xpath("//dl[@class='figs']//dd/text()")[:2] == ["25.0%", "7.5%"]
+    confirm(preview)
+    assert reported()[4:] == [("1/1", 40), ("1/2", 20)]
+    assert ProgressEntry.objects.filter(fall_reason="Wrong file").count() == 2
+
+
+def test_added_text_is_a_new_report(clerk, batch):
+    assert len(confirm(upload(clerk, [[*HEADS, "Obstacle"], [*ROWS[1], "No budget"], ROWS[2]])).created) == 1
+    assert upload(clerk, ROWS).find_form(button=WRITE) is None
+
+
+def test_last_years_dates_are_flagged(clerk):
+    rows = [[*HEADS, "Start", "Finish"], [*ROWS[1], "1402/02/01", "1402/09/01"]]
+    assert "The file’s dates are in 1402" in upload(clerk, rows).text
+
+
+def test_summary_counts_only_if_approved(clerk):
+    rows = [["1", "Market", 9], ["1-1", "Phase", 50], ["1-1-1", "Fair", 20], ["1-1-1-1", "Survey", 40]]
+    confirm(upload(clerk, [["No", "Activity", "Progress"], *rows]))
+    assert reported() == [("1/2", 20), ("1/1", 40)]
 
 
 def test_audit_log_names_each_report(clerk, survey):
@@ -100,7 +149,7 @@ def test_monthly_sheet_round_trips(clerk, batch, case):
             assert [cell.value for cell in book.active[2]][:7] == [1403, 1, "Market", 1, "Survey", 40, None]
             book.active["G5"] = 62.5
             book.active.delete_rows(4)
-            confirm(upload(clerk, saved(book), "1403/07/30"))
+            confirm(send(clerk, saved(book), "1403/07/30"))
             assert reported()[2:] == [("1/4", Decimal("62.5"))]
 
 
@@ -189,7 +238,7 @@ def test_decrease_needs_a_reason(clerk, survey, case):
             build.entry(survey, percent, as_of=DAY + dt.timedelta(days))
             page = upload(clerk, ROWS)
             assert fall in page.text
-            confirm(answer(page, {f"value-row_fall_{survey.pk}": "Recounted"}))
+            confirm(answer(page, {"value-row_fall": "Recounted"}))
             assert survey.entries.get(as_of=DAY).fall_reason == "Recounted"
 
 

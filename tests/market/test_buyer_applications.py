@@ -8,6 +8,7 @@ from accounts.models import User
 from accounts.personal_data import pseudonymise_user
 from council.models import Cluster, InstitutionAgent
 from council.services.agents import appoint_agent
+from market.admin.buyer_applications import waiting_items
 from market.models import BuyerApplication
 from market.services.buyer_applications import decline_application
 from post.models import Message
@@ -91,7 +92,21 @@ def test_declining_tells_the_applicant_and_removing_does_not(client, staff, appl
         decline_application(application=application)
 
     assert list(Message.objects.filter(to=MINA).values_list("subject", flat=True)) == subjects
-    assert (InstitutionAgent.objects.count(), BuyerApplication.objects.count()) == (0, 0)
+    assert (InstitutionAgent.objects.count(), BuyerApplication.objects.count()) == (0, len(subjects))
+    assert waiting_items(staff)[0].count == 0
+
+
+def test_declined_buyer_can_be_approved(client, staff, application):
+    assert "Declined" in decide(client, staff, application, "decline")
+    decide(client, staff, application, "approve", institution=build.institution().pk)
+    assert InstitutionAgent.objects.get().user.email == MINA
+    assert Message.objects.get(kind_name="market.buyer_declined").state == "dropped"
+
+
+def test_declined_buyer_can_apply_again(client, staff, application):
+    decline_application(application=application)
+    client.post(APPLY, TYPED)
+    assert waiting_items(staff)[0].count == 1
 
 
 def test_only_those_who_may_appoint_see_and_decide_applications(client, supervisor, application):

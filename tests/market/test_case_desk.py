@@ -81,7 +81,7 @@ def test_who_comes_late_is_told_and_keeps_the_letter(client, staff):
     assert (page.status_code, "دلیل بلند" in page.content.decode()) == (409, True)
 
 
-def test_on_ones_own_case_no_act_is_offered_and_none_is_taken(client, staff):
+def test_on_ones_own_case_no_act_is_offered_and_none_is_taken(client, staff, facilitator):
     case = build_cases.case(by=staff)
     client.force_login(staff)
 

@@ -150,5 +150,5 @@ def test_making_them_asks_as_often_for_many_cases_as_for_few(firms, branches, st
     for _time in range(times):
         write(firms, branches)
 
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(17):
         figures_of(ProcurementCase.objects.filter(state="counted"))

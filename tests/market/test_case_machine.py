@@ -196,6 +196,7 @@ def own_seat(staff):
 )
 def test_nobody_checks_what_is_their_own(staff, facilitator, make):
     case, found = make(staff)
+    facilitator.groups.add(*staff.groups.all())
 
     with pytest.raises(ValidationError) as refused:
         checked(case, staff, **found)

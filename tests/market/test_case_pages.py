@@ -34,7 +34,7 @@ def published(firms, branches, staff):
 def test_before_the_first_publication_the_page_says_when_figures_come(client):
     build.cluster()
 
-    assert "حداقل ۵ گزارش‌دهنده" in page(client)
+    assert "Amounts appear after a year ends" in client.get("/en/market/cases/").text
     assert client.get(reverse("market:case_csv")).status_code == 404
 
 
@@ -74,12 +74,12 @@ def test_a_name_that_a_spreadsheet_would_calculate_stays_text(client, firms, bra
     assert [row[1] for row in rows if row[1].endswith("1+1")] == ["'=1+1"]
 
 
-def test_a_case_that_counts_later_does_not_move_the_page(client, published, firms, branches):
-    before = page(client), page(client, "case_csv")
+def test_a_case_that_counts_later_moves_no_amount(client, published, firms, branches):
+    before = page(client).split('id="total"')[1], page(client, "case_csv")
 
     build_cases.row(firm=firms[0], category=branches["software"], amount=77_777)
 
-    assert (page(client), page(client, "case_csv")) == before
+    assert (page(client).split('id="total"')[1], page(client, "case_csv")) == before
 
 
 @pytest.mark.parametrize("times", [1, 3])
@@ -92,7 +92,7 @@ def test_the_public_pages_ask_as_often_for_many_cases_as_for_few(
             ProcurementCase.objects.filter(pk=case.pk).update(names_buyer=True, released_at=case.decided_at)
     publish_figures(by=staff)
 
-    for name, queries in (("case_figures", 5), ("case_csv", 1), ("case_released", 4)):
+    for name, queries in (("case_figures", 6), ("case_csv", 1), ("case_released", 4)):
         with django_assert_num_queries(queries):
             page(client, name)
 

@@ -117,7 +117,7 @@ def test_incomplete_sums_have_no_share(client, firms, branches):
     assert {row["group"]: row["is_incomplete"] for row in api} == {"local": True, "other_province": False}
     assert {row["share"] for row in api} == {None}
     assert client.get("/en/market/cases/").text.count("(incomplete)") == 2
-    assert purchases()["period"] == "2024/25; too few local wins were reported to give a later share"
+    assert purchases()["period"] == "2025/26"
 
 
 def test_withheld_share_leaves_the_amount(firms, branches):
@@ -126,7 +126,7 @@ def test_withheld_share_leaves_the_amount(firms, branches):
     assert purchases()["heading"] == "Suppliers outside the province won 5,500 rials in reported purchases"
 
 
-def test_headline_falls_back_to_latest_period(client, firms, branches):
+def test_amounts_are_of_latest_period(client, firms, branches):
     build.cluster()
     write(firms, branches, local=[4])
     write(firms, branches, year=1404)

@@ -197,7 +197,7 @@ def test_plans_of_what_is_over_stay(facilitator, state):
         lambda: services.unlink_plan(link=row.links.get(), by=facilitator),
         lambda: services.link_plan(finding=row, plan=build.plan(), by=facilitator),
     ):
-        assert ("Reopen it first" in refusal(act)) == (state == State.CLOSED)
+        assert "Reopen it first" in refusal(act)
     assert row.links.count() == 1
 
 
@@ -310,7 +310,9 @@ def test_a_finding_whose_proof_was_returned_counts_no_more_and_is_opened_again(f
     again = services.reopen_finding(finding=row, by=facilitator, why="سند برگشت خورد")
     again.refresh_from_db()
     assert (again.state, again.closed_on, again.closing_reading) == (State.ADDRESSED, None, None)
-    assert "Only a closed finding" in refusal(services.reopen_finding, finding=row, by=facilitator, why="باز")
+    assert "Only a closed or rejected finding" in refusal(
+        services.reopen_finding, finding=row, by=facilitator, why="باز"
+    )
 
 
 def test_a_finding_that_is_opened_again_without_a_plan_left_is_accepted_only(facilitator):

@@ -30,13 +30,14 @@ def percent(number):
 
 @dataclass
 class Page:
-    """A sheet. ``merged``: ranges such as ``A1:C1``; ``hidden``: row numbers."""
+    """A sheet. ``merged``: ranges such as ``A1:C1``; ``hidden``, ``grouped``: row numbers."""
 
     rows: list
     name: str = "Sheet1"
     merged: list = field(default_factory=list)
     hidden: list = field(default_factory=list)
     is_visible: bool = True
+    grouped: list = field(default_factory=list)
 
 
 def as_xlsx(*pages):
@@ -51,6 +52,7 @@ def as_xlsx(*pages):
                 if isinstance(value, Formatted):
                     cell.number_format = value.code
             sheet.row_dimensions[number].hidden = number in page.hidden
+            sheet.row_dimensions[number].outlineLevel = int(number in page.grouped)
         for cells in page.merged:
             sheet.merge_cells(cells)
     out = io.BytesIO()
@@ -77,9 +79,11 @@ def ods_rows(page):
         for left, top, right, bottom in map(range_boundaries, page.merged)
     }
     return "".join(
-        ('<table:table-row table:visibility="filter">' if number in page.hidden else "<table:table-row>")
+        "<table:table-row-group>" * (number in page.grouped)
+        + ('<table:table-row table:visibility="filter">' if number in page.hidden else "<table:table-row>")
         + "".join(ods_cell(value, spans.get((number, column), "")) for column, value in enumerate(row or [None], 1))
         + "</table:table-row>"
+        + "</table:table-row-group>" * (number in page.grouped)
         for number, row in enumerate(page.rows, 1)
     )
 
@@ -118,6 +122,7 @@ def as_xls(*pages):
 def xls_sheet(page, codes):
     data = record(0x0809, struct.pack("<2H12x", 0x0600, 0x0010))
     data += b"".join(record(0x0208, struct.pack("<H10xI", number - 1, 0x20)) for number in page.hidden)
+    data += b"".join(record(0x0208, struct.pack("<H10xI", number - 1, 1)) for number in page.grouped)
     for number, row in enumerate(page.rows):
         data += b"".join(xls_cell(number, column, value, codes) for column, value in enumerate(row))
     for left, top, right, bottom in map(range_boundaries, page.merged):

@@ -25,7 +25,7 @@ LAST_REPORTED = Column("last_reported", _("Last reported (for reference)"))
 WORK_DONE = AskedColumn(
     PROGRESS.name,
     _("Which column shows the work done so far?"),
-    _("A finished activity has 100% in it. Do not choose planned or weighted progress, or one month’s gain."),
+    _("A finished activity shows 100 there. Do not choose planned or weighted progress, or one month’s gain."),
     unless=LAST_REPORTED.name,
     may_replace=("narrative",),
 )

@@ -1,12 +1,18 @@
 """Requests and tenders, sealed and joint bids, and the buyer's agents."""
 
+from collections import Counter
+
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from council.models import InstitutionAgent
 from council.services.agents import appoint_agent, dismiss_agent
-from market.models import Need, NeedAnswer
+from market.cases.counts import finished_years
+from market.models import Need, NeedAnswer, ProcurementCase
+from market.services.cases import check_case, count_case
 from members.topics import Topic
-from tests.simulation.machine import action
+from persian.jalali import year_of
+from tests.market import build_cases
+from tests.simulation.machine import action, invariant
 from tests.simulation.people.base import typed, url
 from tests.simulation.people.model import Bid
 
@@ -186,7 +192,7 @@ class MarketActions:
 
     @action(weight=25)
     def decide_request(self):
-        need = self.pick(self.overdue("request"))
+        need = self.pick(self.overdue("request") + self.ended("undecided", "request"))
         bids = self.bids_on(need)
         winner = next(iter(self.some(bids + [bid for bid in bids if not bid.firm.is_active] * 5, 1)), None)
         self.submit_outcome(need, winner)
@@ -194,6 +200,59 @@ class MarketActions:
         self.revise(need, state="done", also=self.bidders(need))
         if winner:
             self.reach(f"a bid won whose firm is {winner.firm.state}")
+
+    def ended(self, state, *kinds):
+        return [one for one in self.subjects if one.kind in kinds and one.state == state]
+
+    @action(weight=4)
+    def undo_outcome(self):
+        need = self.pick(self.ended("done", "request"))
+        self.send(self.as_buyer().open(url("market:need_reopen", need.row.number)).form("why"), {"why": "Wrong bid"})
+        assert not need.fresh().is_open, "Bids can be changed after the deadline"
+        need.told = []
+        self.revise(need, state="done", also=self.bidders(need))
+        need.state = "undecided"
+
+    @action(weight=8)
+    def restore_need(self):
+        need = self.pick([one for one in self.ended("cancelled", "request", "tender") if one.ends > self.now])
+        self.send(self.as_buyer().open(url("market:need_restore", need.row.number)).form("why"), {"why": "Mistake"})
+        self.revise(need, also=self.bidders(need))
+
+    @action(weight=1)
+    def correct_request_deadline(self):
+        need, day, reason = self.pick(self.current("request")), self.day_in(4, 6), self.unique("addendum")
+        self.require(self.start_of(day, 12) != need.ends)
+        form = self.as_buyer().open(url("market:need_deadline", need.row.number)).form("why")
+        self.send(form, {"why": reason, "deadline_0": typed(day), "deadline_1": "12:00"})
+        need.ends = self.start_of(day, 12)
+        self.revise(need, reason, also=self.bidders(need))
+
+    @action(weight=2)
+    def count_purchases(self):
+        """The secretary is the only one who counts, also what she recorded herself."""
+        winners, day = [self.pick(ProcurementCase.Winner.values) for _case in range(6)], self.day_in(-400, -370)
+        for winner in winners:
+            facts = {"winner": winner, "decided_on": day, "category": self.capability}
+            build_cases.case(self.secretary.user, **facts)
+        for case in ProcurementCase.objects.waiting():
+            case = check_case(case=case, by=self.facilitator.user, seen=case.row_version, supply="no")
+            count_case(case=case, by=self.secretary.user, seen=case.row_version)
+
+    @action(weight=2)
+    def reopen_case(self):
+        case = self.pick(list(ProcurementCase.objects.pending()))
+        page = self.as_person(self.secretary).open(url("admin:market_case_reopen", case.pk))
+        self.send(page.form("why"), {"why": "Wrong winner"})
+
+    @invariant(every=20)
+    def purchase_counts_are_plain_counts(self):
+        """Every purchase here has another buyer."""
+        counted = ProcurementCase.objects.filter(state="counted").exclude(winner__in=["cancelled", "unknown"])
+        totals = Counter(year_of(case.decided_on) for case in counted)
+        local = Counter(year_of(case.decided_on) for case in counted if case.winner == "local")
+        expected = {year: (total, local[year]) for year, total in totals.items() if total >= 5}
+        assert {row.year: (row.total, row.local) for row in finished_years()} == expected
 
     def submit_outcome(self, need, winner):
         values = {"outcome": "cancelled", "why": "Price"}
