@@ -24,6 +24,7 @@ from post.branded_mail import html_version
 
 logger = logging.getLogger(__name__)
 NO_GATEWAY = "post.channels.ConsoleSms"
+NO_MAIL_SERVER = tuple(f".{name}.EmailBackend" for name in ("console", "dummy", "filebased"))
 ASK_AFTER = dt.timedelta(minutes=5)  # an SMS has mostly arrived by then
 LONGEST_ID = 100
 MOST_HANGING = 20  # gateways that never answered and are still waited for
@@ -58,6 +59,18 @@ class PrintedSms:
 def can_send_sms():
     """Whether a mobile number is of any use: pages offer none without a gateway."""
     return settings.SMS_GATEWAY not in ("", NO_GATEWAY)
+
+
+def has_mail_server() -> bool:
+    return not settings.EMAIL_BACKEND.endswith(NO_MAIL_SERVER)
+
+
+def can_send_messages() -> bool:
+    """False if neither email nor SMS is configured. Development and the demo print their messages, which counts.
+
+    Only the settings decide, so a failing mail server never lets anybody skip a code.
+    """
+    return bool(settings.DEBUG or settings.DEMO or has_mail_server() or can_send_sms())
 
 
 def sender_address():
