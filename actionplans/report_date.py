@@ -12,7 +12,7 @@ from actionplans.models import Activity, BaselineActivity, ProgressEntry, Verifi
 from core.governance import gettext as _
 from council.models import ProgramYear
 
-TEXTS = ("narrative", "obstacle", "corrective_action")
+TEXTS = ("narrative", "obstacle", "corrective_action", "fall_reason")
 
 
 class ReportDate:
@@ -47,14 +47,15 @@ class ReportDate:
         return ""
 
     def repetition(self, entry: ProgressEntry) -> str:
-        """Return why the report adds nothing, or ''. A returned figure can be sent again with another explanation."""
-        for other in reversed(self.recorded[entry.activity_id]):
-            if other.percent != entry.percent:
+        """Return why the report adds nothing, or '': it repeats the date's newest report, or a returned one."""
+        reports = sorted(self.recorded[entry.activity_id], key=lambda other: -other.pk)
+        for other in reports:
+            has_new_text = any(getattr(entry, name) not in ("", getattr(other, name)) for name in TEXTS)
+            if other.percent != entry.percent or has_new_text:
                 continue
-            if other.verdict != Verification.Verdict.RETURNED:
-                return _("This report is already recorded.")
-            if all(getattr(entry, name) in ("", getattr(other, name)) for name in TEXTS):
+            if other.verdict == Verification.Verdict.RETURNED:
                 return _("The supervisor returned this report. Correct its figure or say what was done.")
+            return _("This report is already recorded.") if other is reports[0] else ""
         return ""
 
     def lacks_fall_reason(self, entry: ProgressEntry) -> bool:
