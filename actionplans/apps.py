@@ -30,7 +30,7 @@ class ActionplansConfig(AppConfig):
         )
         public_images.register("photos", lambda: Evidence.objects.photos().values("thumbnail_id"))
         access.register("payments", lambda user: Payment.objects.with_file_for(user).values("file_id"))
-        access.register("visits", lambda user: SupervisionVisit.objects.with_file_for(user).values("file_id"))
+        access.register("visits", lambda user: SupervisionVisit.ever.with_file_for(user).values("file_id"))
         on_start.register(40, word_awaited)
         waiting.register(20, waiting_items, is_cacheable=True)
         waiting.register(22, planning.waiting_items, is_cacheable=True)

@@ -13,6 +13,7 @@ from actionplans.models import (
     ActionPlan,
     Activity,
     Funding,
+    Indicator,
     IndicatorReading,
     LeadReport,
     PlanProposal,
@@ -31,7 +32,7 @@ class OpenInYear:
     proposed: list[Decision]  # these block closing: a closed year takes no decisions
     entries: list[ProgressEntry]
     readings: list[IndicatorReading]
-    returned: list[Activity]
+    returned: list[Activity | Indicator]
     sent: list[LeadReport]
     unfinished: list[Activity]
     unpaid: list[Any]  # commitments with ``paid``
@@ -51,10 +52,13 @@ class OpenInYear:
 
 
 def open_in(year: ProgramYear) -> OpenInYear:
-    """What is open in a year now. Nine queries."""
+    """What is open in a year now. Ten queries."""
     reports = ProgressEntry.objects.waiting().filter(activity__plan__year=year)
     readings = IndicatorReading.objects.waiting().filter(indicator__plan__year=year)
-    returned = Activity.objects.filter(plan__year=year).returned().select_related("plan__year")
+    returned = Activity.objects.filter(plan__year=year).returned()
+    indicators = Indicator.objects.filter(
+        plan__year=year, pk__in=IndicatorReading.objects.to_correct().values("indicator")
+    )
     sent = LeadReport.objects.waiting().of_year(year)
     money = Funding.objects.filter(plan__year=year).select_related("plan__year", "institution", "decision")
     meetings = year.meetings.filter(state__in=[Meeting.State.HELD, Meeting.State.CONFIRMED]).select_related("year")
@@ -62,7 +66,11 @@ def open_in(year: ProgramYear) -> OpenInYear:
         proposed=list(proposed_for(year)),
         entries=list(reports.select_related("activity__plan__year").order_by("as_of", "pk")),
         readings=list(readings.select_related("indicator__plan__year").order_by("as_of", "pk")),
-        returned=list(returned.order_by("plan__number", "number")),
+        returned=[
+            row
+            for rows in (returned, indicators)
+            for row in rows.select_related("plan__year").order_by("plan__number", "number")
+        ],
         sent=list(sent.order_by("pk")),
         unfinished=list(unfinished_activities(year)),
         unpaid=list(money.unpaid().order_by("plan__number", "pk")),

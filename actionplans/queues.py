@@ -7,6 +7,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.http import urlencode
+from django.utils.timezone import localdate
 
 from accounts.waiting import Kind, WaitingItem
 from actionplans.figures import default_day
@@ -18,6 +19,7 @@ from persian.digits import localised
 from persian.jalali import format_day, today
 
 RETURNED, OVERDUE, SILENT, LEFT, UNPAID = "returned", "overdue", "silent", "left", "unpaid"
+DAYS_TO_CLOSE = 90  # final reports need time to come in and be verified
 ACTIVITIES = "admin:actionplans_activity_changelist"
 
 
@@ -139,7 +141,7 @@ def sent_items(years):
 def activity_counts(backlog):
     counts = {RETURNED: backlog.returned, OVERDUE: Counter(), SILENT: Counter()}
     for year in backlog.years:
-        if year.state == ProgramYear.State.RUNNING:
+        if not year.was_closed:
             activities = Activity.objects.filter(plan__year=year)
             counts[OVERDUE][year.pk], counts[SILENT][year.pk] = activities.count_late(as_of=default_day(year))
     return counts
@@ -153,11 +155,18 @@ def unclosed_items(years):
             1,
             _("Close the year %(year)s") % {"year": localised(year.year)},
             reverse("admin:actionplans_year_close", args=[year.year]),
-            _("The year has ended. See the list of outstanding items."),
-            kind=Kind.LATE,
+            _("Close it again once the corrections are verified.")
+            if year.is_reopened
+            else _("The year has ended. Close it once its final reports are verified."),
+            kind=Kind.LATE if is_closing_overdue(year) else Kind.REST,
         )
         for year in over
     ]
+
+
+def is_closing_overdue(year):
+    since = localdate(year.reopened_at) if year.is_reopened else year.end
+    return (today() - since).days > DAYS_TO_CLOSE
 
 
 def after_the_year(backlog):

@@ -25,7 +25,7 @@ def stale_indicators() -> QuerySet[Indicator]:
     readings = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of")
     approvals = BaselineTarget.objects.filter(indicator=OuterRef("pk")).order_by("baseline__version")
     approved_on = Coalesce(Subquery(approvals.values("baseline__in_force_on")[:1]), "plan__year__start")
-    rows = Indicator.objects.current().filter(running(today(), "plan__"))
+    rows = Indicator.objects.current().filter(running(today(), "plan__"), plan__year__reopened_at=None)
     dated = rows.annotate(read_on=Subquery(readings.values("as_of")[:1])).alias(
         since=Coalesce("read_on", Greatest(approved_on, "plan__year__start"))
     )

@@ -134,6 +134,6 @@ def remind(person, year, due_on):
             language=person.language,
             kind=VISIT_DUE,
             about=year,
-            facts={"newest_visit": year.visits.aggregate(last=Max("pk"))["last"] or 0},
+            facts={"newest_visit": year.visits(manager="ever").aggregate(last=Max("pk"))["last"] or 0},
             owner=person,
         )

@@ -14,8 +14,8 @@ State = ProgramYear.State
 
 
 def running_years() -> list[ProgramYear]:
-    """Newest first: a year may still run when the next one begins. One query."""
-    return list(ProgramYear.objects.filter(state=State.RUNNING).order_by("-year"))
+    """Newest first: a year may still run when the next one begins. A reopened year is not among them. One query."""
+    return list(ProgramYear.objects.filter(state=State.RUNNING, reopened_at=None).order_by("-year"))
 
 
 def by_year(rows: QuerySet[Any], path: str) -> Counter[int]:
@@ -38,7 +38,9 @@ class Backlog:
 
     @cached_property
     def returned(self) -> Counter[int]:
-        return by_year(Activity.objects.returned(), "plan__year")
+        entries = ProgressEntry.objects.to_correct().order_by().values_list("activity__plan__year", flat=True)
+        readings = IndicatorReading.objects.to_correct().order_by().values_list("indicator__plan__year", flat=True)
+        return Counter(entries.union(readings, all=True))
 
     @cached_property
     def unfinished(self) -> Counter[int]:

@@ -1,5 +1,7 @@
 """The admin page and the dashboard queue for the findings of ``filing.data_checks``."""
 
+from functools import partial
+
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
@@ -9,8 +11,10 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
+from core.admin.confirmation import confirm_step
 from core.admin.pages import read_or_write
 from filing import data_checks
+from filing.models import AcknowledgedFinding
 
 
 def waiting_items(user: User) -> list[WaitingItem]:
@@ -26,6 +30,8 @@ def review(request: HttpRequest) -> HttpResponse:
     checks = data_checks.checks_for(request.user)
     if not checks:
         raise PermissionDenied
+    if "reopen" in request.GET:
+        return reopen(request, checks)
     if request.method == "POST":
         name = request.POST.get("check", "")
         if name not in {check.name for check in checks}:
@@ -38,4 +44,21 @@ def review(request: HttpRequest) -> HttpResponse:
         return redirect("admin:data_review")
     groups = [(check, findings) for check in checks if (findings := data_checks.open_findings(check.name))]
     context = admin.site.each_context(request) | {"title": _("Records to review"), "groups": groups}
+    if "reviewed" in request.GET:
+        context["reviewed"] = data_checks.reviewed_findings(checks)
     return render(request, "admin/data_review.html", context)
+
+
+def reopen(request: HttpRequest, checks: list[data_checks.DataCheck]) -> HttpResponse:
+    for check, finding in data_checks.reviewed_findings(checks):
+        if request.GET["reopen"] == f"{check.name}/{finding.key}":
+            return confirm_step(
+                request,
+                model=AcknowledgedFinding,
+                title=_("Put back on the list"),
+                consequences=[finding.problem],
+                perform=partial(data_checks.unacknowledge, name=check.name, key=finding.key, by=request.user),
+                back=request.path,
+                done=_("Saved."),
+            )
+    return redirect(request.path)

@@ -12,6 +12,7 @@ from council.models import Seat
 from council.services.elections import follow_date, move_elections
 from council.vacancies import vacant_seats
 from council.voters import open_papers
+from filing import access
 from filing.data_checks import register as register_check
 from persian.jalali import today
 
@@ -41,6 +42,7 @@ def register() -> None:
     waiting.register(11, ballots_to_vote_in, is_cacheable=True)
     waiting.register(12, seats_to_fill, is_cacheable=True)
     address_changes.register("seats", erasing.follow_address)
+    access.register_withheld_readers("seats", lambda user: Seat.objects.in_force(today()).filter(user=user))
     role_terms.register(roles.COUNCIL_MEMBER, lambda: Seat.objects.former_holders(today()))
     redating.register("seats", follow_date)
     for check in data_checks.CHECKS:

@@ -20,6 +20,7 @@ from filing.correction_page import correct_row
 from filing.file_types import ending_of
 from filing.hidden_rows import readable_by
 from filing.models import Seal, StateChange, StoredFile, ValueCorrection
+from filing.withholding.views import restore, withhold
 from persian.direction import left_to_right
 from persian.numbers import number
 
@@ -152,6 +153,10 @@ class StoredFileAdmin(ReadOnlyAdmin):
     list_details = ["shown_type"]
     search_fields = ["name", "sha256"]
     list_select_related = ["uploaded_by"]
+    own_pages = [
+        path("withhold/<slug:content_name>/<int:pk>/", withhold, name="filing_withhold"),
+        path("restore/<slug:content_name>/<int:pk>/", restore, name="filing_restore"),
+    ]
 
     def get_queryset(self, request):
         return readable_by(super().get_queryset(request), request.user)

@@ -95,3 +95,21 @@ def acknowledge(*, name: str, key: str, by: RequestUser) -> None:
     row, is_new = AcknowledgedFinding.objects.get_or_create(check_name=name, finding_key=key)
     if is_new:
         record_change(row, by=by, old="", new="reviewed", why=key)
+
+
+def reviewed_findings(checks: Iterable[DataCheck]) -> list[tuple[DataCheck, Finding]]:
+    """What the checks still find, although staff have acknowledged it."""
+    known = set(AcknowledgedFinding.objects.values_list("check_name", "finding_key"))
+    names = {name for name, _key in known}
+    found = [(check, finding) for check in checks if check.name in names for finding in check.find()]
+    return [(check, finding) for check, finding in found if (check.name, finding.key) in known]
+
+
+@transaction.atomic
+def unacknowledge(*, name: str, key: str, why: str, by: RequestUser) -> None:
+    """Put a finding back on the list. Idempotent."""
+    for row in AcknowledgedFinding.objects.select_for_update().filter(check_name=name, finding_key=key):
+        record_change(row, by=by, old="reviewed", new="open", why=f"{key}: {why}")
+        row.delete()
+    if (last := cache.get(CACHE_KEY)) and name not in last[1]:
+        cache.set(CACHE_KEY, (last[0], [*last[1], name]), timeout=None)

@@ -19,10 +19,10 @@ from persian.fields import NormalisedCharField, NormalisedTextField, optional_li
 class StoredFileQuerySet(models.QuerySet):
     def visible_to(self, user):
         """Files that one of the rooms shows to this user (see ``filing.access``). Having uploaded one opens nothing."""
-        allowed = Q(pk__in=[])
-        for queryset in access.visible_ids(user):
-            allowed |= Q(pk__in=queryset)
-        return self.filter(allowed, access.not_withheld_from(user, "pk"))
+        images = Q(pk__in=[])
+        if access.has_reading_role(user):
+            images = Q(access.is_public_image(), withholding__isnull=False)
+        return self.filter(access.is_offered_to(user) | images, access.not_withheld_from(user, "pk"))
 
 
 class StoredFile(models.Model):

@@ -10,28 +10,30 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import UploadedFile
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils.cache import patch_cache_control
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from filing import access
 from filing.file_types import true_name, true_type
 from filing.models import StoredFile
 from filing.uploads import checked_content, keep_file, refuse_large, safe_name
+from filing.withholding.notices import notice
 
 BROWSER_CACHE_SECONDS = 24 * 60 * 60
 PNG, JPEG = "image/png", "image/jpeg"
 JPEG_QUALITY = 82
 LARGE_PNG_BYTES = 100_000
 LOGO_PIXELS = 256
-_sources: dict[str, Callable[[], QuerySet[Any, Any]]] = {}
 
 
 def register(name: str, file_ids: Callable[[], QuerySet[Any, Any]]) -> None:
     """``file_ids()`` gives the ids of the files that an app shows to everybody now. Call it in ``ready()``."""
-    _sources[name] = file_ids
+    access.image_sources[name] = file_ids
 
 
 def image_field(label: Any, help_text: Any = "") -> forms.FileField:
@@ -94,10 +96,10 @@ def compressed(png: bytes) -> tuple[bytes, str]:
 @require_safe
 def public_image(request: HttpRequest, pk: UUID) -> HttpResponse:
     """An image that a public page shows; 404 for every other file. A new image has a new URL, so browsers may cache."""
-    shown = Q(pk__in=[])
-    for file_ids in _sources.values():
-        shown |= Q(pk__in=file_ids())
-    stored = get_object_or_404(StoredFile.objects.filter(shown, content_type__in=[PNG, JPEG]), pk=pk)
+    images = StoredFile.objects.filter(access.is_public_image(), content_type__in=[PNG, JPEG])
+    stored = get_object_or_404(images.select_related("withholding"), pk=pk)
+    if hasattr(stored, "withholding"):
+        return placeholder(notice(stored.withholding))
     try:
         with default_storage.open(stored.path) as file:
             response = HttpResponse(file.read(), content_type=stored.content_type)
@@ -106,3 +108,13 @@ def public_image(request: HttpRequest, pk: UUID) -> HttpResponse:
     response.headers["X-Content-Type-Options"] = "nosniff"
     patch_cache_control(response, private=True, max_age=BROWSER_CACHE_SECONDS)
     return response
+
+
+def placeholder(title: str) -> HttpResponse:
+    """A plain tile in place of a withheld image, so that pages and sent emails keep their layout."""
+    svg = format_html(
+        '<svg xmlns="http://www.w3.org/2000/svg" width="64" height="64" viewBox="0 0 64 64"><title>{}</title>'
+        '<rect width="64" height="64" fill="#888" opacity=".2"/></svg>',
+        title,
+    )
+    return HttpResponse(svg, content_type="image/svg+xml", headers={"Cache-Control": "private, no-cache"})

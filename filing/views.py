@@ -2,11 +2,12 @@
 
 from django.core.files.storage import default_storage
 from django.http import FileResponse, Http404
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, render
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from filing.models import StoredFile
+from filing.models import StoredFile, Withholding
+from filing.withholding.notices import notice
 
 
 @require_safe
@@ -16,7 +17,10 @@ def file_download(request, pk):
 
     ``nosniff`` and a sandboxing policy go with it, so that no browser runs what somebody uploaded.
     """
-    stored = get_object_or_404(StoredFile.objects.visible_to(request.user), pk=pk)
+    stored = StoredFile.objects.visible_to(request.user).filter(pk=pk).first()
+    if stored is None:
+        withholding = get_object_or_404(Withholding, file=pk)
+        return render(request, "withheld_file.html", {"notice": notice(withholding)}, status=404)
     try:
         content = default_storage.open(stored.path)
     except FileNotFoundError:

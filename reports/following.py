@@ -3,7 +3,7 @@
 import datetime as dt
 from collections.abc import Collection, Iterable, Mapping
 
-from django.db.models import Q
+from django.db.models import F, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.dateparse import parse_date
@@ -49,11 +49,16 @@ def names_of_plans(keys: Collection[str]) -> Mapping[str, Named]:
 
 
 def news_of_plans(keys: Collection[str], since: Moment, until: Moment) -> Mapping[str, list[News]]:
-    """Verified reports, decisions that approve, amend or stop a plan, and its end. Six queries at most."""
+    """Verified reports, decisions that approve, amend or stop a plan, and its end. Seven queries at most."""
     rows = find_plans(keys)
     plans = {plan.pk: key for key, plan in rows.items()}
     found: dict[str, list[News]] = {key: [] for key in rows}
-    parts = [ends(rows, since, until), decisions(plans, since, until), reports(plans, since, until)]
+    parts = [
+        ends(rows, since, until),
+        decisions(plans, since, until),
+        reports(plans, since, until),
+        returns(plans, since, until),
+    ]
     for key, news in sorted((pair for part in parts for pair in part), key=lambda pair: pair[1].at, reverse=True):
         found[key].append(news)
     return found
@@ -66,6 +71,20 @@ def reports(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterable[
     for entry in with_verdict(entries).filter(verified_at__gt=since, verified_at__lte=until):
         item = verified(entry)
         yield plans[entry.activity.plan_id], News(item["at"], item["title"], item["text"], item["link"])
+
+
+def returns(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterable[tuple[str, News]]:
+    """Reports that stood verified before this time, so that subscribers were told of them, and no longer count."""
+    verdicts = Verification.objects.filter(entry=OuterRef("entry")).order_by("-pk")
+    rows = Verification.objects.filter(at__gt=since, at__lte=until, entry__activity__plan__in=plans).alias(
+        before=Subquery(verdicts.filter(at__lte=since).values("verdict")[:1]),
+        newest=Subquery(verdicts.filter(at__lte=until).values("pk")[:1]),
+    )
+    returned = rows.filter(verdict=Verification.Verdict.RETURNED, before=Verification.Verdict.VERIFIED, newest=F("pk"))
+    for row in returned.select_related("entry__activity__plan__year"):
+        plan = row.subject.plan
+        page = absolute("reports:plan_detail", plan.year.year, plan.number)
+        yield plans[plan.pk], News(row.at, _("A verified report no longer counts"), str(row.subject), page)
 
 
 def decisions(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterable[tuple[str, News]]:
@@ -90,16 +109,21 @@ def decisions(plans: Mapping[int, str], since: Moment, until: Moment) -> Iterabl
 
 
 def ends(plans: Mapping[str, ActionPlan], since: Moment, until: Moment) -> Iterable[tuple[str, News]]:
-    """News from the audit log of plans that ended with their year and were not reopened."""
-    by_key = {plan.key: (key, plan) for key, plan in plans.items() if plan.state in (State.COMPLETED, State.CLOSED)}
+    """News from the audit log of plans that ended with their year or were reopened."""
+    by_key = {
+        plan.key: (key, plan)
+        for key, plan in plans.items()
+        if plan.state in (State.COMPLETED, State.CLOSED) or plan.year.is_reopened
+    }
     lines = StateChange.objects.filter(model=ActionPlan._meta.label_lower, object_key__in=by_key)
     titles = {
         State.COMPLETED: _("The plan was completed"),
         State.CLOSED: _("The year ended with part of the plan unfinished"),
+        State.RUNNING: _("The year was reopened for corrections"),
     }
     for line in lines.filter(at__gt=since, at__lte=until).order_by("-pk"):
         key, plan = by_key[line.object_key]
-        if line.new == plan.state:
+        if line.new == plan.state and line.new in titles and line.old in titles:
             page = absolute("reports:plan_detail", plan.year.year, plan.number)
             yield key, News(line.at, titles[State(line.new)], str(plan), page)
 

@@ -90,6 +90,15 @@ def make_world(cast):
         value="تالار",
         reason="غلط",
     )
+    batch = progress_import(activity)
+    activity.lead_reports.create(
+        institution=institution,
+        text="برگزار شد",
+        percent=10,
+        sent_by=cast["council_member"],
+        state="passed",
+        answer="تکراری",
+    )
     refresh_pages()
     invitation = Invitation.objects.get()
     person = User.objects.create_user(email="invited@example.org", full_name="دعوت‌شده", is_proved=False)
@@ -106,7 +115,11 @@ def make_world(cast):
         "council:meeting_calendar slug": meeting.key,
         "council:decision_detail slug": plan.approved_by.number.replace("/", "-"),
         "admin:actionplans_activity_progress pk": activity.pk,
-        "admin:actionplans_import_review pk": progress_import(activity).pk,
+        "admin:actionplans_import_review pk": batch.pk,
+        "admin:actionplans_import_return pk": batch.pk,
+        "content_name": "visit",
+        "admin:filing_withhold pk": plan.visits.get().pk,
+        "admin:filing_restore pk": plan.visits.get().pk,
         "admin:actionplans_funding_end pk": funding.pk,
         "admin:filing_correct label": "council.decision",
         "admin:filing_correct pk": plan.approved_by_id,

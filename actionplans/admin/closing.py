@@ -13,6 +13,7 @@ from django.utils.http import urlencode
 
 from accounts.current_user import signed_in_user
 from actionplans import services
+from actionplans.figures import year_progress
 from actionplans.forms import funding_label
 from actionplans.leftovers import OpenInYear, open_in
 from actionplans.measures import awaiting_totals
@@ -36,6 +37,7 @@ class Kind:
     fate: str
     rows: list[tuple[str, str]] = field(default_factory=list)
     refuses: bool = False
+    is_expanded: bool = False
 
 
 @for_who_may("council.close_year")
@@ -96,6 +98,27 @@ def kind_of_taken(rows: Iterable[Activity]) -> Kind:
     )
 
 
+def without_final_report(year: ProgramYear, request: HttpRequest) -> Kind:
+    """The plans that a closed year labels “No verified final report”, each with its last verified date."""
+    plans = year_progress(year, user=request.user, day=year.end).plans if today() >= year.end else []
+    rows = []
+    for row in plans:
+        if row.figures and row.figures.lacks_final_report:
+            day = row.figures.verified_up_to
+            text = _("%(plan)s: last verified for %(day)s") if day else _("%(plan)s: nothing verified")
+            url = reverse("admin:actionplans_actionplan_progress", args=[row.plan.pk])
+            rows.append((text % {"plan": row.plan, "day": day and format_day(day)}, url))
+    return Kind(
+        _("Plans without a verified final report"),
+        _(
+            "In a closed year, the public page says that their result is not verified. Final reports can be recorded "
+            "only while the year is open; the supervisor can verify them later."
+        ),
+        rows,
+        is_expanded=True,
+    )
+
+
 def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = ()) -> HttpResponse:
     """``ending``: the ticked activities, when the form is shown again."""
     found, is_closed = open_in(year), year.state == CLOSED
@@ -110,9 +133,15 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
         "is_closed": is_closed,
         "may_close": year.state == ProgramYear.State.RUNNING and today() >= year.end and not found.proposed,
         "is_early": year.state == ProgramYear.State.RUNNING and today() < year.end,
-        "kinds": [kind for kind in (*kinds_of(found, visits), kind_of_taken(taken)) if kind.rows],
+        "kinds": [
+            kind
+            for kind in (without_final_report(year, request), *kinds_of(found, visits), kind_of_taken(taken))
+            if kind.rows
+        ],
         "awaiting_totals": [] if is_closed else awaiting_totals(year),
-        "unfinished": [(row, row in ending or row.after_year == ENDS) for row in unfinished],
+        "unfinished": [
+            (row, row in ending if request.method == "POST" else row.after_year == ENDS) for row in unfinished
+        ],
         "seen": found.version,
     }
     return render(request, "admin/actionplans/close.html", context)
@@ -218,7 +247,7 @@ def report_url(row: ProgressEntry | IndicatorReading) -> str:
     return reverse("admin:actionplans_indicatorreading_change", args=[row.pk])
 
 
-def progress_url(activity: Activity, **query: str) -> str:
+def progress_url(activity: Activity | Indicator, **query: str) -> str:
     return f"{reverse('admin:actionplans_progress_desk')}?{urlencode({'year': activity.plan.year.year} | query)}"
 
 

@@ -73,7 +73,7 @@ class VerificationAdmin(ReadOnlyAdmin):
 
     @admin.display(description=_("verification result"), ordering="verdict")
     def shown_verdict(self, verification):
-        return _("Import undone") if verification.is_undo else verification.get_verdict_display()
+        return verification.undo_label if verification.is_undo else verification.get_verdict_display()
 
     @admin.display(description=_("figure"))
     def shown_figure(self, verification):

@@ -1,11 +1,12 @@
 """Lists of progress reports, indicator readings and their evidence."""
 
 from django.contrib import admin
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils.translation import gettext_lazy as _
 
 from accounts.replaced_forms import ReplacedFormAdmin, asked_row
 from actionplans import services
+from actionplans.admin import corrections
 from actionplans.admin.evidence_form import EvidenceForm
 from actionplans.admin.filters import program_year_filter
 from actionplans.importing.readings import blank_readings, readings_importer
@@ -25,6 +26,25 @@ class RecordedAdmin(ReplacedFormAdmin):
     actions = None
     view_on_site = False
     never = ("change", "delete")
+    readonly_fields = ["shown_verdict"]
+    change_form_template = "admin/actionplans/record.html"
+
+    def get_urls(self):
+        views = {"withdraw": corrections.withdraw_report, "verdict": corrections.change_verdict}
+        own = [
+            path(
+                f"<int:object_id>/{step}/",
+                self.admin_site.admin_view(view),
+                {"model": self.model},
+                name=f"actionplans_{self.opts.model_name}_{step}",
+            )
+            for step, view in views.items()
+        ]
+        return own + super().get_urls()
+
+    def render_change_form(self, request, context, *args, obj=None, **kwargs):
+        context["steps"] = corrections.report_steps(obj, request.user) if obj else []
+        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
 
     def adding_url(self, request):
         subjects = self.opts.get_field(self.subject_field).related_model.objects.all()
@@ -37,14 +57,16 @@ class RecordedAdmin(ReplacedFormAdmin):
 
     def get_queryset(self, request):
         rows = super().get_queryset(request)
-        return rows.with_verdict().annotate(is_undone=rows.undo_exists())
+        return rows.with_verdict().annotate(
+            is_undone=rows.undo_exists(), is_withdrawn=rows.undo_exists(is_withdrawal=True)
+        )
 
     shown_day = column(_("as of"), "as_of", format_day)
 
     @admin.display(description=_("verification result"))
     def shown_verdict(self, row):
         if row.is_undone:
-            return _("Import undone")
+            return Verification(is_withdrawal=row.is_withdrawn).undo_label
         return Verification.Verdict(row.verdict).label if row.verdict else _("awaiting verification")
 
 
@@ -59,7 +81,7 @@ class ProgressEntryAdmin(RecordedAdmin):
     list_select_related = ["activity__plan__year", "recorded_by"]
     fields = [
         "activity", "as_of", "percent", "progress_word", "narrative", "fall_reason", "obstacle", "corrective_action",
-        "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at",
+        "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at", "shown_verdict",
     ]  # fmt: skip
 
     shown_percent = column(_("percent complete"), "percent", number)
@@ -69,7 +91,7 @@ class ProgressEntryAdmin(RecordedAdmin):
 @admin.register(IndicatorReading)
 class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     subject_field = "indicator"
-    fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at"]
+    fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at", "shown_verdict"]
     list_display = ["shown_day", "indicator", "shown_value", "shown_verdict", "recorded_by"]
     list_columns = ["indicator", "shown_value", "shown_verdict", "shown_day", "recorded_by"]
     list_phone = ["shown_value", "shown_verdict"]

@@ -1,10 +1,11 @@
 """Supervision visits in admin: recorded on the supervisor's desk, then only read."""
 
 from django.contrib import admin
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
+from actionplans.admin import corrections
 from actionplans.admin.filters import program_year_filter
 from actionplans.desks.visits import visit_record
 from actionplans.models import SupervisionVisit
@@ -21,9 +22,22 @@ class SupervisionVisitAdmin(ReadOnlyAdmin):
     list_details = ["by"]
     list_phone = ["shown_count"]
     list_filter = [program_year_filter("year")]
-    list_select_related = ["year", "by"]
+    list_select_related = ["year", "by", "withdrawal"]
     fields = ["shown_day", "shown_year", "shown_plans", "findings", "findings_en", "shown_file", "by", "at"]
     readonly_fields = ["shown_day", "shown_year", "shown_plans", "shown_file"]
+    change_form_template = "admin/actionplans/record.html"
+    own_pages = [
+        path("<int:object_id>/withdraw/", corrections.withdraw_visit, name="actionplans_supervisionvisit_withdraw"),
+        path("<int:object_id>/restore/", corrections.restore_visit, name="actionplans_supervisionvisit_restore"),
+    ]
+
+    def render_change_form(self, request, context, *args, obj=None, **kwargs):
+        if request.user.has_perm("actionplans.record_visit"):
+            label, step = _("Withdraw: entered by mistake"), "withdraw"
+            if hasattr(obj, "withdrawal"):
+                label, step = _("Restore the visit"), "restore"
+            context["steps"] = [(label, reverse(f"admin:actionplans_supervisionvisit_{step}", args=[obj.pk]))]
+        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
 
     def has_add_permission(self, request):
         return request.user.has_perm("actionplans.record_visit")
@@ -32,10 +46,14 @@ class SupervisionVisitAdmin(ReadOnlyAdmin):
         return visit_record(request)
 
     def get_queryset(self, request):
-        rows = super().get_queryset(request).filter(pk__in=SupervisionVisit.objects.visible_to(request.user))
+        rows = SupervisionVisit.ever.visible_to(request.user)
         return rows.prefetch_related("plans", "verifications")
 
-    shown_day = column(_("visit date"), "visited_on", format_day)
+    @admin.display(description=_("visit date"), ordering="visited_on")
+    def shown_day(self, visit):
+        day = format_day(visit.visited_on)
+        return f"{day} ({_('Entered by mistake')})" if hasattr(visit, "withdrawal") else day
+
     shown_year = column(_("year"), "year__year", localised)
 
     @admin.display(description=_("action plans"))
@@ -51,5 +69,7 @@ class SupervisionVisitAdmin(ReadOnlyAdmin):
         if visit.file_id is None:
             return "—"
         words = _("public") if visit.is_file_public else _("not public")
+        if hasattr(visit.file, "withholding") or hasattr(visit, "withdrawal"):
+            words = _("not public")
         url = reverse("filing:file", args=[visit.file_id])
         return format_html('<a href="{}"><bdi>{}</bdi></a> ({})', url, visit.file, words)

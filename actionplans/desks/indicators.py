@@ -8,7 +8,7 @@ from typing import Any
 
 from django import forms
 from django.db import transaction
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
@@ -26,7 +26,7 @@ from persian.pairs import in_language
 
 @dataclass
 class IndicatorLine:
-    """``last``: the newest reading that counts on the day. ``returned``: the last one entered, if it was returned."""
+    """``last``: the newest reading that counts on the day. ``returned``: the latest that awaits correction."""
 
     indicator: Indicator
     last: dict[str, Any] | None = None
@@ -60,14 +60,16 @@ def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadRe
         if report.indicator_id in lines:
             lines[report.indicator_id].sent.append(report)
     newest = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk")
-    columns = {"verdict": "verdict", "verified": "value", "why": "reason", "seen_at": "at"}
+    columns = {"verdict": "verdict", "verified": "value", "return_id": "pk", "why": "reason", "seen_at": "at"}
     review = {name: Subquery(newest.values(column)[:1]) for name, column in columns.items()}
-    readings = IndicatorReading.objects.not_undone().filter(indicator__plan__in=plans).order_by("pk")
-    for found in readings.values("indicator", "as_of", "value", **review):
+    readings = IndicatorReading.objects.not_undone().filter(indicator__plan__in=plans).order_by("as_of", "pk")
+    waits = Q(pk__in=IndicatorReading.objects.to_correct().values("pk"))
+    for found in readings.values("indicator", "as_of", "value", waits=waits, **review):
         row: dict[str, Any] = dict(found)
         line = lines[row["indicator"]]
-        line.returned = row if row["verdict"] == Verification.Verdict.RETURNED else None
-        if not line.returned and (line.last or row)["as_of"] <= row["as_of"] <= day:
+        if row["waits"]:
+            line.returned = row
+        if row["verdict"] != Verification.Verdict.RETURNED and row["as_of"] <= day:
             line.last = row
     return list(lines.values())
 

@@ -12,6 +12,7 @@ from actionplans import services
 from actionplans.desks.forms import MonthForm
 from actionplans.desks.progress import chosen_year, frame
 from actionplans.models import MonthLock, ProgressEntry
+from actionplans.services.months import may_unlock
 from core.admin.pages import read_or_write
 from persian.jalali import month_bounds, month_name, month_of_year, to_jalali, today
 
@@ -32,7 +33,7 @@ def month_locks(request):
         return page(request, year)
     form = MonthForm(request.POST)
     act = request.POST.get("act")
-    if act in MAY and not request.user.has_perm(MAY[act]):
+    if act in MAY and not (may_unlock(request.user) if act == "unlock" else request.user.has_perm(MAY[act])):
         raise PermissionDenied
     if not form.is_valid() or act not in MAY:
         return page(request, year, form=form)
@@ -80,4 +81,5 @@ def page(request, year, *, form=None):
         for month in range(1, 13)
     ]
     context = frame(request, title=TITLE, year=year, months=months, steps=steps, form=form)
+    context["may_unlock"] = bool(steps) and may_unlock(request.user)
     return render(request, "actionplans/month_locks.html", context)

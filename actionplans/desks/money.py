@@ -150,7 +150,8 @@ def pay(request, funding, form):
 def funding_end(request, pk):
     """Say that no more is paid of a commitment, or take that back; both with the reason."""
     funding = find_funding(request.user, pk)
-    act = services.end_funding if funding.ended_on is None else services.resume_funding
+    asked = request.GET.get("step") or ("resume" if funding.ended_on else "stop")  # the page may be out of date
+    act = services.resume_funding if asked == "resume" else services.end_funding
     with refusal_told(request):
         act(funding=funding, reason=request.POST.get("why", ""), by=request.user)
         messages.success(request, _("Saved."))

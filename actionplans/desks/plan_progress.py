@@ -18,7 +18,7 @@ from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.forms import DayForm, RowForm
 from actionplans.desks.indicators import ReadingRowForm, indicator_lines
 from actionplans.desks.progress import carry_over, filled_forms, record, tell
-from actionplans.desks.sent import AnswerForm, answer, answer_forms, with_taken
+from actionplans.desks.sent import AnswerForm, answer, answer_forms, dismissed_for, with_taken
 from actionplans.desks.sheet import Line, Sheet, day_refusal, open_days
 from actionplans.detail.selectors import progress_summary
 from actionplans.figures import default_day
@@ -228,6 +228,7 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
         "date_field": (dates if dates.errors else DayForm(initial={"as_of": sheet.as_of}))["as_of"],
         "has_form": bool((rows and dates.spans) or sent.activities or sent.readings),
         "other_reports": others,
+        "dismissed": dismissed_for(plan),
         "is_unsent": not sent.is_empty,
         "progress": block and progress_summary(block.progress),
         "open_lines": [line for line in lines if line not in finished],

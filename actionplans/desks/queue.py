@@ -13,6 +13,7 @@ from actionplans.desks.forms import BEHIND, DecisionForm
 from actionplans.desks.indicators import IndicatorLine
 from actionplans.facts_read import put_together, read_baselines, read_entries
 from actionplans.importing.undo import UndoProgress
+from actionplans.indicator_results import verified_value
 from actionplans.models import (
     ActionPlan,
     Evidence,
@@ -184,13 +185,10 @@ class Queue:
         return put_together(self.year, self.plans, baselines, read_entries({"pk__in": entries}))
 
     def _readings(self, plans):
-        verified = Verification.objects.filter(
-            reading__indicator=OuterRef("indicator"), verdict="verified", reading__as_of__lte=OuterRef("as_of")
-        ).order_by("-reading__as_of", "-pk")
         rows = (
             IndicatorReading.objects.waiting()
             .filter(indicator__plan__in=list(plans))
-            .annotate(verified_before=Subquery(verified.values("value")[:1]))
+            .annotate(verified_before=verified_value(OuterRef("indicator"), OuterRef("as_of")))
             .select_related("indicator", "recorded_by")
         )
         items = []

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.db.models import Q
 from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -11,7 +12,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from accounts.current_user import signed_in_user
 from actionplans.desks.attachments import kept_token
 from actionplans.desks.forms import Refusable, row_text
-from actionplans.models import LeadReport
+from actionplans.models import ActionPlan, LeadReport
 from actionplans.services import pass_over
 from council.models import ProgramYear
 from persian.numbers import number
@@ -32,6 +33,12 @@ class AnswerForm(Refusable):
 def sent_in(year: ProgramYear) -> list[LeadReport]:
     """Unanswered reports, newest first. One query."""
     return list(LeadReport.objects.waiting().of_year(year).select_related("file").order_by("-pk"))
+
+
+def dismissed_for(plan: ActionPlan) -> list[LeadReport]:
+    """Newest first. One query."""
+    rows = LeadReport.objects.of_year(plan.year).filter(Q(activity__plan=plan) | Q(indicator__plan=plan))
+    return list(rows.filter(state=LeadReport.State.PASSED).order_by("-pk"))
 
 
 def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:

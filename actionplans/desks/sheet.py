@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from fractions import Fraction
 
-from django.db.models import Count, OuterRef, Subquery
+from django.db.models import Count, Exists, OuterRef, Subquery
 from django.utils.translation import gettext as _
 
 from actionplans.arithmetic import ActivityFigures, Status
@@ -14,12 +14,14 @@ from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, V
 from core.admin.cells import short_date
 from council.models import ProgramYear
 from council.models.cluster import in_language
+from filing.models import Withholding
 from persian.jalali import format_day, month_bounds, month_ends, month_name, to_jalali, today
 
 QUIET_DAYS = 60
-VERDICT_COLUMNS = [("verdict", "verdict"), ("why", "reason"), ("seen_at", "at")]
+VERDICT_COLUMNS = [("verdict", "verdict"), ("seen_at", "at")]
 ENTRY_COLUMNS = ["pk", "as_of", "percent", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
-NOTHING = {"latest": None, "standing": None, "newest": None, "counting": None}
+RETURNED_COLUMNS = ["pk", "activity", "activity__plan", "as_of", "percent", "return_id", "why", "seen_at"]
+NOTHING = {"latest": None, "counting": None}
 
 
 @dataclass
@@ -27,7 +29,7 @@ class Line:
     """One activity as it stands on the day of the page; ``form`` is its row.
 
     ``seen``: the newest entry that the page knows of; ``entry``: the last counting one up to the day; ``returned``:
-    the last one entered, if it was returned; ``sent``: what the lead institution sent and nobody answered yet.
+    the latest up to the day that awaits correction; ``sent``: unanswered reports of the lead institution.
     """
 
     plan: ActionPlan
@@ -71,11 +73,15 @@ class Line:
 
     @property
     def obstacle(self):
-        return self.entry["obstacle"] if self.entry else ""
+        return self.carried_over("obstacle")
 
     @property
     def corrective_action(self):
-        return self.entry["corrective_action"] if self.entry else ""
+        return self.carried_over("corrective_action")
+
+    def carried_over(self, name):
+        """The last report's text for the next one. Withheld words must not be published again by default."""
+        return self.entry[name] if self.entry and not self.entry["is_withheld"] else ""
 
     @property
     def points_behind(self):
@@ -168,10 +174,10 @@ class Block:
 
 
 class Sheet:
-    """A year on one day. ``lines()`` gives every open row. Six queries.
+    """A year on one day. ``lines()`` gives every open row. Seven queries.
 
     ``sent``: what lead institutions sent, each also in its row if that is open.
-    ``last_entries``: by activity, the last report entered for any day, apart from undone imports.
+    ``returned``: the reports of any date that await correction, oldest first.
     """
 
     def __init__(self, year, as_of, *, user):
@@ -179,7 +185,10 @@ class Sheet:
         self.is_closed = year.state == ProgramYear.State.CLOSED  # only returned reports are corrected then
         self.later = []  # approved plans that are not yet in force on the day
         entries = self._entries()
-        self.last_entries = {pk: row["standing"] for pk, row in entries.items() if row["standing"]}
+        returned = ProgressEntry.objects.to_correct().filter(activity__plan__year=year).order_by("as_of", "pk")
+        self.returned = list(returned.values(*RETURNED_COLUMNS))
+        self.last_entries = {row["activity"]: row | {"verdict": "returned"} for row in self.returned}
+        self._returned_by_day = {row["activity"]: row for row in self.returned if row["as_of"] <= as_of}
         self.blocks = list(self._read(entries))
         self.sent, rows = sent_in(year), {line.pk: line for line in self.lines()}
         for report in self.sent:
@@ -203,39 +212,30 @@ class Sheet:
             yield Block(progress, lines)
 
     def _entries(self):
-        """By activity the key of its latest entry, the last one entered for a day up to this, and the one that counts.
-
-        As in ``Activity.objects.returned()``, a return is answered by the next entry, whichever day that is about.
-        Two queries, which read four entries of each activity however many it has.
-        """
+        """By activity, the key of its latest entry and the entry that counts on the day. Two queries."""
         rows = ProgressEntry.objects.filter(activity=OuterRef("pk"))
         there = rows.filter(as_of__lte=self.as_of).order_by("-as_of", "-pk")
-        standing = rows.not_undone().order_by("-pk")
         found = Activity.objects.filter(plan__year=self.year).order_by()
         found = found.annotate(
             latest=Subquery(rows.order_by("-pk").values("pk")[:1]),
-            standing=Subquery(standing.values("pk")[:1]),
-            newest=Subquery(standing.filter(as_of__lte=self.as_of).values("pk")[:1]),
             counting=Subquery(there.counting().values("pk")[:1]),
         )
         keys = {row.pop("pk"): row for row in found.values("pk", *NOTHING)}
-        read = self._read_entries({key for row in keys.values() for key in row.values() if key})
-        return {
-            activity: row | {name: read.get(row[name]) for name in ("standing", "newest", "counting")}
-            for activity, row in keys.items()
-        }
+        read = self._read_entries({row["counting"] for row in keys.values()} - {None})
+        return {activity: row | {"counting": read.get(row["counting"])} for activity, row in keys.items()}
 
     def _read_entries(self, keys):
         """These entries with their newest verdict and the number of their files. One query."""
         newest = Verification.objects.filter(entry=OuterRef("pk")).order_by("-pk")
         verdict = {name: Subquery(newest.values(column)[:1]) for name, column in VERDICT_COLUMNS}
         rows = ProgressEntry.objects.filter(pk__in=keys).annotate(files=Count("evidence"), **verdict).order_by()
-        return {row["pk"]: row for row in rows.values(*ENTRY_COLUMNS, "recorded_at", "files", *verdict)}
+        withheld = Withholding.objects.filter(model=ProgressEntry._meta.label_lower, row_id=OuterRef("pk"))
+        rows = rows.annotate(is_withheld=Exists(withheld))
+        return {row["pk"]: row for row in rows.values(*ENTRY_COLUMNS, "recorded_at", "files", "is_withheld", *verdict)}
 
     def _line(self, plan, figures, entries):
         line = Line(plan=plan, figures=figures, seen=entries["latest"] or 0, entry=entries["counting"])
-        if entries["newest"] and entries["newest"]["verdict"] == Verification.Verdict.RETURNED:
-            line.returned = entries["newest"]
+        line.returned = self._returned_by_day.get(line.pk)
         line.is_begun = figures.facts.start <= self.as_of
         month = to_jalali(self.as_of)[:2]
         line.has_entry_this_month = bool(line.entry) and to_jalali(line.entry["as_of"])[:2] == month

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from actionplans.admin import corrections
 from actionplans.desks import history, live, locks, plan_progress, progress_list, verify, visits
 from actionplans.importing.progress.review import import_review
 from actionplans.importing.progress.views import progress_blank, progress_import
@@ -28,6 +29,16 @@ def desk_urls(site):
             name="actionplans_progress_blank",
         ),
         path("actionplans/verify/imports/<int:pk>/", site.admin_view(import_review), name="actionplans_import_review"),
+        path(
+            "actionplans/verify/imports/<int:pk>/return/",
+            site.admin_view(corrections.return_import),
+            name="actionplans_import_return",
+        ),
+        path(
+            "actionplans/lead-reports/<int:object_id>/reconsider/",
+            site.admin_view(corrections.reconsider_lead_report),
+            name="actionplans_leadreport_reconsider",
+        ),
         path("actionplans/visits/record/", site.admin_view(visits.visit_record), name="actionplans_visit_record"),
         path("actionplans/counts/", site.admin_view(live.live_counts), name="actionplans_live"),
         path("actionplans/months/", site.admin_view(locks.month_locks), name="actionplans_month_locks"),

@@ -62,7 +62,7 @@ class UndoReports(Undo[User]):
     year_path = ""
 
     def rows(self, batch: ImportBatch) -> Any:
-        rows = self.model.objects.with_verdict().filter(pk__in=batch.created)
+        rows = self.model.objects.not_undone().with_verdict().filter(pk__in=batch.created)
         return rows.select_related(self.year_path).order_by("pk")
 
     def lock(self, batch: ImportBatch) -> None:

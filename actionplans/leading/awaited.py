@@ -13,4 +13,4 @@ def awaiting_word(day: dt.date, *, since: dt.date) -> Any:
     said = LeadReport.objects.filter(activity=OuterRef("pk"), sent_at__date__gte=since)
     said = said.exclude(state=LeadReport.State.WITHDRAWN)
     awaited = Activity.objects.unfinished(as_of=day).filter(start__lte=day, plan__lead__isnull=False)
-    return awaited.filter(~Exists(said))
+    return awaited.filter(~Exists(said), plan__year__reopened_at=None)

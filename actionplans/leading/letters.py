@@ -7,6 +7,7 @@ from typing import Any
 from django.contrib.auth import get_user_model
 from django.utils import translation
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from actionplans.leading.awaited import awaiting_word
 from actionplans.message_kinds import MONTHLY_REQUEST, PASSED_OVER
@@ -33,15 +34,23 @@ def greeting(person: Any) -> dict[str, str]:
 
 def tell_passed_over(report: LeadReport) -> None:
     """Send the facilitator's reply to the report's author."""
+    tell_author(report, "passed_over", gettext_lazy("Not included in the progress report: %(activity)s"))
+
+
+def tell_reconsidered(report: LeadReport) -> None:
+    tell_author(report, "reconsidered", gettext_lazy("Your update is being reconsidered: %(activity)s"))
+
+
+def tell_author(report: LeadReport, template: str, subject: Any) -> None:
     person = report.sent_by
     if can_be_written_to(person):
         with translation.override(person.language):
             send_letter(
                 person.get_username(),
-                "actionplans/email/passed_over",
+                f"actionplans/email/{template}",
                 greeting(person) | {"report": report},
-                subject=_("Not included in the progress report: %(activity)s") % {"activity": report.subject},
-                key=f"lead-report/{report.pk}",
+                subject=subject % {"activity": report.subject},
+                key=f"lead-report/{report.pk}/{report.row_version}",
                 kind=PASSED_OVER,
                 about=report,
                 owner=person,

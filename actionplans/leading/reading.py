@@ -14,9 +14,10 @@ from accounts.waiting import Desk
 from actionplans.desks.indicators import IndicatorLine, indicator_lines
 from actionplans.desks.sheet import Block, Line, Sheet
 from actionplans.leading.forms import prefix_of
-from actionplans.models import ActionPlan, LeadReport, institutions_of
+from actionplans.models import ActionPlan, LeadReport, Verification, institutions_of
 from actionplans.working_years import running_years
 from council.models import Institution, ProgramYear
+from filing.withholding import Withheld
 from persian.jalali import month_bounds, to_jalali, today
 
 SENT_SHOWN = 3  # latest reports per activity
@@ -54,7 +55,7 @@ class LedPlan:
 def own_pages(user: User) -> list[Desk]:
     """The page, for representatives of a plan's lead institution in a running year. One query."""
     plans = ActionPlan.objects.approved().not_stopped(today()).filter(year__state=ProgramYear.State.RUNNING)
-    led = plans.filter(lead__in=institutions_of(user).values("pk"))
+    led = plans.filter(year__reopened_at=None, lead__in=institutions_of(user).values("pk"))
     return [Desk(_("Your institution’s plans"), reverse("actionplans:own"))] if led.exists() else []
 
 
@@ -71,7 +72,17 @@ def led_plans(institutions: list[Institution], user: User) -> list[LedPlan]:
         if not line.indicator.is_removed:
             by_plan[line.indicator.plan].indicators.append(line)
     add_sent(found, keys)
+    mask_reasons(found, user)
     return found
+
+
+def mask_reasons(plans: list[LedPlan], user: User) -> None:
+    """A lead institution reads a withheld reason for a return as the public does."""
+    lines: list[Any] = [line for plan in plans for line in (*plan.block.lines, *plan.indicators)]
+    returned = [line.returned for line in lines if line.returned]
+    verdicts = [{"pk": row["return_id"], "reason": row["why"]} for row in returned]
+    for row, verdict in zip(returned, Withheld(user).mask_values(Verification, verdicts), strict=True):
+        row["why"] = verdict["reason"]
 
 
 def led_plan(block: Block) -> LedPlan:

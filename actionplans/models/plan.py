@@ -264,7 +264,8 @@ class ActivityQuerySet(models.QuerySet):
 
     def to_take_along(self):
         """Unfinished ones of closed years that go on, and that no activity of a later year continues yet."""
-        going = self.filter(after_year=Activity.AfterYear.GOES_ON, plan__state=ActionPlan.State.CLOSED)
+        states = [ActionPlan.State.CLOSED, ActionPlan.State.RUNNING]  # a running plan has marks in a reopened year
+        going = self.filter(after_year=Activity.AfterYear.GOES_ON, plan__state__in=states)
         return going.filter(continued_by__isnull=True)
 
     def with_reported(self, *, as_of):

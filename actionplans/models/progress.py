@@ -50,20 +50,22 @@ class RecordedQuerySet(AppendOnlyQuerySet):
         """Exclude withdrawn rows and undone imports, which ask for no correction and block no revocation."""
         return self.filter(~self.undo_exists())
 
-    def undo_exists(self):
-        return Exists(Verification.objects.filter(is_undo=True, **{self.verification_field: OuterRef("pk")}))
+    def undo_exists(self, **which):
+        return Exists(Verification.objects.filter(is_undo=True, **which, **{self.verification_field: OuterRef("pk")}))
 
     def awaiting_correction(self):
         """Returned rows, until a newer row has their date or a later-dated one is entered after the return.
 
-        Undone rows neither wait nor answer. Adds the return's reason and time as ``why`` and ``seen_at``.
+        Undone rows neither wait nor answer.
+        Adds the return's id, reason and time: ``return_id``, ``why``, ``seen_at``.
         """
         link, subject = self.verification_field, self.subject_field
         returns = Verification.objects.filter(verdict=Verification.Verdict.RETURNED, is_undo=False)
         newer = Verification.objects.filter(**{link: OuterRef(link)}, pk__gt=OuterRef("pk"))
         newest = Verification.objects.filter(**{link: OuterRef("pk")}).order_by("-pk")
         rows = self.filter(pk__in=returns.filter(~Exists(newer)).values(link))
-        rows = rows.annotate(why=Subquery(newest.values("reason")[:1]), seen_at=Subquery(newest.values("at")[:1]))
+        columns = {"return_id": "pk", "why": "reason", "seen_at": "at"}
+        rows = rows.annotate(**{name: Subquery(newest.values(column)[:1]) for name, column in columns.items()})
         others = self.model.objects.not_undone().filter(**{subject: OuterRef(subject)})
         same_date = others.filter(as_of=OuterRef("as_of"), pk__gt=OuterRef("pk"))
         later_date = others.filter(as_of__gt=OuterRef("as_of"), recorded_at__gt=OuterRef("seen_at"))

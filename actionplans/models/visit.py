@@ -20,7 +20,7 @@ class SupervisionVisitQuerySet(AppendOnlyQuerySet):
         """The public sees visits to approved plans."""
         if user.has_perm("actionplans.view_supervisionvisit"):
             return self
-        return self.filter(plans__approved_by__isnull=False).distinct()
+        return self.filter(plans__approved_by__isnull=False, withdrawal__isnull=True).distinct()
 
     def with_file_for(self, user):
         """Visits whose file this user may open: released ones for everybody who sees the visit."""

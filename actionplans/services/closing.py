@@ -22,7 +22,9 @@ State, AfterYear, Plan = ProgramYear.State, Activity.AfterYear, ActionPlan.State
 
 
 @transaction.atomic
-def close_year(*, year: ProgramYear, by: User, seen: str | None = None, ending: Iterable[Activity] = ()) -> ProgramYear:
+def close_year(
+    *, year: ProgramYear, by: User, seen: str | None = None, ending: Iterable[Activity] | None = None
+) -> ProgramYear:
     """From now on only returned reports are corrected. Plans verified as complete on the last day become «completed»,
     the others «closed».
 
@@ -48,7 +50,12 @@ def close_year(*, year: ProgramYear, by: User, seen: str | None = None, ending: 
         with translation.override(report.sent_by.language):
             answer = _("The year was closed before this could be included in a progress report.")
             pass_over(report=report, answer=answer, by=by)
+    marked = Activity.objects.filter(plan__year=year).exclude(after_year="").select_related("plan__year")
+    if ending is None:  # a reopened year keeps its marks
+        ending = marked.filter(after_year=AfterYear.ENDS, continued_by=None)
     ends = {activity.pk for activity in ending}
+    for activity in marked.exclude(pk__in=[row.pk for row in found.unfinished]):
+        say_after(activity, "", by=by)
     for taken in Activity.objects.filter(pk__in=ends, continued_by__isnull=False).distinct()[:1]:
         raise ValidationError(_("%(activity)s has already been continued in a later year.") % {"activity": taken})
     for activity in found.unfinished:

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.leading.letters import tell_passed_over
+from actionplans.leading.letters import tell_passed_over, tell_reconsidered
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -22,6 +22,7 @@ from actionplans.models import (
 )
 from actionplans.models.leading import definition_of
 from actionplans.services.year_rows import hold_year
+from council.models import ProgramYear
 from filing.models import StoredFile
 from filing.services import move_row, record_change
 
@@ -86,6 +87,23 @@ def pass_over(*, report: LeadReport, answer: str, by: User) -> None:
         fields = {"answer": answer.strip(), "answered_by": by, "answered_at": timezone.now()}
         move_row(row, State.PASSED, by=by, why=answer.strip(), **fields)
         tell_passed_over(row)
+
+
+def require_reconsiderable(report: LeadReport) -> None:
+    if report.state != State.PASSED:
+        raise ValidationError(_("Only a dismissed report can be reconsidered."), code="wrong_state")
+    if report.subject.plan.year.state == ProgramYear.State.CLOSED:
+        raise ValidationError(_("The year is closed. Reopen it first."), code="closed")
+
+
+@transaction.atomic
+def reconsider_lead_report(*, report: LeadReport, why: str, by: User) -> None:
+    """Undo a dismissal, and tell the report's author. Raises ValidationError."""
+    hold_year(report.subject.plan.year_id)
+    for row in held([report]):
+        require_reconsiderable(row)
+        move_row(row, State.SENT, by=by, why=why, answer="", answered_by=None, answered_at=None)
+        tell_reconsidered(row)
 
 
 @transaction.atomic

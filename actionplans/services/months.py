@@ -1,5 +1,6 @@
 """Closing a month for entries, and opening it again with a reason."""
 
+from django.contrib.auth.backends import ModelBackend
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -34,6 +35,14 @@ def unlock_month(*, year, month, by, reason):
     if month not in MonthLock.objects.locked_months(year):
         raise ValidationError(_("The month is not closed."))
     return saved(row, by, LOCKED, OPEN)
+
+
+def may_unlock(user):
+    """Whoever closes months may also reopen them, if nobody else can."""
+    if user.has_perm("actionplans.unlock_month"):
+        return True
+    others = ModelBackend().with_perm("actionplans.unlock_month", include_superusers=False).filter(is_staff=True)
+    return user.has_perm("actionplans.lock_month") and not others.exists()
 
 
 def saved(row, by, old, new):

@@ -8,11 +8,12 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans import year_guards
-from actionplans.models import ActionPlan, Activity, IndicatorReading, ProgressEntry
-from actionplans.services.closing import say_after
+from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry
 from actionplans.services.year_rows import held_plans, held_year, write_year
 from council.models import ProgramYear
+from filing.frozen import reports_naming
 from filing.services import move_row
+from persian import clock
 from persian.digits import localised
 from persian.text import normalise
 
@@ -34,14 +35,11 @@ def take_back_step(*, year: ProgramYear, by: User, why: str) -> ProgramYear:
 
 
 def reopen(year: ProgramYear, *, by: User, why: str) -> None:
-    """Set the plans running again. Copies in later years are unaffected."""
+    """Set the plans running again. The year still reads as closed, and its unfinished activities keep their marks."""
     year_guards.refuse(year)
-    write_year(year, State.RUNNING, by=by, why=why)
+    write_year(year, State.RUNNING, by=by, why=why, reopened_at=clock.now())
     for plan in held_plans(year, [Plan.COMPLETED, Plan.CLOSED]):
         move_row(plan, Plan.RUNNING, by=by, why=why)
-    left = Activity.objects.filter(plan__year=year, continued_by=None).exclude(after_year="")
-    for activity in left.select_for_update(of=("self",)).select_related("plan__year"):
-        say_after(activity, "", by=by, why=why)
 
 
 def has_progress(year: ProgramYear) -> bool:
@@ -57,7 +55,10 @@ def unstart(year: ProgramYear, *, by: User, why: str) -> None:
             "Progress has already been recorded for %(year)s. The year must continue and can be closed when it ends."
         )
         raise ValidationError(text % {"year": localised(year.year)}, code="reported")
-    write_year(year, State.APPROVED, by=by, why=why)
+    if year.is_reopened and (reports := reports_naming(year)):
+        text = _("“%(report)s” rests on this, so it cannot be undone.")
+        raise ValidationError(text % {"report": reports[0]}, code="published")
+    write_year(year, State.APPROVED, by=by, why=why, reopened_at=None)
     for plan in held_plans(year, [Plan.RUNNING]):
         move_row(plan, Plan.APPROVED, by=by, why=why)
 

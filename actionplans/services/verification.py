@@ -62,7 +62,7 @@ def give_verdict(row, by, verification):
     validate(verification)
     before, is_undone = row.verifications.order_by("-pk").values_list("verdict", "is_undo").first() or (None, False)
     if is_undone:
-        raise ValidationError(_("This import has already been undone."), code="undone")
+        raise ValidationError(_("This was withdrawn, or its import has already been undone."), code="undone")
     copies = following_copies(row.indicator) if isinstance(row, IndicatorReading) else []
     verification.save(force_insert=True)
     if copies:

@@ -23,7 +23,7 @@ class BrandHistory:
     """One query, for any number of documents."""
 
     def __init__(self) -> None:
-        self.versions = list(BrandVersion.objects.select_related("logo").order_by("-pk"))
+        self.versions = list(BrandVersion.objects.select_related("logo__withholding").order_by("-pk"))
         self.loaded: dict[int, Brand] = {}
 
     def at(self, moment: dt.datetime | None) -> Brand:
@@ -32,6 +32,9 @@ class BrandHistory:
         version = next(earlier, None)
         if version is None:
             return DEFAULT_BRAND
+        withholding = getattr(version.logo, "withholding", None)
+        if withholding and (moment is None or withholding.at < moment):
+            return Brand(version.accent)
         if version.pk not in self.loaded:
             self.loaded[version.pk] = brand_of(version)
         return self.loaded[version.pk]

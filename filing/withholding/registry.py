@@ -21,8 +21,9 @@ class Content:
     """Either the ``texts`` of a model or the file in its field ``file``. ``name`` appears in URLs.
 
     Any one of ``permissions`` allows withholding and restoring. ``condition`` selects the rows that the public sees or
-    will see. ``parents``: other models whose pages list it, each with its lookup. ``record(row)``: the row that the
-    audit log names, and whose admin page is ``page(record)``. ``repeats(row)``: other rows with the same words.
+    will see. ``parents``: other models whose pages list it, each with its lookup, or "" for all rows.
+    ``record(row)``: the row that the audit log names, and whose admin page is ``page(record)``.
+    ``repeats(row)``: other rows with the same words.
     """
 
     name: str

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from actionplans.models import ActionPlan, Baseline, BaselineTarget, Evidence, Indicator, IndicatorReading, Verification
+from filing.withholding import Withheld
 from opendata.fields import (
     DAY,
     ORDINAL,
@@ -123,9 +124,12 @@ def readings() -> QuerySet[IndicatorReading]:
 
 
 def reading_details(rows: list[Row]) -> Iterator[Row]:
-    """Two queries: the latest verification of each reading, and the checksums of its evidence."""
+    """Three queries: the latest verification of each reading, the checksums of its evidence, and what is withheld."""
+    withheld = Withheld(language="fa")
+    withheld.mask_values(IndicatorReading, rows)
     keys = [row["pk"] for row in rows]
     latest = {one.reading_id: one for one in Verification.objects.filter(reading__in=keys).order_by("pk")}
+    withheld.mask(latest.values())
     evidence = defaultdict(list)
     for reading, sha256 in Evidence.objects.filter(reading__in=keys).values_list("reading", "file__sha256"):
         evidence[reading].append(sha256)

@@ -16,6 +16,7 @@ from actionplans.models import (
 )
 from actionplans.models.plan import right_word
 from actionplans.models.plan_state import state_on
+from filing.withholding import Withheld
 from opendata.fields import (
     ACTIVITY_KEY,
     DAY,
@@ -238,15 +239,17 @@ def entries():
 
 
 def entry_rows(rows):
-    """Two queries: what the supervisor said last of each, and the hashes of its evidence."""
+    """Three queries: the last verdict on each, the hashes of its evidence, and what is withheld."""
+    withheld = Withheld(language="fa")
+    withheld.mask_values(ProgressEntry, rows)
     keys = [row["pk"] for row in rows]
     verdicts, evidence = {}, {}
     said = (
         Verification.objects.filter(entry__in=keys)
         .order_by("pk")
-        .values("entry_id", "verdict", "percent", "reason", "at", "is_undo")
+        .values("pk", "entry_id", "verdict", "percent", "reason", "at", "is_undo", "is_withdrawal")
     )
-    for row in said:
+    for row in withheld.mask_values(Verification, said):
         verdicts[row["entry_id"]] = row  # the newest comes last
     files = Evidence.objects.filter(entry__in=keys).order_by("pk").values_list("entry_id", "file__sha256")
     for entry, sha256 in files:
@@ -261,7 +264,7 @@ def entry_rows(rows):
             "verified_percent": said["percent"] if said else None,
             "judged_on": timezone.localdate(said["at"]) if said else None,
             "reason": said["reason"] if said else "",
-            "import_undone": bool(said and said["is_undo"]),
+            "import_undone": bool(said and said["is_undo"] and not said["is_withdrawal"]),
             "evidence": evidence.get(row["pk"], []),
         }
 

@@ -9,6 +9,7 @@ from filing import data_checks
 from filing.models import StateChange
 from post.tasks import clock
 from tests import build
+from tests.forms import submit_form
 
 PAGE = "/admin/records-to-review/"
 
@@ -66,3 +67,15 @@ def test_closed_module_gives_no_advice(db, staff):
     cluster.save()
 
     assert "market.differing_cases" not in [check.name for check in data_checks.checks_for(staff)]
+
+
+def test_review_can_be_undone(staff_client, staff, found):
+    for row in found:
+        data_checks.acknowledge(name="websites", key=row.key, by=staff)
+    data_checks.scan()
+    assert "?reopen=websites/second" in staff_client.get(f"{PAGE}?reviewed=1").text
+
+    submit_form(staff_client, f"{PAGE}?reopen=websites/second", {"why": "Wrong row"})
+
+    assert listed(staff_client) == ["second"]
+    assert on_dashboard(staff) == [1]

@@ -20,6 +20,7 @@ from tests.simulation.council.meetings import MeetingActions
 from tests.simulation.council.next_steps import NextStepInvariants
 from tests.simulation.council.people import PeopleActions
 from tests.simulation.council.plans import PlanActions
+from tests.simulation.council.progress_corrections import ProgressCorrections
 from tests.simulation.council.progress_imports import ProgressImports
 from tests.simulation.council.records import Matter
 from tests.simulation.council.series import SeriesInvariants
@@ -35,6 +36,7 @@ class Council(
     DecisionActions,
     PlanActions,
     ProgressImports,
+    ProgressCorrections,
     Amendments,
     SeriesInvariants,
     PeopleActions,
@@ -53,7 +55,7 @@ class Council(
         "call_meeting": [*TO_PEOPLE, "cancel_meeting", "postpone_and_call_again", "answer_invitation"],
         "leave_editor_open": TO_LINKED_ITEMS,
         "defer_reject_or_withdraw": ["change_deferred_plan"],
-        "import_progress": ["verify_progress_import", "undo_progress_import"],
+        "import_progress": ["verify_progress_import", "undo_progress_import", "return_progress_import"],
         "copy_plans": ["copy_plans", "verify", "draft_plan"],
         "propose_year": ["withdraw_plan", "edit_draft"],
     }

@@ -1,6 +1,6 @@
 """Progress that is imported, and then verified together or undone."""
 
-from actionplans.models import ActionPlan, Activity, ProgressEntry
+from actionplans.models import ActionPlan, ProgressEntry
 from filing.models import ImportBatch
 from tests.actionplans import progress_files as files
 from tests.simulation.machine import action, invariant
@@ -39,5 +39,4 @@ class ProgressImports:
         batches = ImportBatch.objects.filter(kind="progress").exclude(undone_at=None)
         undone = [pk for batch in batches for pk in batch.created]
         assert not ProgressEntry.objects.counting().filter(pk__in=undone).exists()
-        for activity in Activity.objects.returned():
-            assert activity.entries.exclude(pk__in=undone).with_verdict().latest("pk").verdict == "returned"
+        assert not ProgressEntry.objects.awaiting_correction().filter(pk__in=undone).exists()

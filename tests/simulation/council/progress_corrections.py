@@ -1,0 +1,93 @@
+"""Ways back for reports, imports and visits, and withholding their words."""
+
+from django.urls import reverse
+
+from actionplans import services
+from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, SupervisionVisit
+from actionplans.public_content import REPORT, VISIT
+from actionplans.services import returns
+from filing.withholding.services import restore, withhold
+from tests.simulation.machine import action, invariant
+
+
+def awaits_correction(report, others):
+    verdict = report.verifications.order_by("pk").last()
+    if verdict is None or verdict.verdict != "returned":
+        return False
+    return not any(
+        other.pk > report.pk if other.as_of == report.as_of else other.recorded_at > verdict.at
+        for other in others
+        if other.same_subject == report.same_subject and other.as_of >= report.as_of
+    )
+
+
+class ProgressCorrections:
+    @action(weight=1)
+    def withdraw_report(self):
+        report = self.pick(ProgressEntry.objects.waiting())
+        self.require(report.plan.year.state == "running")
+        url = reverse("admin:actionplans_progressentry_withdraw", args=[report.pk])
+        self.require(self.browser(self.facilitator).open(url).find_form("reason"))
+        self.submit(url, "reason", {"reason": "Wrong activity"})
+
+    @action(weight=0.7)
+    def return_progress_import(self):
+        batch = self.standing_import()
+        self.require(returns.counting_rows(batch))
+        url = reverse("admin:actionplans_import_return", args=[batch.pk])
+        self.submit(url, "reason", {"reason": "Wrong month"}, self.supervisor)
+        assert not ProgressEntry.objects.counting().filter(pk__in=batch.created).exists()
+
+    @action(weight=0.7)
+    def verify_returned_report(self):
+        report = self.pick(ProgressEntry.objects.to_correct())
+        url = reverse("admin:actionplans_progressentry_verdict", args=[report.pk])
+        self.submit(url, "reason", {"verdict": "verified", "reason": "Returned by mistake"}, self.supervisor)
+
+    @action(weight=1)
+    def publish_private_words(self):
+        plan = self.plan(ActionPlan.objects.filter(state="running"))
+        day, activity = self.reporting_day(plan), self.pick(plan.activities.in_newest_baseline())
+        if self.chance(0.5):
+            texts = dict.fromkeys(REPORT.texts, self.unique("Private"))
+            content, row = (
+                REPORT,
+                services.record_entry(activity=activity, as_of=day, percent=5, by=self.facilitator, **texts),
+            )
+        else:
+            facts = {"year": plan.year, "visited_on": day, "plans": [plan], "findings": self.unique("Private")}
+            content, row = VISIT, services.record_visit(**facts, by=self.supervisor)
+        withhold(content=content, row=row, reason="Personal details", by=self.supervisor)
+
+    def private_words(self):
+        reports = ProgressEntry.objects.filter(narrative__startswith="Private").order_by("pk")
+        visits = SupervisionVisit.objects.filter(findings__startswith="Private").order_by("pk")
+        return [(REPORT, row, row.plan) for row in reports] + [(VISIT, row, row.plans.get()) for row in visits]
+
+    @action(weight=0.7)
+    def withhold_or_restore(self):
+        content, row, _plan = self.pick(self.private_words())
+        step = restore if content.withholding(row) else withhold
+        step(content=content, row=row, reason="Asked for", by=self.supervisor)
+
+    @action(weight=0.5)
+    def withdraw_or_restore_visit(self):
+        visit = self.pick(SupervisionVisit.ever.filter(plans__approved_by__isnull=False))
+        step = "restore" if hasattr(visit, "withdrawal") else "withdraw"
+        url = reverse(f"admin:actionplans_supervisionvisit_{step}", args=[visit.pk])
+        self.submit(url, "why", {"why": "A mistake"}, self.supervisor)
+
+    @invariant(every=15)
+    def withheld_words_are_not_public(self):
+        for content, row, plan in self.private_words()[-2:]:
+            if content.withholding(row):
+                year = f"/en/progress/{plan.year.year}/"
+                page = f"{year}plans/{plan.number}/"
+                for url in (year, page, f"{page}history/", f"/api/v1/entries?plan={plan.key}"):
+                    assert getattr(row, content.texts[0]) not in self.browser().client.get(url).text, url
+
+    @invariant(every=10)
+    def returned_reports_wait_until_answered(self):
+        for model in (ProgressEntry, IndicatorReading):
+            rows = list(model.objects.exclude(verifications__is_undo=True))
+            assert set(model.objects.awaiting_correction()) == {row for row in rows if awaits_correction(row, rows)}
