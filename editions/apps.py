@@ -8,7 +8,6 @@ class EditionsConfig(AppConfig):
 
     def ready(self):
         from accounts import waiting
-        from actionplans import year_guards
         from council import effects, subjects, table_words
         from council.panels import decision_panels, proposal_panels
         from editions import compared, freezing_jobs, kinds, loading, named_records, year_editions
@@ -29,7 +28,6 @@ class EditionsConfig(AppConfig):
         register(loading)
         data_checks.register(OUTDATED)
         frozen.register(named_records.reports_naming)
-        year_guards.register(year_editions.refuse_reopening)
         register_closing_report(is_published)
         comparing.register_frozen(compared.frozen_figures)
         effects.register(
@@ -37,6 +35,7 @@ class EditionsConfig(AppConfig):
             publishing.run_publication,
             kinds=[kinds.PUBLISH_EDITION],
             undo=publishing.undo_publication,
+            guard=year_editions.refuse_named,
         )
         subjects.register("publish an edition", describe=describe_editions, move=move_editions, order=60)
         decision_panels.register(60, kinds.decision_editions)

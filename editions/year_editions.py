@@ -9,12 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from council.models import ProgramYear
 from editions.models import YearEdition
-from filing.models import StateChange
+from filing.frozen import reports_naming
 from reports.json_lists import JSONList
 
-CLOSED, PUBLISHED = ProgramYear.State.CLOSED, YearEdition.State.PUBLISHED
+PUBLISHED = YearEdition.State.PUBLISHED
 
 
 def published():
@@ -25,20 +24,11 @@ def published():
     return Subquery(listed, output_field=JSONField())
 
 
-def refuse_reopening(year):
-    """What the council published of a closed year stays final: a further edition corrects what is wrong in it."""
-    lines = StateChange.objects.filter(model=year._meta.label_lower, object_key=year.key, new=CLOSED)
-    closed_at = lines.order_by("-pk").values("at")[:1]
-    edition = YearEdition.objects.filter(year=year, state=PUBLISHED, frozen_at__gte=Subquery(closed_at)).first()
-    if edition is not None:
-        raise ValidationError(
-            _(
-                "%(edition)s has been published and is the record of the closed year. To correct it, prepare a new "
-                "version."
-            )
-            % {"edition": edition},
-            code="published",
-        )
+def refuse_named(decision):
+    """A decision that a frozen report names stays in force, also while its year is reopened."""
+    if reports := reports_naming(decision):
+        text = _("“%(report)s” rests on this, so it cannot be undone.")
+        raise ValidationError(text % {"report": reports[0]}, code="published")
 
 
 def notice(year, words):
