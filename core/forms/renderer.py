@@ -4,10 +4,13 @@
 that render a field are in ``templates/portal``, the template pack of django-crispy-forms.
 """
 
+from functools import cached_property
 from typing import Any
 
 from django import forms
+from django.contrib.admin.widgets import AutocompleteMixin
 from django.forms.boundfield import BoundField
+from django.forms.models import ModelChoiceIterator
 from django.forms.renderers import TemplatesSetting
 from django.http import HttpRequest
 from django.utils.functional import Promise, lazy
@@ -42,12 +45,32 @@ class DrawnField(BoundField):
             widget = self.field.hidden_widget()
         return super().as_widget(widget, attrs, only_initial)
 
+    @cached_property
+    def has_no_options(self) -> bool:
+        """Whether this is a choice of rows of which there are none. Rendering reuses the query."""
+        widget: Any = unwrapped(self.field.widget)
+        if self.errors or not isinstance(getattr(widget, "choices", None), ModelChoiceIterator):
+            return False
+        if isinstance(widget, AutocompleteMixin) or not isinstance(widget, forms.widgets.ChoiceWidget):
+            return False
+        widget.choices = list(iter(widget.choices))
+        return not any(key for key, _label in widget.choices)
+
+    @property
+    def is_skipped(self) -> bool:
+        """An optional choice without options is not asked, unless it takes one row that can be added beside it."""
+        can_add = getattr(self.field.widget, "can_add_related", False)
+        is_single = not isinstance(self.field, forms.ModelMultipleChoiceField)
+        return self.is_optional and not (can_add and is_single) and self.has_no_options
+
     @property
     def look(self) -> str:
         """Which part of ``portal/field.html`` renders it."""
         widget = self.field.widget
         if self.is_hidden:
             return "hidden"
+        if self.is_skipped:
+            return "skipped"
         if isinstance(unwrapped(widget), forms.RadioSelect):  # includes CheckboxSelectMultiple
             return "choices" if unwrapped(widget) is widget else "whole"
         if isinstance(widget, forms.CheckboxInput):
