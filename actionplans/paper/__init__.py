@@ -1,0 +1,1 @@
+"""Corrections of a year's approval that was copied from paper minutes."""

@@ -1,0 +1,49 @@
+"""Corrections of paper entries as readers see them."""
+
+import datetime as dt
+from dataclasses import dataclass
+from typing import Any
+
+from django.utils import timezone
+from django.utils.translation import get_language
+
+from actionplans.models import ActionPlan
+from actionplans.models.paper_correction import PaperCorrection
+from council.models import Decision, ProgramYear
+from council.subjects import ShownDifference
+
+
+@dataclass(frozen=True)
+class CorrectedPlan:
+    """What one correction changes in one plan. ``day`` is when it was made, not the paper's date."""
+
+    title: str
+    day: dt.date
+    reason: str
+    decision: Decision | None
+    lines: list[ShownDifference]
+
+
+def corrected_plan(correction: PaperCorrection, part: dict[str, Any]) -> CorrectedPlan:
+    texts = part["en" if get_language() == "en" else "fa"]
+    day = timezone.localdate((correction.decision or correction).recorded_at)
+    lines = [ShownDifference(*line) for line in texts["lines"]]
+    return CorrectedPlan(texts["title"], day, correction.reason, correction.decision, lines)
+
+
+def plan_corrections(plan: ActionPlan) -> list[CorrectedPlan]:
+    """Oldest first, including corrections of the paper's date if the paper approved the plan. One query."""
+    rows = PaperCorrection.objects.in_force().filter(year=plan.year_id).select_related("decision")
+    return [
+        corrected_plan(row, part)
+        for row in rows.order_by("decision_id")
+        for part in row.changes
+        if plan.pk in part["plans"]
+    ]
+
+
+def struck_plans(year: ProgramYear) -> list[CorrectedPlan]:
+    """Plans that were struck out and not approved again. One query."""
+    rows = PaperCorrection.objects.in_force().filter(year=year, kind=PaperCorrection.Kind.STRIKE)
+    newest = {row.changes[0]["plans"][0]: row for row in rows.filter(plan__approved_by=None).select_related("decision")}
+    return [corrected_plan(row, row.changes[0]) for row in newest.values()]
