@@ -37,6 +37,11 @@ STATUS_FIELDS = {  # new in schema 6
     "expected", "display_status", "update_overdue", "reported_up_to", "verified_up_to", "activities_left_out",
     "is_final", "verification_interval", "compared_from", "compared_to",
 }  # fmt: skip
+CHANGED_IN_7 = {  # new or removed fields, and those that follow the new status rules
+    "purchases", "response", "is_running", "lacks_final_report", "compared_from", "compared_to", "status",
+    "display_status", "plans_by_status", "update_overdue",
+}  # fmt: skip
+TEXTS = {"narrative", "fall_reason", "obstacle", "corrective_action", "note", "reason", "progress_word"}
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself
 WHOLE = ({"fa", "en"}, {"key", "name"}, {"seat", "institution"}, {"role"}, {"for", "against", "abstain", "chair"})
@@ -75,7 +80,14 @@ def differences(old, new):
         found += compare(before, after, (section,))
     if "expected" in new.get("progress", {}) and "expected" not in old.get("progress", {}):
         found = [change for change in found if not is_from_schema_6(change)]
-    return [change for change in map(without_withheld, found) if change]
+    if "purchases" in new and "purchases" not in old:
+        found = [change for change in found if CHANGED_IN_7.isdisjoint(change.path)]
+    return [change for change in map(without_withheld, filter(is_listed, found)) if change]
+
+
+def is_listed(change):
+    """A headline only repeats other fields. Words that were withheld since are not quoted again."""
+    return "headline" not in change.path and not (change.field in TEXTS and (change.row or {}).get("withheld"))
 
 
 def is_from_schema_6(change):

@@ -4,8 +4,10 @@ An edition outlives the releases that made it: its page and its files must not f
 was taken out of the portal since.
 """
 
+from actionplans.headline import LOOKS
 from actionplans.models import ActionPlan, Funding, Indicator, Verification
 from core import governance
+from editions.headlines import has_headlines
 from editions.models import EditionNote
 from editions.released import words as released
 from market.models import Finding
@@ -17,6 +19,7 @@ from trainings.models import Course
 LABELS = {
     "status": released.STATUS_WORDS,
     "final status": released.FINAL_WORDS,
+    "headline": {status.value: look.label for status, look in LOOKS.items()},
     "pillar": dict(ActionPlan.Pillar.choices),
     "money": dict(Funding.Kind.choices),
     "course": dict(Course.Kind.choices),
@@ -62,6 +65,8 @@ def names_of(document):
 
 def status_label(document, value):
     """A plan's status; in a report on a whole year nothing is still “on track”."""
+    if has_headlines(document):
+        return label("headline", value)
     return label("final status" if covers_whole_year(document) else "status", value)
 
 
@@ -71,5 +76,5 @@ def label(kind, value):
 
 
 def no_reason(document) -> str:
-    """The text for a delay without a reason. Earlier reports keep their dash."""
-    return "" if is_before_schema_6(document) else str(_("No reason was recorded."))
+    """The text for a delay without a reason. Only schema 6 has one."""
+    return "" if is_before_schema_6(document) or has_headlines(document) else str(_("No reason was recorded."))

@@ -7,6 +7,7 @@ from fractions import Fraction
 from typing import Any
 
 from actionplans.facts import Point
+from editions.headlines import STATUSES, has_headlines, plan_headline, row_note
 from editions.labels import label
 from editions.released.chart import Totals
 from editions.released.words import DISPLAY_ORDER, date_range, status_note
@@ -25,7 +26,8 @@ def status_counts(*documents: Row) -> dict[str, int]:
     for document in documents:
         shown = [plan["display_status"] for plan in document["plans"] if "display_status" in plan]
         found.update(shown or document["progress"]["plans_by_status"])
-    return {status: found[status] for status in DISPLAY_ORDER if found[status]}
+    order = STATUSES if any(map(has_headlines, documents)) else DISPLAY_ORDER
+    return {status: found[status] for status in order if found[status]}
 
 
 def expected(row: Row) -> Any:
@@ -34,7 +36,7 @@ def expected(row: Row) -> Any:
 
 
 def comparable(row: Row) -> Row:
-    """The row for display: beside a verified figure, “planned” is what was planned by the date of the reports."""
+    """Before schema 7: beside a verified figure, “planned” is what was planned by the date of the reports."""
     return row if row["verified"] is None else row | {"planned": expected(row)}
 
 
@@ -45,6 +47,8 @@ def gap(plan: Row) -> Decimal | None:
 
 
 def note(plan: Row) -> str:
+    if "headline" in plan:
+        return row_note(plan_headline(plan))
     return status_note(
         last_known=label("status", plan["status"]),
         verified_up_to=_date(plan.get("verified_up_to")),

@@ -13,6 +13,7 @@ from council.models import Meeting
 from editions.document.plans import far_behind
 from editions.document.records import Records
 from editions.models import EditionNote
+from filing.withholding import Withheld
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import percent, points_between
@@ -116,14 +117,23 @@ def plans_far_behind(edition):
     progress = year_progress(edition.year, user=AnonymousUser(), day=edition.as_of)
     behind = far_behind(progress)
     told = read_obstacles([row.plan.pk for row in behind], edition.as_of)
+    withheld = Withheld()
+    told = {plan: row for plan, row in told.items() if not withheld.text_notice(ProgressEntry, row["pk"])}
     text = _("Plan %(number)s is %(points)s points behind. Enter the reason and the corrective action.")
     is_optional = bool(behind) and predates_portal(edition.year)
     if is_optional:
         text = _("Plan %(number)s is %(points)s points behind.")
     unverified = _("Plan %(number)s has no verified report. Enter the reason and the corrective action.")
+    unfinished = _("Plan %(number)s has no verified final report. Enter the reason and the corrective action.")
+
+    def text_for(figures):
+        if not figures.has_verification:
+            return unverified
+        return unfinished if figures.is_final and figures.lacks_final_report else text
+
     return [
         Task(
-            text=(text if row.figures.has_verification else unverified)
+            text=text_for(row.figures)
             % {
                 "number": localised(row.plan.number),
                 "points": percent(points_between(row.figures.expected, row.figures.verified)),

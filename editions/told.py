@@ -8,12 +8,15 @@ from accounts import roles
 from actionplans.models import Verification
 from council.models import Seat
 from council.models.decision import chair_words, paper_note
+from editions.headlines import has_headlines
 from editions.labels import label
 from editions.progress import comparable, display_status, expected
 from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
+from persian.digits import localised
 from persian.direction import reference
 from persian.wording import gettext as _
+from persian.wording import ngettext
 
 RETURNED, VERIFIED = Verification.Verdict.RETURNED, Verification.Verdict.VERIFIED
 MODELS = {
@@ -23,7 +26,8 @@ MODELS = {
     "meeting": "council.meeting",
     "decision": "council.decision",
 }
-LATE = {"at_risk", "behind", "stopped"}
+LATE = {"at_risk", "behind", "stopped", "mostly_done", "partly_done", "not_done"}
+UNRATED = {"awaiting", "unverified", "no_final_report"}  # not known to be late, but their obstacles are worth reading
 
 
 def not_recorded():
@@ -50,6 +54,13 @@ def date_of(iso):
 def institution_names(*documents):
     """{key: name in two languages}; a key that no document names stands for itself."""
     return {row["key"]: row["name"] for document in documents for row in document["institutions"]}
+
+
+def english_notices(document):
+    """The English of each notice that stands in place of a withheld text, by its Persian."""
+    reports = [*document["entries"], *document["readings"]]
+    rows = reports + [verdict for report in reports for verdict in report["verifications"]]
+    return {notice["fa"]: notice["en"] for row in rows if (notice := row.get("withheld"))}
 
 
 def name_of(key, names):
@@ -107,9 +118,22 @@ def late_plans(document):
     """
     notes = {row["subject"]: row for row in document["notes"] if row["about"] == "behind"}
     told = told_by_plan(document)
-    late = [plan for plan in document["plans"] if is_late(plan) or plan["key"] in notes]
+    unrated = {plan["key"] for plan in document["plans"] if "headline" in plan and display_status(plan) in UNRATED}
+    explained = notes.keys() | (unrated & told.keys())
+    late = [plan for plan in document["plans"] if is_late(plan) or plan["key"] in explained]
     late.sort(key=lambda plan: (exact_gap(plan), plan["number"]))
     return [(plan, said_of(notes.get(plan["key"]), told.get(plan["key"]))) for plan in late]
+
+
+def explained_delays(document):
+    """The late plans of which anything was said, and one sentence on the others. Before schema 7, all are listed."""
+    late = late_plans(document)
+    if not has_headlines(document):
+        return late, ""
+    explained = [(plan, said) for plan, said in late if said.reason or said.action]
+    count = len(late) - len(explained)
+    text = ngettext("No reason was recorded for %(count)s plan.", "No reason was recorded for %(count)s plans.", count)
+    return explained, text % {"count": localised(count)} if count else ""
 
 
 def exact_gap(plan):
@@ -117,6 +141,8 @@ def exact_gap(plan):
 
 
 def is_late(plan):
+    if (headline := plan.get("headline")) and (headline["is_stale"] or headline["last_known"]):
+        return True
     return display_status(plan) == "update_overdue" or (display_status(plan) in LATE and exact_gap(plan) < 0)
 
 

@@ -67,6 +67,7 @@ def result(indicator: Any, plan: PlanProgress, targets: dict[int, Decimal]) -> Y
         plan=plan.plan,
         weight=plan.figures.weight,
         verified_on=indicator.verified_at and timezone.localdate(indicator.verified_at),
+        lacks_final_report=plan.figures.is_final and plan.figures.lacks_final_report,
         is_retired=not is_in_force,
         amendment=amendment(history),
     )

@@ -14,15 +14,17 @@ from editions.closing import figures
 from editions.closing.figures import Figure, year_of
 from editions.document.results import stored_results
 from editions.handover_text import handover_sentence
-from editions.labels import status_label
+from editions.headlines import full_text, has_headlines, plans_sentence, year_headline
+from editions.labels import covers_whole_year, status_label
 from editions.models.closing import CRITERIA, ClosingReport
 from editions.outputs.reader import Reader
 from editions.outputs.report import parts
-from editions.outputs.report.findings import findings, trend, year_cards
-from editions.outputs.report.parts import chapter, heading, nothing, table, words
+from editions.outputs.report.findings import findings, purchase_cards, trend, year_cards
+from editions.outputs.report.parts import chapter, empty, heading, nothing, table, words
+from editions.outputs.report.pruning import is_blank, pruned
 from editions.outputs.report.results import Block, verdict_table
-from editions.outputs.report.summary import indicator_result, indicators_in_force, targets_met
-from editions.progress import display_status, status_counts
+from editions.outputs.report.summary import indicator_cell, indicators_in_force, targets_met
+from editions.progress import display_status, note, status_counts
 from editions.released import words as released
 from editions.result_lines import Document, index_source
 from persian.numbers import rial_in_words
@@ -47,12 +49,16 @@ class Content:
         self.unit, self.unit_name = unit_for(figures.total(figures.budget("approved"), self.funded))
         self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
         self.is_format_1 = stored["format"] == 1  # of release 0.4.0, whose text must not change
+        self.is_before_format_3 = stored["format"] < 3
         self.cards = year_cards(self.results, as_released=True) if self.is_format_1 else programme_cards(self.results)
 
-    def blocks(self) -> Iterator[Block]:
+    def blocks(self) -> list[Block]:
+        return list(self.sections()) if self.is_before_format_3 else pruned(self.sections())
+
+    def sections(self) -> Iterator[Block]:
         yield from self.summary()
         yield heading(_("What changed for firms"))
-        yield from findings(self.results, self.cards)
+        yield from findings(self.results, self.cards + purchase_cards(self.stored))
         yield from self.evaluation()
         yield chapter(_("The years in detail"), new_page=False)
         for part in (self.surveys, self.same_firms, self.money_by_year, self.plans, self.reach, self.verdict):
@@ -71,14 +77,9 @@ class Content:
         if sentence := handover_sentence(self.stored, self.words):
             yield words(sentence)
         plans = [plan for document in self.documents for plan in document["plans"]]
-        final = all(document["progress"].get("is_final", True) for document in self.documents if document["plans"])
-        if counted := status_counts(*self.documents).items():
-            text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
-            text %= {
-                "count": self.words.count(len(plans)),
-                "list": released.plans_by_status(self.words, counted, final=final),
-            }
-            finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader))
+        if text := self.plan_counts():
+            so_far = any(map(self.is_running, self.documents))
+            finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader, so_far=so_far))
             yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
         if self.funded:
             sums = {
@@ -91,8 +92,34 @@ class Content:
             finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."), partial)
             yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
 
+    def is_running(self, document: Document) -> bool:
+        return not self.is_before_format_3 and bool(document["plans"]) and not covers_whole_year(document)
+
+    def plan_counts(self) -> str:
+        """Reports that rate their plans by different rules are counted apart, each group under its years."""
+        groups: dict[Any, list[Document]] = {}
+        for document in self.documents:
+            if status_counts(document):
+                groups.setdefault((has_headlines(document), self.is_running(document)), []).append(document)
+        if len(groups) == 1:
+            return self.counted(*groups.values())
+        return " ".join(
+            f"{self.words.listed([*map(self.year, rows)])} – {self.counted(rows)}" for rows in groups.values()
+        )
+
+    def counted(self, documents: list[Document]) -> str:
+        plans = [plan for document in documents for plan in document["plans"]]
+        if has_headlines(documents[0]):
+            return plans_sentence(plans)
+        final = all(one["progress"].get("is_final", True) and not self.is_running(one) for one in documents)
+        listed = released.plans_by_status(self.words, status_counts(*documents).items(), final=final)
+        text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
+        return text % {"count": self.words.count(len(plans)), "list": listed}
+
     def charted(self, text: Cell, title: str, read: Figure, write: Write) -> Block:
         periods, values = [Period(self.year(one)) for one in self.documents], Series([*map(read, self.documents)])
+        if not self.is_before_format_3 and all(value is None for value in values.values):
+            return dict(words(text))
         return {
             "kind": "finding",
             "text": text,
@@ -103,7 +130,11 @@ class Content:
         return str(in_unit(rials, self.unit, self.words))
 
     def year(self, document: Document) -> str:
-        return str(self.words.year_name(year_of(document)))
+        return self.year_label(year_of(document), self.is_running(document))
+
+    def year_label(self, year: int, is_running: bool) -> str:
+        name = str(self.words.year_name(year))
+        return f"{name} ({_('so far')})" if is_running else name
 
     def cell(self, value: Any, write: Write | None = None) -> Cell:
         return quiet(_("No data")) if value is None else figure((write or self.words.figure)(value))
@@ -155,7 +186,7 @@ class Content:
             changes = [self.cell(percent, self.signed) for pair in pairs for percent in pair]
             rows.append([self.words.year_name(year), self.cell(survey.jobs_added), *changes])
         head = [_("Year"), _("Jobs added"), _("Local sales, real terms (%)"), _("Local sales, current prices (%)")]
-        if rows:
+        if rows and (self.is_before_format_3 or not all(is_blank(cell) for row in rows for cell in row[1:])):
             yield heading(_("Change in the same firms") if self.is_format_1 else _("Yearly change in the same firms"))
             yield table([*head, _("Exports, real terms (%)"), _("Exports, current prices (%)")], [0, *[1] * 5], rows)
             yield nothing(_("Each year is compared with the year before, for the firms that responded in both."))
@@ -176,7 +207,7 @@ class Content:
         columns.append((_("Verified (%)"), figures.verified, self.words.percent))
         yield heading(_("Money and progress by year"))
         yield self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
-        yield nothing(self.unit_note(self.unit_name))
+        yield (nothing if funded else empty)(self.unit_note(self.unit_name))
 
     def plans(self) -> Iterator[Block]:
         yield heading(_("Money and results by plan"))
@@ -185,14 +216,17 @@ class Content:
             budgets = figures.plan_budgets(document)
             rows = [self.plan_row(plan, budgets.get(plan["key"], {}), document) for plan in document["plans"]]
             yield words(strong(self.year(document)))
-            yield table(head, [1, 0, 0, 0, 1.1], rows) if rows else nothing(_("No data"))
+            if headline := year_headline(document):
+                yield words(full_text(headline)) | {"with_next": True}
+            yield table(head, [1, 0, 0, 0, 1.1], rows) | {"lists_rows": True} if rows else empty(_("No data"))
 
     def plan_row(self, plan: dict[str, Any], budget: dict[str, int], document: Document) -> list[Cell]:
-        results = [indicator_result(row, self.reader) for row in indicators_in_force(plan)]
+        results = [indicator_cell(row, plan, self.reader) for row in indicators_in_force(plan)]
         return [
             stacked(
                 parts.plan_name(plan, self.reader),
                 ["s", display_status(plan), status_label(document, display_status(plan))],
+                quiet(note(plan) if has_headlines(document) else ""),
             ),
             self.cell(plan["verified"], self.words.percent),
             self.cell(budget.get("approved"), self.amount),
@@ -202,7 +236,7 @@ class Content:
 
     def reach(self) -> Iterator[Block]:
         rows = [
-            [self.words.year_name(row.year), *map(self.cell, (row.reached, row.members, row.trained))]
+            [self.year_label(row.year, row.is_running), *map(self.cell, (row.reached, row.members, row.trained))]
             for row in self.results.years
         ]
         if rows:

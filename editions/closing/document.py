@@ -3,6 +3,7 @@
 ``reports`` names the annual reports by their hashes; plans and money are read from those. ``results`` holds the results
 page's figures for the same years, because each annual report has its price index on the base of its own day.
 Format 2 adds how many firms each survey asked, and its findings cover the whole programme.
+Format 3 adds the counts of purchases, marks running years, and leaves out what is empty.
 """
 
 from django.contrib.auth.models import AnonymousUser
@@ -12,7 +13,7 @@ from core import modules
 from council.models import ProgramYear
 from editions.document.building import holds_sample
 from editions.document.handover import sign_off
-from editions.document.results import year_rows
+from editions.document.results import purchase_facts, year_rows
 from editions.document.values import texts
 from editions.models import ClosingReport, YearEdition
 from editions.models.closing import CRITERIA
@@ -37,15 +38,15 @@ def closing_document(report: ClosingReport) -> Document | None:
     if not modules.is_on("surveys"):
         results = [row | {"total": None, "same_firms": None, "verdict": []} for row in results]
     handed_over = sign_off()
+    is_sample = report.is_sample or any(row.is_sample for row in editions) or holds_sample([results, handed_over])
     return {
-        "format": 2,
+        "format": 3,
+        "purchases": purchase_facts(editions[-1].year.year, is_sample),
         "reports": [{"sha256": edition.sha256, "decision": edition.decision.number} for edition in editions],
         "results": results,
         "handed_over": handed_over,
         "texts": {
             name: texts(getattr(report, name), getattr(report, f"{name}_en")) for name in (*CRITERIA, "signatory")
         },
-        "is_sample": report.is_sample
-        or any(edition.is_sample for edition in editions)
-        or holds_sample([results, handed_over]),
+        "is_sample": is_sample,
     }

@@ -14,9 +14,17 @@ from council.documents.canonical import in_nfc
 from council.models import Cluster
 from editions.document.corrections import correction_rows
 from editions.document.handover import sign_off_for
-from editions.document.plans import approved_targets, far_behind, institution, plan_rows, series, statuses
+from editions.document.plans import (
+    approved_targets,
+    far_behind,
+    headline_facts,
+    institution,
+    plan_rows,
+    series,
+    statuses,
+)
 from editions.document.records import Records, institution_rows
-from editions.document.results import result_facts, year_rows
+from editions.document.results import purchase_facts, result_facts, year_rows
 from editions.document.values import day, share, texts
 from editions.document.year import (
     decision_rows,
@@ -31,8 +39,8 @@ from editions.models import EditionNote
 from editions.told import year_shares
 from reports.reading import read_year, read_years
 
-SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6 = (
-    f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 7)
+SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7 = (
+    f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 8)
 )
 FACTS, SAMPLE = "facts", "sample"
 
@@ -52,7 +60,7 @@ def edition_document(edition, tail_of):
     with cluster_settings.read_from(lambda: cluster):
         names, is_network = governance.names_on(edition.as_of), year.is_network_year
     document = {
-        "schema": SCHEMA_6,
+        "schema": SCHEMA_7,
         "cluster": cluster_facts(cluster),
         "governance": asdict(names),
         "year": year_facts(year) | {"is_network": is_network},
@@ -68,7 +76,7 @@ def edition_document(edition, tail_of):
         "findings": gap_facts(year, edition.as_of, records),
         "handover": None if is_network else readiness_facts(edition.as_of),
         "handed_over": sign_off_for(year, edition.as_of, cluster),
-        "notes": still_true(note_rows(edition), rows.progress, records),
+        "notes": [masked_note(note, records) for note in still_true(note_rows(edition), rows.progress, records)],
         "corrections": correction_rows(year),
         "results": result_facts(year, years, edition.as_of),
     }
@@ -77,6 +85,7 @@ def edition_document(edition, tail_of):
     sample = year.is_sample or holds_sample(document)
     earlier = year_rows(years, last=year.year - 1)
     document["earlier_years"] = [row for row in earlier if sample or not holds_sample(row)]
+    document["purchases"] = purchase_facts(year.year if edition.as_of >= year.end else year.year - 1, sample)
     document["edition"] = edition_facts(edition, sample)
     previous, place = tail_of(sample)
     document["chain"] = {"kind": SAMPLE if sample else FACTS, "place": place + 1, "previous": previous or None}
@@ -106,15 +115,13 @@ def year_facts(year):
 def progress_facts(progress):
     """The roll-up; its three shares are None before the year is approved."""
     figures = progress.figures
-    first, last = figures.comparison_dates or (None, None)
     return {
         "planned": share(figures.planned),
         "reported": share(figures.reported),
         "verified": share(figures.verified),
         "expected": share(figures.expected),
         "verified_up_to": day(figures.verified_up_to),
-        "compared_from": day(first),
-        "compared_to": day(last),
+        "headline": headline_facts(figures) if figures.has_roll_up and figures.plans else None,
         "update_overdue": figures.update_overdue,
         "is_final": figures.is_final,
         "plans_by_status": statuses(progress),
@@ -140,6 +147,11 @@ def still_true(notes, progress, records):
     behind = {(kinds.BEHIND, row.plan.key) for row in far_behind(progress)}
     subjects = behind | {(kinds.UNVERIFIED, key) for key, _row in records.unverified()}
     return [note for note in notes if (note["about"], note["subject"]) in subjects]
+
+
+def masked_note(note, records):
+    """A note is prefilled from a report, whose words may have been withheld since. Call it after ``entry_rows``."""
+    return note | {name: records.replaced.get(note[name], note[name]) for name in ("reason", "corrective_action")}
 
 
 def note_rows(edition):

@@ -1,9 +1,12 @@
 """The plans of a year in the document: figures, what they are made of, and the decisions they rest on."""
 
 from actionplans.arithmetic import Status
+from actionplans.headline import headline_of
 from actionplans.indicator_results import with_verified
+from actionplans.measures import response_of
 from actionplans.models import ActionPlan, Baseline, BaselineTarget, Indicator
 from editions.document.values import amount, day, difference, share, texts
+from editions.headlines import SHARES
 
 MOST_BEHIND = 10  # points: above it an edition needs a reason and a corrective action
 
@@ -69,6 +72,7 @@ def indicator_rows(row, indicators, targets, records):
             "start_on": day(indicator.baseline_on),
             "target": amount(targets[indicator.pk][0]),
             "is_retired": targets[indicator.pk][1],
+            "response": response_of(indicator),
             **records.reading_of(indicator),
         }
         for indicator in indicators
@@ -105,6 +109,8 @@ def plan_row(row, plan, versions, records):
         "display_status": figures.display_status.value,
         "expected": share(figures.expected),
         "verified_up_to": day(figures.verified_up_to),
+        "headline": headline_facts(figures),
+        "lacks_final_report": figures.is_final and figures.lacks_final_report,
         "activities_left_out": figures.left_out,
         "approved_by": plan.approved_by.number if plan.approved_by_id else None,
         "stopped_by": plan.stopped_by.number if plan.is_stopped_on(row.day) else None,
@@ -159,3 +165,17 @@ def series(progress):
         }
         for point in progress.series
     ]
+
+
+def headline_facts(figures):
+    """What the public pages lead with; ``editions.headlines`` reads it back."""
+    headline = headline_of(figures)
+    return {name: share(getattr(headline, name)) for name in SHARES} | {
+        "status": headline.status.value,
+        "day": day(headline.day),
+        "is_stale": bool(headline.is_stale),
+        "last_known": headline.last_known and headline.last_known.value,
+        "covers": headline.covers and list(headline.covers),
+        "is_amended": headline.is_amended,
+        "without_final_report": headline.without_final_report,
+    }

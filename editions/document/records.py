@@ -2,12 +2,14 @@
 
 from collections import defaultdict
 
-from django.utils import timezone
+from django.utils import timezone, translation
 
 from actionplans.models import BaselineTarget, Evidence, IndicatorReading, ProgressEntry, Verification
 from council.models import Institution
 from editions.document.plans import institution
 from editions.document.values import amount, day, share, texts
+from filing.withholding import Withheld
+from filing.withholding.registry import text_fields
 from reports.plan_reading import read_groups, read_seats
 
 
@@ -32,9 +34,13 @@ Verdict = Verification.Verdict
 
 
 class Records:
-    """All reports of a year's approved plans up to the edition's day. Nine queries, whatever their number."""
+    """All reports of a year's approved plans up to the edition's day. Ten queries, whatever their number.
 
-    def __init__(self, year, upto):
+    ``is_masked``: withheld texts give way to their notice.
+    """
+
+    def __init__(self, year, upto, *, is_masked=True):
+        self.withheld, self.is_masked, self.replaced = Withheld(), is_masked, {}
         approved = {"plan__year": year, "plan__approved_by__isnull": False}
         entries = ProgressEntry.objects.filter(**{f"activity__{name}": value for name, value in approved.items()})
         readings = IndicatorReading.objects.filter(**{f"indicator__{name}": value for name, value in approved.items()})
@@ -43,7 +49,7 @@ class Records:
         self.readings = list(readings.filter(as_of__lte=upto).select_related("indicator__plan__year").order_by("pk"))
         self.entry_keys = keys(self.entries, lambda row: row.activity)
         self.reading_keys = keys(self.readings, lambda row: row.indicator)
-        self.verdicts = by_subject(Verification.objects.select_related("visit").order_by("pk"), self)
+        self.verdicts = by_subject(Verification.objects.select_related("visit__withdrawal").order_by("pk"), self)
         self.evidence = by_subject(Evidence.objects.select_related("file").order_by("pk"), self)
         verdicts = [row for rows in self.verdicts.values() for row in rows]
         self.actors = Actors(
@@ -77,11 +83,7 @@ class Records:
                 "key": self.entry_keys[row.pk],
                 "activity": row.activity.key,
                 "percent": share(row.percent),
-                "progress_word": row.progress_word,
-                "narrative": row.narrative,
-                "fall_reason": row.fall_reason,
-                "obstacle": row.obstacle,
-                "corrective_action": row.corrective_action,
+                **self.masked(row, "progress_word", "narrative", "fall_reason", "obstacle", "corrective_action"),
                 **self.behind(row, ("entry", row.pk)),
             }
             for row in self.entries
@@ -96,7 +98,7 @@ class Records:
                 "title": texts(row.indicator.title, row.indicator.title_en),
                 "unit": texts(row.indicator.unit, row.indicator.unit_en),
                 "value": amount(row.value),
-                "note": row.note,
+                **self.masked(row, "note"),
                 **self.behind(row, ("reading", row.pk)),
             }
             for row in self.readings
@@ -111,21 +113,43 @@ class Records:
             "recorded_by": self.actors.who(row.recorded_by_id, row.recorded_at),
             "verifications": [self.verdict_row(verdict) for verdict in self.verdicts.get(subject, [])],
             "evidence": [
-                {"caption": row.caption, "sha256": row.file.sha256, "is_public": row.is_public}
+                self.evidence_row(row)
                 for row in sorted(self.evidence.get(subject, []), key=lambda row: (row.file.sha256, row.caption))
             ],
         }
+
+    def masked(self, row, *names):
+        """These texts as the public reads them, and the notice if they are withheld."""
+        found = {name: getattr(row, name) for name in names}
+        notice = in_both_languages(self.withheld.text_notice, type(row), row.pk) if self.is_masked else None
+        for name in text_fields(type(row)) & found.keys() if notice else ():
+            if found[name]:
+                self.replaced[found[name]] = notice["fa"]
+                found[name] = notice["fa"]
+        return found | {"withheld": notice}
+
+    def evidence_row(self, row):
+        notice = in_both_languages(self.withheld.file_notice, row.file_id)
+        is_public = row.is_public and not notice
+        return {"caption": row.caption, "sha256": row.file.sha256, "is_public": is_public, "withheld": notice}
 
     def verdict_row(self, row):
         return {
             "verdict": row.verdict,
             "percent": share(row.percent),
             "value": amount(row.value),
-            "reason": row.reason,
             "on": day(timezone.localdate(row.at)),
             "by": self.actors.who(row.by_id, row.at),
-            "visited_on": day(row.visit.visited_on) if row.visit_id else None,
+            "visited_on": day(row.visit.visited_on) if row.cited_visit else None,
+            **self.masked(row, "reason"),
         }
+
+
+def in_both_languages(notice, *subject):
+    """None if ``notice(*subject)`` is empty."""
+    if not notice(*subject):
+        return None
+    return texts(*(translation.override(language)(notice)(*subject) for language in ("fa", "en")))
 
 
 def natural(row):

@@ -5,9 +5,12 @@ from dataclasses import asdict
 from decimal import Decimal
 from typing import Any
 
+from core import modules
 from editions.document.values import amount, texts
+from market.cases.counts import PurchaseCounts, headline_counts
 from members.aggregates import GROWING, Sums
 from members.verdict import Question, Tally
+from persian.jalali import today
 from reports.models import PriceIndex
 from reports.prices import Prices
 from reports.results.figures import AMOUNTS, Results, Survey, YearResults, results_of
@@ -23,14 +26,24 @@ def result_facts(year: Any, years: list[Any], upto: dt.date) -> dict[str, Any]:
 def year_rows(years: list[Any], *, last: int) -> list[Row]:
     """Today's results of each year up to ``last`` that has any, so that all price indices are on one base."""
     rows = []
-    for found in (results_of(year, years, year.end) for year in years if year.year <= last):
+    for found in (results_of(year, years, today()) for year in years if year.year <= last):
         row = _facts(found) | {
             "total": survey_total(found.survey.total if found.survey else None),
             "trained": found.trained,
         }
         if any(row.values()):
-            rows.append(row | {"year": found.year, "is_sample": found.is_sample})
+            rows.append(row | {"year": found.year, "is_running": found.is_running, "is_sample": found.is_sample})
     return rows
+
+
+def purchase_facts(through: int, is_sample: bool) -> Row | None:
+    """The counts of the newest finished year up to ``through``. A real report never quotes sample purchases."""
+    counts = headline_counts(through) if modules.allows("urls", "market:case_figures") else None
+    return asdict(counts) if counts and (is_sample or not counts.is_sample) else None
+
+
+def stored_purchases(document: Row) -> PurchaseCounts | None:
+    return PurchaseCounts(**document["purchases"]) if document.get("purchases") else None
 
 
 def survey_row(sums: Sums | None) -> Row | None:

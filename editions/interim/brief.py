@@ -13,9 +13,9 @@ from documents.cells import Cell, beside, code, figure, quiet, stacked
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report.parts import heading, plan_name, table, words
-from editions.outputs.report.plans import KINDS, clipped, percents, planned_note
-from editions.progress import comparable, expected, gap, note
-from editions.told import Said, comparable_shares, date_of, is_late, late_plans
+from editions.outputs.report.plans import headline_table
+from editions.progress import expected, note
+from editions.told import Said, date_of, explained_delays
 from persian.jalali import format_day
 
 Block = dict[str, Any]
@@ -30,40 +30,19 @@ def blocks(reader: Reader) -> Iterator[Block]:
 
 
 def plans(reader: Reader) -> Iterator[Block]:
-    rows, progress = reader.document["plans"], reader.document["progress"]
-    if not rows:
-        return
     yield heading(_("Action plans"))
-    is_summed = progress["planned"] is not None
-    yield table(
-        ["#", _("Action plan"), _("Progress"), _("Planned"), _("Reported"), _("Verified"), _("Variance")],
-        [0, 1, 0, 0, 0, 0, 0],
-        [plan_line(plan, reader) for plan in rows],
-        ["", _("Year"), "", *percents(comparable_shares(reader.document), reader), ""] if is_summed else None,
-    )
-    yield from planned_note(reader)
+    yield headline_table(reader, lambda plan: plan_cell(plan, reader))
 
 
-def plan_line(plan: Document, reader: Reader) -> list[Cell]:
-    return [
-        figure(reader.words.digits(plan["number"])),
-        stacked(
-            reader.said(short(plan["title"])),
-            beside(reader.status_cell(plan), reader.quietly(plan["lead"])),
-            quiet("" if is_late(plan) else note(plan)),  # a late plan has it in the next table
-        ),
-        ["bar", *(clipped(comparable(plan)[kind]) for kind in KINDS)],
-        *percents(plan, reader),
-        figure(reader.words.percent(gap(plan))),
-    ]
+def plan_cell(plan: Document, reader: Reader) -> Cell:
+    status = beside(reader.status_cell(plan), quiet(note(plan)) or reader.quietly(plan["lead"]))
+    return stacked(reader.said(short(plan["title"])), status)
 
 
 def late(reader: Reader) -> Iterator[Block]:
     """The farthest behind first."""
-    rows = late_plans(reader.document)
+    rows, unexplained = explained_delays(reader.document)
     overdue = Counter(row["key"].rpartition("/")[0] for row in overdue_activities(reader.document))
-    if not rows and not overdue:
-        return
     yield heading(_("Delays and their causes"))
     if rows:
         yield table(
@@ -71,6 +50,8 @@ def late(reader: Reader) -> Iterator[Block]:
             [2, 3, 3],
             [late_line(plan, said, overdue[plan["key"]], reader) for plan, said in rows],
         )
+    if unexplained:
+        yield words(quiet(unexplained))
     if count := overdue.total():
         text = ngettext(
             "In total, %(count)s activity is past its deadline and not verified as complete.",
@@ -87,9 +68,9 @@ def late_line(plan: Document, said: Said, overdue: int, reader: Reader) -> list[
     text = ngettext("%(count)s activity is overdue", "%(count)s activities are overdue", overdue)
     told = text % {"count": reader.words.figure(overdue)} if overdue else ""
     return [
-        stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or note(plan) or told)),
-        typed(said.reason, reader) or quiet(_("not stated")),
-        typed(said.action, reader) or "—",
+        stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or told)),
+        typed(said.reason, reader),
+        typed(said.action, reader),
     ]
 
 

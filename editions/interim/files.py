@@ -17,6 +17,7 @@ from editions.outputs.pdf import BLOCKS
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover
 from editions.outputs.report.cells import report_text
+from editions.outputs.report.pruning import pruned
 from editions.outputs.tables import tables_of
 from editions.outputs.word import write_blocks, write_tiles
 from editions.outputs.workbook import written
@@ -86,6 +87,6 @@ def state_data(document: Document) -> dict[str, Any]:
         "sample_note": _("This document contains sample data, not real figures.") if is_sample else "",
         "headline": headline(reader),
         "tiles": [*cover.work_tiles(reader)],
-        "blocks": [*blocks(reader)],
+        "blocks": pruned(blocks(reader)),
         "page": _("Page"),
     }

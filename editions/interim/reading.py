@@ -8,6 +8,7 @@ from actionplans.models import ProgressEntry
 from council.models import ProgramYear
 from editions.document import edition_document
 from editions.models import YearEdition
+from editions.told import english_notices
 
 Document = dict[str, Any]
 
@@ -18,7 +19,7 @@ def state_document(year: ProgramYear, day: dt.date) -> Document:
     Nothing is written. ``in_english``: translations that final reports lack.
     """
     document = edition_document(YearEdition(year=year, number=0, as_of=day), no_chain)
-    document["in_english"] = reasons_in_english(year)
+    document["in_english"] = reasons_in_english(year) | english_notices(document)
     return document
 
 

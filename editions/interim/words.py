@@ -5,12 +5,12 @@ import re
 from core.governance import gettext as _
 from core.governance import ngettext
 from documents.typesetting import TURNING
+from editions.headlines import plan_headline
 from editions.interim.reading import Document
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover
-from editions.progress import display_status, expected, note
 from editions.told import Said, late_plans
-from persian.numbers import points_between, rial_in_words
+from persian.numbers import rial_in_words
 
 
 def headline(reader: Reader) -> list[str]:
@@ -31,22 +31,21 @@ def progress_words(reader: Reader) -> str:
     if not document["plans"]:
         day = reader.day(document["edition"]["as_of"])
         return _("None of the year’s action plans was in force on %(day)s.") % {"day": day}
-    return cover.summary(reader)
+    year = reader.words.year_name(document["year"]["year"])
+    return _("Progress in %(year)s. %(summary)s") % {"year": year, "summary": cover.summary(reader)}
 
 
 def late_words(plan: Document, said: Said, reader: Reader) -> str:
     names = {
         "number": reader.words.digits(plan["number"]),
         "title": reader.text(plan["title"]),
-        "points": reader.words.percent(points_between(expected(plan), plan["verified"])),
+        "headline": plan_headline(plan).sentence,
         "day": reader.day(plan["stopped_on"]),
     }
-    text = _("Plan %(number)s, “%(title)s”, is %(points)s points behind.")
+    text = _("Plan %(number)s, “%(title)s”. %(headline)s.")
     if plan["stopped_by"]:
         text = _("Plan %(number)s, “%(title)s”, was stopped by the council on %(day)s.")
-    elif display_status(plan) == "update_overdue":
-        text = _("Plan %(number)s, “%(title)s”, is overdue for an update.")
-    told = [text % names, note(plan)]
+    told = [text % names, plan_headline(plan).row_note if plan["reported"] else ""]
     if said.reason:
         told.append(_("Reason: %(text)s") % {"text": ended(said.reason)})
     if said.action:

@@ -40,12 +40,14 @@
     polygon(fill: amber, stroke: 0.6pt + sun, (0pt, side), (side, side), (side / 2, 0pt))
   } else if status == "behind" { rect(width: side, height: side, fill: brick) } else if status == "stopped" {
     rect(width: side, height: side, stroke: 1.4pt + slate)
+  } else if status in ("almost_complete", "mostly_done", "partly_done") {
+    circle(radius: side / 2, fill: faint, stroke: 0.8pt + slate)
   } else { circle(radius: side / 2, stroke: 0.8pt + slate) }
 }
 #let status-colour = (done: palm, on_track: palm, at_risk: sun, behind: brick, update_overdue: brick, stopped: slate, not_started: slate)
 #let status(key, word) = box[#box(baseline: 0.5pt, shape-of(key)) #h(1pt) #text(size: 0.92em, weight: "bold", fill: status-colour.at(key, default: slate), word)]
 
-// Planned as a tick, reported as an outline, verified as what is filled.
+// Planned as a tick (none if negative), reported as an outline, verified as what is filled.
 #let bar(planned, reported, verified) = box(width: 62pt, height: 9pt, {
   let at(share, body) = place(top + left, dx: if is-persian { 100% - share * 1% } else { share * 1% }, body)
   let from-start(share, height, dy, ..style) = place(
@@ -54,7 +56,7 @@
   from-start(100, 7pt, 1pt, fill: rgb("#eceff0"))
   if reported > 0 { from-start(reported, 7pt, 1pt, stroke: 0.8pt + amber, fill: rgb("#fdf3df")) }
   from-start(verified, 7pt, 1pt, fill: karun)
-  at(planned, rect(width: 1.2pt, height: 9pt, fill: ink))
+  if planned >= 0 { at(planned, rect(width: 1.2pt, height: 9pt, fill: ink)) }
 })
 
 #let cell(it) = if type(it) == str { lines(it) } else {

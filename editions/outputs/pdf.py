@@ -10,6 +10,7 @@ from editions.outputs.mark import mark_of
 from editions.outputs.reader import Reader
 from editions.outputs.report import cover, parts, plans
 from editions.outputs.report.cells import report_text
+from editions.outputs.report.pruning import pruned
 from editions.outputs.report.results import results
 from editions.outputs.report.summary import summary
 from editions.told import date_of
@@ -39,7 +40,7 @@ def report_data(reader, sha256, seal, layout=None):
         "mark": mark_of(reader.document, sha256),
         "hash": sha256,
         "cover": front,
-        "blocks": body,
+        "blocks": pruned(body) if reader.has_headlines else body,
         "check": cover.check_part(reader, sha256, seal),
         "labels": {"page": _("Page"), "contents": _("Contents")},
     }

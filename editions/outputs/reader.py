@@ -1,9 +1,10 @@
 """A document as a reader of one language sees it: texts, days, words for its keys. It is asked for nothing else."""
 
 from council.models.decision import closed_words
+from editions.headlines import has_headlines
 from editions.labels import label, status_label
 from editions.progress import display_status
-from editions.told import actor, date_of, institution_names, name_of, report_words, votes
+from editions.told import actor, date_of, english_notices, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
 from persian.sample_english import sample_english
@@ -18,7 +19,8 @@ class Reader:
 
     def __init__(self, document, language):
         self.document, self.language = document, language
-        self.words = Words(language)
+        self.words, self.has_headlines = Words(language), has_headlines(document)
+        self.notices = english_notices(document) if self.words.is_english else {}
         self.institutions = institution_names(document)
         self.reports = {row["key"]: row for row in (*document["entries"], *document["readings"])}
         self.plans = {row["key"]: row for row in document["plans"]}
@@ -39,7 +41,7 @@ class Reader:
 
     def typed(self, text):
         """A text that is stored in Persian only. As on the pages, the sample's own have a translation."""
-        return (self.document["edition"]["is_sample"] and sample_english(text)) or text
+        return (self.document["edition"]["is_sample"] and sample_english(text)) or self.notices.get(text, text)
 
     def persian(self, text):
         """A text that exists in Persian only, as a cell of the report; who reads English is told so."""

@@ -71,7 +71,8 @@ def copy_note(sha256: str) -> Cell:
 def write_tiles(file: WordFile, tiles: Iterable[list[str]]) -> None:
     """A table of the headline figures."""
     rows = [[name, strong(value), quiet(note)] for name, value, note in tiles]
-    file.table([_("Figure"), _("Value"), _("Note")], [2, 1.6, 3], rows)
+    if rows:
+        file.table([_("Figure"), _("Value"), _("Note")], [2, 1.6, 3], rows)
 
 
 def write_blocks(file: WordFile, blocks: Iterable[Block], language: str) -> None:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from editions.differences import differences
+from editions.headlines import has_headlines
 from editions.labels import label, status_label
 from editions.progress import gap
 from editions.public.labels import BY_VALUE, FIELDS, SECTIONS, SUMMARY, UNITS, Unit
@@ -46,6 +47,8 @@ KINDS = {
 def change_rows(old, new, words):
     """One dict per difference of two documents, in the order of the page; figures of one row stand together."""
     titles, found = Titles(old, new, words), differences(old, new)
+    if has_headlines(new):  # its pages show ``display_status``, never the API's values
+        found = [change for change in found if {"status", "plans_by_status"}.isdisjoint(change.path)]
     places = {}
     for change in found:
         places.setdefault(change.path[:-1], len(places))
@@ -117,6 +120,8 @@ def figure_words(change, document, words):
         return status_label(document, change.field)
     if change.path[-2:-1] == ("grades",):
         return _("Responses rated %(grade)s out of 5") % {"grade": words.digits(change.field)}
+    if change.field == "expected" and has_headlines(document):
+        return pgettext("progress", "Expected")
     return FIELDS.get(change.field, change.field)
 
 

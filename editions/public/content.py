@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from core.charts.bars import meter
+from editions.headlines import has_headlines, indicator_note, plan_headline, plans_sentence, year_headline
 from editions.labels import covers_whole_year, label, no_reason, status_label
 from editions.progress import comparable, display_status, gap, note, series, status_counts, totals, verified_up_to
 from editions.public.facts import facts
@@ -14,7 +15,7 @@ from editions.public.records import Reports
 from editions.public.values import anchor, date, decision, exact, name, percent
 from editions.released import words as released
 from editions.released.chart import ProgressChart
-from editions.told import comparable_shares, late_plans
+from editions.told import comparable_shares, explained_delays
 from reports.pages.words import sentence
 
 KINDS = ("planned", "reported", "verified")
@@ -33,6 +34,7 @@ class Span:
 def content(document, words):
     """Everything of the document that the page shows."""
     reports = Reports(document, words)
+    delays, unexplained = explained_delays(document)
     context = {
         "sample": document["edition"]["is_sample"],
         "plans": [
@@ -41,16 +43,20 @@ def content(document, words):
         ],
         "plans_title": plans_title(len(document["plans"]), words),
         "is_interim": document["progress"].get("is_final") is False,
-        "behind": behind(document, words),
+        "has_headlines": has_headlines(document),
+        "behind": behind(delays, document, reports, words),
+        "unexplained": unexplained,
         **facts(document, words),
     }
-    if document["progress"]["planned"] is not None:
+    if headline := year_headline(document):
+        context |= {"headline": headline, "plan_counts": plans_sentence(document["plans"])}
+    elif document["progress"]["planned"] is not None and not has_headlines(document):
         context |= roll_up(document, words)
     return context
 
 
 def roll_up(document, words):
-    """Headline and curve, which only an approved year has."""
+    """Headline and curve before schema 7, which only an approved year has."""
     progress, as_of = comparable(document["progress"]), date(document["edition"]["as_of"])
     span = Span(document["year"]["year"], date(document["year"]["start"]), date(document["year"]["end"]))
     shown = {kind: percent(share, words) for kind, share in comparable_shares(document).items()}
@@ -97,6 +103,7 @@ def plan_row(plan, reports, words):
         **{kind: percent(plan[kind], words) for kind in KINDS},
         "variance": words.signed(gap(plan)),
         "bar": bar(plan),
+        "headline": plan_headline(plan) if "headline" in plan else None,
         "status_note": note(plan),
         "status": display_status(plan),
         "approved_by": decision(plan["approved_by"], words),
@@ -110,7 +117,7 @@ def plan_row(plan, reports, words):
             for row in plan["baselines"]
         ],
         "activities": [activity_row(comparable(row), reports, words) for row in plan["activities"]],
-        "indicators": [indicator_row(row, words) for row in plan["indicators"]],
+        "indicators": [indicator_row(row, words) | {"note": indicator_note(row, plan)} for row in plan["indicators"]],
         "is_sample": plan["is_sample"],
     }
 
@@ -132,13 +139,14 @@ def activity_row(row, reports, words):
         "name": name(row["title"], words),
         "weight": words.figure(exact(row["weight"])),
         **{kind: percent(row[kind], words) for kind in KINDS},
+        "expected": percent(row.get("expected"), words),
         "start": "" if row["is_milestone"] else words.short_day(date(row["start"])),
         "finish": words.short_day(date(row["finish"])),
         "reports": reports.of_activity(row),
     }
 
 
-def behind(document, words):
+def behind(delays, document, reports, words):
     """Plans with less verified than planned, worst first; why, and what is done, as the edition says or a report."""
     return [
         {
@@ -147,13 +155,14 @@ def behind(document, words):
             "name": name(plan["title"], words),
             "status": display_status(plan),
             "status_word": status_label(document, display_status(plan)),
+            "headline": plan_headline(plan) if "headline" in plan else None,
             "variance": words.signed(gap(plan)),
-            "reason": words.persian(said.reason) or no_reason(document),
-            "action": words.persian(said.action),
+            "reason": reports.typed(said.reason) or no_reason(document),
+            "action": reports.typed(said.action),
             "said_on": words.day(date(said.report["as_of"])) if said.report else "",
             "stopped_by": decision(plan["stopped_by"], words),
         }
-        for plan, said in late_plans(document)
+        for plan, said in delays
     ]
 
 

@@ -4,6 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from editions.document.results import stored_purchases
 from editions.handover_text import handover_sentence
 from editions.labels import awaits_survey, label, says_one_course
 from editions.public.values import date, decision, exact, name, percent, plan_number
@@ -25,6 +26,7 @@ def facts(document, words):
         "trainings": trainings(document["trainings"], words, says_one_course(document)),
         "firms": firms(document["firms"], words, awaits_survey(document)),
         "results": results(document, words),
+        "purchases": stored_purchases(document),
         "gaps": gaps(document["findings"], document["year"]["year"], words),
         "handover": handover(document["handover"], words),
         "handed_over": handover_sentence(document, words),

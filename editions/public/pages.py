@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
 from editions.labels import is_before_schema_5
 from editions.models import YearEdition
 from editions.public.changes import change_rows, first_figures
@@ -31,6 +31,7 @@ SCHEMA_PAGES = {
     SCHEMA_4: "editions:schema_4",
     SCHEMA_5: "editions:schema_5",
     SCHEMA_6: "editions:schema_6",
+    SCHEMA_7: "editions:schema_7",
 }
 
 

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy, pgettext
 
 from editions.labels import label
 from editions.public.values import anchor, date, name, percent
-from editions.told import RETURNED, VERIFIED, actor, institution_names, is_returned, last_verdict
+from editions.told import RETURNED, VERIFIED, actor, english_notices, institution_names, is_returned, last_verdict
 
 TOLD = (
     ("fall_reason", gettext_lazy("Reason for the decrease")),
@@ -19,9 +19,12 @@ class Reports:
     """The reports of a document by their keys, in words."""
 
     def __init__(self, document, words):
-        self.words = words
+        self.words, self.notices = words, english_notices(document)
         self.rows = {row["key"]: row for row in document["entries"]}
         self.institutions = institution_names(document)
+
+    def typed(self, text):
+        return self.words.text(text, self.notices.get(text))
 
     def of_activity(self, activity):
         """What makes the figures of an activity: the report that counts and, if it is another one, the verified."""
@@ -42,13 +45,18 @@ class Reports:
                 who=self.who(row["recorded_by"]),
                 day=words.day(date(row["recorded_on"])),
             ),
-            "narrative": words.persian(row["narrative"]),
-            "notes": [(word, words.persian(row[field])) for field, word in TOLD if row[field]],
+            "narrative": self.typed(row["narrative"]),
+            "notes": [(word, self.typed(row[field])) for field, word in TOLD if row[field]],
             "views": [self.view(verdict, row) for verdict in row["verifications"]],
             "state": state_of(row),
             "verified": percent(figure, words),
             "evidence": [
-                {"caption": words.persian(piece["caption"]), "sha256": piece["sha256"]} for piece in row["evidence"]
+                {
+                    "caption": words.persian(piece["caption"]),
+                    "sha256": piece["sha256"],
+                    "withheld": name(piece.get("withheld"), words),
+                }
+                for piece in row["evidence"]
             ],
         }
 
@@ -74,7 +82,7 @@ class Reports:
             "word": word,
             "who": self.who(verdict["by"]),
             "day": self.words.day(date(verdict["on"])),
-            "reason": self.words.persian(verdict["reason"]),
+            "reason": self.typed(verdict["reason"]),
         }
 
     def who(self, facts):

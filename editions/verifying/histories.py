@@ -128,7 +128,7 @@ def history_faults(edition):
     document = read(edition)
     if document is None:
         return
-    records = Records(edition.year, edition.as_of)
+    records = Records(edition.year, edition.as_of, is_masked=False)
     for name, live in (("entries", records.entry_rows()), ("readings", records.reading_rows())):
         there = {row["key"]: row for row in live}
         for row in document[name]:
@@ -143,6 +143,8 @@ def report_faults(frozen, live):
     if live is None:
         yield f"the report {frozen['key']} is missing"
         return
+    pairs = zip(frozen["verifications"], live["verifications"], strict=False)
+    live = as_withheld(frozen, live) | {"verifications": [as_withheld(*pair) for pair in pairs]}
     since_schema_6 = frozen.keys() & {"progress_word"}
     yield from changes(f"the report {frozen['key']}", frozen, live, (*REPORTED, *since_schema_6))
     then, now = (verdicts(row) for row in (frozen, live))
@@ -150,6 +152,12 @@ def report_faults(frozen, live):
         yield f"the verdicts on the report {frozen['key']} were changed"
     lost = hashes(frozen) - hashes(live)
     yield from ((f"evidence for the report {frozen['key']} is missing: {sha256}") for sha256 in sorted(lost))
+
+
+def as_withheld(frozen, live):
+    """The live row with the notice wherever the document has it in place of a text."""
+    notice = frozen.get("withheld")
+    return live | {name: text for name, text in frozen.items() if notice and text == notice["fa"]}
 
 
 def changes(name, frozen, live, fields, slips=set):

@@ -15,13 +15,17 @@ from reports.results.wording import Card, share
 
 
 def programme_cards(results: Results) -> list[Card]:
-    """Firms and people are counted once in each year, so their years are averaged and not added up."""
+    """Firms and people are counted once in each year, so their years are averaged and not added up.
+
+    A running year would pull the average down, so only its chart shows it.
+    """
     cards = [_reach_card(results), _training_card(results), _verdict_card(results)]
     return [*survey_cards.all_cards(results, whole_programme=True), *filter(None, cards)]
 
 
 def _reach_card(results: Results) -> Card | None:
     card, rows = record_cards.reach_card(results), [row for row in results.years if row.reached and row.members]
+    rows = [row for row in rows if not row.is_running]
     if card is None or len(rows) < 2:
         return card
     part = share(sum(row.reached or 0 for row in rows), sum(row.members or 0 for row in rows))
@@ -31,6 +35,7 @@ def _reach_card(results: Results) -> Card | None:
 
 def _training_card(results: Results) -> Card | None:
     card, rows = record_cards.training_card(results), [row for row in results.years if row.trained is not None]
+    rows = [row for row in rows if not row.is_running]
     if card is None or len(rows) < 2:
         return card
     mean = sum(row.trained or 0 for row in rows) / len(rows)

@@ -13,7 +13,7 @@ from django.utils import translation
 from council.models import Cluster
 from editions.closing.content import Content
 from editions.closing.document import closing_document
-from editions.document import SCHEMA_6
+from editions.document import SCHEMA_7
 from editions.loading import remove_sample
 from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
@@ -95,7 +95,7 @@ def tables(*documents):
 def test_an_annual_report_holds_and_shows_the_results(client, edition):
     document = json.loads(edition.document)
 
-    assert (document["schema"], list(LATEST.iter_errors(document))) == (SCHEMA_6, [])
+    assert (document["schema"], list(LATEST.iter_errors(document))) == (SCHEMA_7, [])
     assert not FOURTH.is_valid(document)
     assert document["results"] == {
         "price_index": {"index": "145.00", "source": {"fa": "مرکز آمار", "en": "SCI"}, "is_sample": False},
@@ -108,8 +108,8 @@ def test_an_annual_report_holds_and_shows_the_results(client, edition):
         "is_sample": False,
     }
     page = client.get("/en/progress/1403/editions/1/").text
-    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-6"))
-    assert client.get("/progress/editions/schema-6.json").json() == LATEST.schema
+    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-7"))
+    assert client.get("/progress/editions/schema-7.json").json() == LATEST.schema
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
     assert [fault for fault in faults() if "document" in fault] == []
@@ -126,17 +126,17 @@ def test_the_differences_from_a_report_without_results_have_words(edition, caplo
     assert "No words" not in caplog.text
 
 
-def test_the_tables_give_rounded_amounts_and_no_data_for_what_is_withheld(edition):
+def test_the_tables_give_rounded_amounts_and_leave_out_empty_columns(edition):
     found = tables(json.loads(edition.document))
 
     assert [row[:2] + row[4:] for row in found["Firms and jobs"]] == [
-        ["2023/24", "10 (100%)", "14.5", "10", "No data", "No data"],
-        ["2024/25", "10 (100%)", "20", "20", "No data", "No data"],
+        ["2023/24", "10 (100%)", "14.5", "10"],
+        ["2024/25", "10 (100%)", "20", "20"],
     ]
-    assert found["Yearly change in the same firms"] == [["2024/25", "20", "+37.9", "+100.0", "No data", "No data"]]
+    assert found["Yearly change in the same firms"] == [["2024/25", "20", "+37.9", "+100.0"]]
     assert found["Money and progress by year"][0][2:5] == ["0", "4.32", "145"]
     assert [row[1:4] for row in found["Money and results by plan"]] == [["40.0", "4.32", "0"], ["No data"] * 3]
-    assert found["The cluster’s reach"][1] == ["2024/25", "6", "10", "No data"]
+    assert found["The cluster’s reach"][1] == ["2024/25", "6", "10"]
     assert found["Members’ verdict"][0] == ["Membership is worth our time", "10", "7", "2", "1"]
 
 

@@ -56,7 +56,7 @@ def test_annual_report_states_it(client, made, settings):
 
     document = json.loads(build_editions.publish(build_editions.frozen(made)).document)
 
-    jsonschema.validate(document, json.loads((settings.BASE_DIR / "editions/document/schema-6.json").read_text()))
+    jsonschema.validate(document, json.loads((settings.BASE_DIR / "editions/document/schema-7.json").read_text()))
     assert SENTENCE in client.get("/en/progress/1403/editions/1/").text
     assert SENTENCE in str(list(parts.handover(Reader(document, "en"))))
     assert client.get("/en/progress/1403/editions/1/report.xlsx").getvalue().startswith(b"PK")

@@ -168,7 +168,7 @@ def test_the_page_shows_the_frozen_figures_and_the_reports_behind_them(client):
     """Plan 1 (weight 60): works 50 × 80 = 40 verified, the milestone 50 × 0. Year: 60 × 40 = 24.0."""
     page = client.get(f"/en{TWO}").context["frozen"]
 
-    assert page["hero"]["verified"] == "24.0"
+    assert page["headline"].done == 24
     assert [(plan["number"], plan["verified"]) for plan in page["plans"]] == [("1", "40.0"), ("2", "—")]
     report = page["plans"][0]["activities"][0]["reports"][0]
     assert (report["percent"], report["verified"], report["anchor"]) == ("80.0", "80.0", "report-1403-1-1-2024-07-21-1")

@@ -100,7 +100,7 @@ def test_a_new_schema_alone_is_no_difference_and_names_no_withheld_row():
 @pytest.mark.django_db
 @pytest.mark.parametrize("schema", [SCHEMA_4, SCHEMA_5])
 def test_only_the_page_of_an_older_report_warns_of_zeros(client, monkeypatch, schema):
-    monkeypatch.setattr("editions.document.building.SCHEMA_6", schema)
+    monkeypatch.setattr("editions.document.building.SCHEMA_7", schema)
     made = small_year()
     published(made.one.year, 2, made.decision)
 
@@ -117,7 +117,7 @@ def test_a_report_keeps_the_names_of_its_own_day(client):
 
     text = Word(client.get("/en/progress/1403/editions/2/report.docx").content).text()
 
-    assert ("the inspector had verified" in text, "auditor" in text, "supervisor" in text) == (True, False, False)
+    assert ("the inspector has verified" in text, "auditor" in text, "supervisor" in text) == (True, False, False)
 
 
 @pytest.mark.django_db
@@ -168,8 +168,8 @@ def test_sums_without_records_are_stored_as_null_and_never_shown_as_zero():
         LATEST.evolve(schema=LATEST.schema["properties"][part]).validate(document[part])
         older[part][name] = dict.fromkeys(older[part][name], 0)
     rows = summary(Reader(document, "en")).rows
-    assert {cell[1] for part, _name, cell in rows if part in ("Money, in rials", "Trainings")} == {"not recorded here"}
-    assert {value for _name, value, _note in cover(document)["tiles"]} == {"—"}
+    assert {cell[1] for part, _name, cell in rows if part in ("Money, in rials", "Trainings")} == set()
+    assert cover(document)["tiles"] == []
     assert differences(older, document) == []
 
 

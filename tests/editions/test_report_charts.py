@@ -19,7 +19,7 @@ def document(as_of):
 
 
 def curve(language):
-    reader = SimpleNamespace(document=document("2024-09-21"), words=Words(language))
+    reader = SimpleNamespace(document=document("2024-09-21"), words=Words(language), has_headlines=False)
     with override(language):
         return drawing.curve(reader)
 

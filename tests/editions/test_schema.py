@@ -15,7 +15,7 @@ from council.models import Meeting
 from council.services.paper_decisions import Paper
 from editions import document as document_package
 from editions import told
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6
+from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
 from editions.services import begin_edition, freeze_edition
 from editions.verifying import faults
 from reports.pages.words import Words
@@ -30,7 +30,7 @@ def validator(number):
     return Draft202012Validator(json.loads(path.read_text(encoding="utf-8")))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, LATEST = map(validator, (1, 2, 3, 4, 5, 6))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST = map(validator, (1, 2, 3, 4, 5, 6, 7))
 
 
 def objects(part):
@@ -53,7 +53,8 @@ def objects(part):
         (THIRD, SCHEMA_3),
         (FOURTH, SCHEMA_4),
         (FIFTH, SCHEMA_5),
-        (LATEST, SCHEMA_6),
+        (SIXTH, SCHEMA_6),
+        (LATEST, SCHEMA_7),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -63,7 +64,9 @@ def test_it_is_a_schema_and_names_itself(found, name):
 
 
 def test_every_field_is_described_and_asked_for_and_no_other_is_allowed():
-    for part in [part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, LATEST) for part in objects(one.schema)]:
+    for part in [
+        part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST) for part in objects(one.schema)
+    ]:
         assert part["additionalProperties"] is False
         assert sorted(part["required"]) == sorted(part["properties"])
         assert [name for name, field in part["properties"].items() if not field.get("description")] == []
@@ -112,7 +115,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-6.json" in page
+    assert "/progress/editions/schema-7.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -126,7 +129,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-6.json" in page
+    assert "/progress/editions/schema-7.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

@@ -48,13 +48,12 @@ def files(client, language="/en", asked=SHAHRIVAR):
 
 
 def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
-    page = client.get(f"/en/progress/1403/plans/{SHAHRIVAR}").context["hero"]
     for text in files(client):
         squeezed = re.sub(r"\s", "", text)
         for words in [
             "Cluster status report as of 21 September 2024", "Provisional",
             "Only the final annual report is definitive",
-            "had verified 9.0% of the year’s work", f"planned {page['planned']}, reported {page['reported']}",
+            "Awaiting verification: 9.0% done. Last verified 25 May 2024. 24.0% reported, not verified.",
             "Of the 3 million rials approved by the council, 1 million rials has been paid.",
             "The council adopted two decisions during the year.", "Plan one", "Host Company",
             "دو نشست دیگر", "نماینده معرفی نشد",
@@ -170,10 +169,10 @@ def test_one_press_writes_the_state_into_the_item_that_reports(facilitator, clie
     item.refresh_from_db()
     said, progress, *late, money, decisions = to_latin(item.text).split("\n")
     assert said == "عامل گزارش داد."
-    assert progress.startswith("تا 5 خرداد 1403، 9٫0 درصد از کار سال")
+    assert progress.startswith("وضعیت سال 1403. در انتظار تأیید: پیشرفت 9٫0٪. آخرین تأیید: 5 خرداد 1403.")
     reason = "دلیل: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر."
-    known = "آخرین وضعیت: عقب‌تر از برنامه، در 5 خرداد 1403."
-    assert late == [f"پیشرفت برنامه 1، «برنامه یکم»، به‌روز نشده است. {known} {reason}"]
+    known = "آخرین تأیید: 5 خرداد 1403. 40٫0٪ گزارش شده و تأیید نشده است."
+    assert late == [f"برنامه 1، «برنامه یکم». در انتظار تأیید: پیشرفت 15٫0٪. {known} {reason}"]
     assert (money, decisions) == (
         "از 3 میلیون ریال که شورا تصویب کرده، 1 میلیون ریال پرداخت شده است.",
         "شورا در این سال دو مصوبه داشته است.",
@@ -189,7 +188,7 @@ def test_a_meeting_after_new_year_hears_of_the_year_that_still_runs(facilitator,
     post(client, meeting, act=f"tell-{item.pk}")
 
     item.refresh_from_db()
-    assert to_latin(item.text).startswith("تا 5 خرداد 1403، ")
+    assert to_latin(item.text).startswith("وضعیت سال 1403. ")
 
 
 def test_nothing_is_written_into_minutes_that_were_closed_since_the_form_was_saved(facilitator, year):

@@ -2,12 +2,15 @@
 
 from decimal import Decimal
 
+from actionplans.status_legend import legend
 from core.governance import gettext as _
+from editions.headlines import full_text, indicator_results, plans_sentence, year_headline
 from editions.labels import covers_whole_year, is_before_schema_5, says_one_course
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
 from editions.outputs.report.cells import code, figure
 from editions.outputs.report.parts import heading, table, words
+from editions.outputs.report.pruning import is_blank
 from editions.progress import expected, planned_by, status_counts, verified_up_to
 from editions.released import words as released
 from editions.told import comparable_shares, not_recorded, year_shares
@@ -56,6 +59,8 @@ def summary(reader):
     progress, plans = document["progress"], document["plans"]
     if progress["planned"] is None or not plans:
         return _("There is no total for the year because its plans were not approved as a whole.")
+    if headline := year_headline(document):
+        return f"{full_text(headline)} {plans_sentence(plans)}"
     day = reader.day(verified_up_to(document))
     text = released.verified_sentence(shown, progress["verified"], day, expected(progress), planned_by(document) or day)
     if year_shares(document)["verified"] is None:
@@ -71,14 +76,35 @@ def summary(reader):
 def tiles(reader):
     """The headline figures: what, how much, and a line below it."""
     yield from work_tiles(reader)
-    yield from people_tiles(reader)
+    yield from (tile for tile in people_tiles(reader) if not (reader.has_headlines and is_blank(tile[1])))
     yield from result_tiles(reader)
 
 
 def work_tiles(reader):
     """Progress, plans, money."""
+    document, money = reader.document, reader.document["money"]["total"]
+    yield from headline_tiles(reader) if reader.has_headlines else released_tiles(reader)
+    if document["money"]["lines"]:
+        approved = _("of %(amount)s approved") % {"amount": rial_in_words(money["approved"])}
+        yield [_("Amount paid"), rial_in_words(money["paid"]), approved]
+    elif not reader.has_headlines:
+        yield [_("Amount paid"), "—", not_recorded()]
+
+
+def headline_tiles(reader):
+    headline, results = year_headline(reader.document), indicator_results(*reader.document["plans"])
+    if headline:
+        yield [_("Progress"), headline.title, headline.figures]
+    if any(row.value is not None for row in results):
+        title = _("Targets met") if covers_whole_year(reader.document) else _("Targets met so far")
+        total = _("of %(count)s") % {"count": reader.words.figure(len(results))}
+        yield [title, reader.words.figure(sum(row.is_met for row in results)), total]
+
+
+def released_tiles(reader):
+    """Progress and plans before schema 7."""
     document, shown = reader.document, reader.words
-    progress, money = comparable_shares(document), document["money"]["total"]
+    progress = comparable_shares(document)
     if progress["planned"] is not None:
         rest = {name: tile_percent(progress[name], reader) for name in ("planned", "reported")}
         text = _("planned %(planned)s, reported %(reported)s") % rest
@@ -88,11 +114,6 @@ def work_tiles(reader):
     of = _("of %(count)s plans") % {"count": shown.figure(len(document["plans"]))}
     title = _("Plans completed or almost complete") if covers_whole_year(document) else _("Plans completed or on track")
     yield [title, *told(document["plans"], shown.figure(good), of)]
-    if document["money"]["lines"]:
-        approved = _("of %(amount)s approved") % {"amount": rial_in_words(money["approved"])}
-        yield [_("Amount paid"), rial_in_words(money["paid"]), approved]
-    else:
-        yield [_("Amount paid"), "—", not_recorded()]
 
 
 def tile_percent(value, reader):
@@ -170,6 +191,21 @@ def method(reader):
     if reader.document["progress"]["verified"] is not None:
         yield words(_("Each plan’s contribution is its weight multiplied by its verified percentage, divided by 100."))
         yield sum_table(reader)
+    if not reader.has_headlines:
+        yield from released_method(reader)
+        return
+    interval = reader.document["year"]["verification_interval"]
+    for name, text in legend(interval, is_final=covers_whole_year(reader.document)):
+        yield {"kind": "rule", "name": name, "text": text}
+    yield words(
+        _(
+            "Figures are exact in the data file and rounded only for display. “—” means nothing was recorded. Work "
+            "with no verified report adds nothing to verified progress."
+        )
+    )
+
+
+def released_method(reader):
     for name, text in method_words():
         yield {"kind": "rule", "name": name, "text": text}
     interval = reader.document["year"].get("verification_interval")

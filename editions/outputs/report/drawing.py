@@ -5,7 +5,7 @@ from datetime import date
 
 from editions.outputs.report.parts import plan_name
 from editions.outputs.report.summary import shortened
-from editions.told import comparable_shares, date_of
+from editions.told import comparable_shares, date_of, year_shares
 from persian.jalali import month_ends
 from persian.wording import gettext as _
 from reports.pages.charts import DIAMOND, Axis
@@ -47,6 +47,12 @@ def curve(reader):
         return None
     axis = Axis(span_of(reader), inset=SIDE)
     last = comparable_shares(reader.document) if "expected" in series[-1] else series[-1]
+    left_out = set()
+    if reader.has_headlines:
+        last = year_shares(reader.document) | {"planned": series[-1]["planned"]}
+        left_out = {kind for kind in last if last[kind] is None}
+        if all(row["reported"] == row["verified"] for row in series):
+            left_out.add("reported")
     shown = {kind: reader.words.percent(last[kind]) for kind in ("planned", "reported", "verified")}
     return {
         "kind": "curve",
@@ -68,6 +74,7 @@ def curve(reader):
                 ("reported", _("Reported")),
                 ("verified", _("Verified")),
             )
+            if name not in left_out
         ],
     }
 

@@ -5,8 +5,9 @@ from typing import Any
 
 from core.charts.trends import Series
 from documents.cells import quiet, stacked, strong
+from editions.document.results import stored_purchases
 from editions.outputs.report import released_cards
-from editions.outputs.report.parts import nothing, words
+from editions.outputs.report.parts import empty, words
 from persian.jalali import year_name
 from persian.wording import gettext as _
 from reports.pages.price_note import price_note
@@ -29,6 +30,15 @@ def year_cards(results: Results, *, as_released: bool) -> list[Card]:
     return [card for card in cards if card]
 
 
+def purchase_cards(document: dict[str, Any]) -> list[Card]:
+    counts = stored_purchases(document)
+    return (
+        [Card("purchases", f"{_('Public purchases')} ({counts.period})", counts.headline, counts.note)]
+        if counts
+        else []
+    )
+
+
 def findings(results: Results, cards: list[Card]) -> Iterator[Block]:
     for card in cards:
         steps = _("; ").join(f"{year}: {change}" for year, change, *_bar in card.bars)
@@ -38,7 +48,7 @@ def findings(results: Results, cards: list[Card]) -> Iterator[Block]:
     if results.surveyed:
         yield words(quiet(price_note({row.year: row.index for row in results.years if row.survey})))
     if not cards:
-        yield nothing(_("No data"))
+        yield empty(_("No data"))
 
 
 def known_periods(chart: Chart) -> int:

@@ -2,12 +2,13 @@
 
 from core.governance import gettext as _
 from editions.handover_text import handover_sentence
+from editions.headlines import plan_headline
 from editions.labels import awaits_survey, is_before_schema_5, no_reason
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
 from editions.progress import gap, note
-from editions.told import correction_words, late_plans, plan_words
+from editions.told import correction_words, explained_delays, plan_words
 from persian.numbers import rial_in_words
 from persian.wording import pgettext
 from reports.pages.firms import PEOPLE, reported_amount
@@ -36,18 +37,26 @@ def nothing(text):
     return {"kind": "words", "text": quiet(text)}
 
 
+def empty(text):
+    """Says that nothing was recorded. Since schema 7 it is left out, with its heading."""
+    return nothing(text) | {"is_empty": True}
+
+
 def behind(reader):
     """Plans with less verified than planned, the farthest behind first, with what was said about them."""
-    rows = late_plans(reader.document)
+    rows, unexplained = explained_delays(reader.document)
     yield heading(_("Delays, causes and corrective action"))
-    if not rows:
-        yield nothing(_("No plans are behind schedule."))
-        return
-    yield table(
-        [_("Action plan"), _("Variance in points"), _("Reason"), _("Corrective action")],
-        [2, 0, 3, 3],
-        [behind_row(plan, said, reader) for plan, said in rows],
-    )
+    if rows:
+        measure = pgettext("progress", "Done") if reader.has_headlines else _("Variance in points")
+        yield table(
+            [_("Action plan"), measure, _("Reason"), _("Corrective action")],
+            [2, 0, 3, 3],
+            [behind_row(plan, said, reader) for plan, said in rows],
+        )
+    if unexplained:
+        yield nothing(unexplained)
+    elif not rows:
+        yield empty(_("No plans are behind schedule."))
 
 
 def behind_row(plan, said, reader):
@@ -57,7 +66,7 @@ def behind_row(plan, said, reader):
     source = said.report and _("report dated %(day)s") % {"day": reader.day(said.report["as_of"])}
     return [
         stacked(plan_name(plan, reader), reader.status_cell(plan), quiet(stopped or note(plan))),
-        figure(reader.words.percent(gap(plan))),
+        figure(plan_headline(plan).done_percent if reader.has_headlines else reader.words.percent(gap(plan))),
         stacked(reader.persian(said.reason) or no_reason(reader.document) or "—", quiet(source or "")),
         reader.persian(said.action) or "—",
     ]
@@ -71,7 +80,7 @@ def decisions(reader):
     rows = reader.document["decisions"]
     yield heading(_("Decisions of the year"))
     if not rows:
-        yield nothing(_("No decisions have been recorded."))
+        yield empty(_("No decisions have been recorded."))
         return
     yield table(
         [_("Decision"), _("Adopted on"), _("Text"), _("Votes")],
@@ -123,7 +132,7 @@ def money(reader):
     found = reader.document["money"]
     yield heading(_("Budget"))
     if not found["lines"]:
-        yield nothing(_("No budget is recorded as approved by this year’s decisions."))
+        yield empty(_("No budget is recorded as approved by this year’s decisions."))
         return
     total = found["total"]
     unit, unit_name = unit_for(total["approved"])
@@ -166,7 +175,7 @@ def trainings(reader):
     found = reader.document["trainings"]
     yield heading(pgettext("editions", "Courses"))
     if not found["courses"]:
-        yield nothing(_("No courses are recorded as ending in this year."))
+        yield empty(_("No courses are recorded as ending in this year."))
         return
     yield {
         "kind": "facts",
@@ -223,7 +232,7 @@ def firms(reader, figures=firm_figures):
     found = reader.document["firms"]
     yield heading(_("Firms and jobs"))
     if found is None:
-        yield nothing(_("No firms have answered this year’s annual survey."))
+        yield empty(_("No firms have answered this year’s annual survey."))
         return
     if awaits_survey(reader.document):
         yield nothing(_("The annual survey was still open, so its totals had not been published."))
@@ -241,7 +250,7 @@ def gaps(reader):
     counts = {"closed": reader.words.figure(found["closed"]), "all": reader.words.figure(found["addressed"])}
     yield heading(_("Gaps addressed by the year’s plans"))
     if not found["gaps"] and not found["closed"]:
-        yield nothing(_("No gaps are recorded as addressed by this year’s plans."))
+        yield empty(_("No gaps are recorded as addressed by this year’s plans."))
         return
     yield words(_("%(closed)s of %(all)s gaps are closed.") % counts)
     if found["gaps"]:
@@ -277,7 +286,7 @@ def readiness(reader):
     found = reader.document["handover"]
     yield heading(_("Handover readiness"))
     if not found:
-        yield nothing(_("The criteria had not been assessed by this date."))
+        yield empty(_("The criteria had not been assessed by this date."))
         return
     figures = {
         "share": reader.words.percent(found["share"]),

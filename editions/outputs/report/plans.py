@@ -1,12 +1,14 @@
 """The plans in the report: their table, then each with its activities and the reports that make its figures."""
 
+from editions.headlines import full_text, indicator_note, plan_headline, year_headline
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.report.drawing import clipped
-from editions.outputs.report.parts import heading, nothing, table, words
+from editions.outputs.report.parts import empty, heading, table, words
 from editions.progress import comparable, gap, note
 from editions.told import comparable_shares, last_verdict, reading_day
 from persian.jalali import format_day
 from persian.wording import gettext as _
+from persian.wording import pgettext
 
 KINDS = ("planned", "reported", "verified")
 
@@ -14,7 +16,10 @@ KINDS = ("planned", "reported", "verified")
 def plan_table(reader):
     plans, progress = reader.document["plans"], reader.document["progress"]
     if not plans:
-        yield nothing(_("This report contains no plans in force."))
+        yield empty(_("This report contains no plans in force."))
+        return
+    if reader.has_headlines:
+        yield headline_table(reader, lambda plan: plan_cell(plan, reader))
         return
     foot = None
     if progress["planned"] is not None:
@@ -33,15 +38,47 @@ def planned_note(reader):
         yield words(quiet(_("Beside a verified figure, “Planned” is what was planned by the date of the reports.")))
 
 
+def headline_table(reader, name_cell):
+    """Each plan's and the year's headline, as on the public pages. ``name_cell(plan)`` includes the verdict."""
+    year = year_headline(reader.document)
+    return table(
+        [
+            "#",
+            _("Action plan"),
+            _("Weight"),
+            _("Progress"),
+            pgettext("progress", "Done"),
+            pgettext("progress", "Expected"),
+        ],
+        [0, 1, 0, 0, 0, 0],
+        [
+            [
+                figure(reader.words.digits(plan["number"])),
+                name_cell(plan),
+                figure(reader.words.figure(plan["weight"])),
+                *headline_cells(plan_headline(plan)),
+            ]
+            for plan in reader.document["plans"]
+        ],
+        ["", _("Year"), "", *headline_cells(year)] if year and year.done is not None else None,
+    )
+
+
+def headline_cells(headline):
+    tick = -1 if headline.expected is None else clipped(headline.expected)
+    bar = "" if headline.done is None else ["bar", tick, 0, clipped(headline.done)]
+    return [bar, figure(headline.done_percent), figure(headline.expected_percent)]
+
+
+def plan_cell(plan, reader):
+    title = beside(reader.said(plan["title"]), reader.sample(plan))
+    return stacked(title, reader.quietly(plan["lead"]), reader.status_cell(plan), quiet(note(plan)))
+
+
 def plan_line(plan, reader):
     return [
         figure(reader.words.digits(plan["number"])),
-        stacked(
-            beside(reader.said(plan["title"]), reader.sample(plan)),
-            reader.quietly(plan["lead"]),
-            reader.status_cell(plan),
-            quiet(note(plan)),
-        ),
+        plan_cell(plan, reader),
         figure(reader.words.figure(plan["weight"])),
         ["bar", *(clipped(comparable(plan)[kind]) for kind in KINDS)],
         *percents(plan, reader),
@@ -49,8 +86,20 @@ def plan_line(plan, reader):
     ]
 
 
+def share_titles(reader):
+    """Since schema 7, activities are shown against what was expected; at a closed year's end that is all of each."""
+    recorded = {"reported": _("Reported"), "verified": _("Verified")}
+    if not reader.has_headlines:
+        return {"planned": _("Planned")} | recorded
+    return (
+        recorded
+        if reader.document["progress"]["is_final"]
+        else recorded | {"expected": pgettext("progress", "Expected")}
+    )
+
+
 def percents(row, reader):
-    return [figure(reader.words.percent(comparable(row)[kind])) for kind in KINDS]
+    return [figure(reader.words.percent(comparable(row)[kind])) for kind in share_titles(reader)]
 
 
 def plan_parts(reader, *, with_reports=False):
@@ -58,9 +107,10 @@ def plan_parts(reader, *, with_reports=False):
     for plan in reader.document["plans"]:
         yield {"kind": "plan", "number": reader.words.digits(plan["number"]), "text": reader.said(plan["title"])}
         yield {"kind": "facts", "rows": [fact for fact in plan_facts(plan, reader) if fact[1]]}
+        titles = share_titles(reader).values()
         yield table(
-            ["#", _("Activity"), _("Weight"), _("From – to"), _("Planned"), _("Reported"), _("Verified")],
-            [0, 1, 0, 0, 0, 0, 0],
+            ["#", _("Activity"), _("Weight"), _("From – to"), *titles],
+            [0, 1, 0, 0, *[0] * len(titles)],
             [activity_line(row, reader) for row in plan["activities"]],
             ["", _("Plan"), "", "", *percents(plan, reader)],
         )
@@ -76,7 +126,7 @@ def plan_facts(plan, reader):
     yield _("Partners"), reader.listed(reader.institution_of(key) for key in plan["partners"])
     yield _("Sectors"), reader.listed(reader.text(section) for section in plan["sections"])
     yield _("Pillar"), reader.label("pillar", plan["pillar"])
-    yield _("Status"), reader.status_cell(plan)
+    yield _("Status"), full_text(plan_headline(plan)) if reader.has_headlines else reader.status_cell(plan)
     yield _("Approved by decision"), reader.number(plan["approved_by"])
     if plan["stopped_by"]:
         yield _("Stopped by decision"), beside(reader.number(plan["stopped_by"]), quiet(reader.day(plan["stopped_on"])))
@@ -114,7 +164,7 @@ def report_table(plan, reader):
     """The reports by which the activities stand where they stand, each once."""
     named = {row[name]: row for row in plan["activities"] for name in ("reported_entry", "verified_entry") if row[name]}
     if not named:
-        yield nothing(_("No progress was reported for this plan."))
+        yield empty(_("No progress was reported for this plan."))
         return
     yield table(
         [
@@ -140,14 +190,14 @@ def report_line(row, reader):
         stacked(reader.who(row["recorded_by"]), quiet(reader.day(row["recorded_on"], "numeric"))),
         figure(reader.words.percent(last["percent"])) if last else "—",
         verdict_cell(last, reader),
-        figure(reader.words.figure(len(row["evidence"]))),
+        figure(reader.words.figure(len(row["evidence"]))) if row["evidence"] or not reader.has_headlines else "",
     ]
 
 
 def verdict_cell(last, reader):
     """Who said what and when; a dash before anybody did."""
     if last is None:
-        return quiet(_("not yet verified"))
+        return "" if reader.has_headlines else quiet(_("not yet verified"))
     verdict = reader.label("verdict", last["verdict"])
     return stacked(reader.who(last["by"]), quiet(f"{verdict} · {reader.day(last['on'], 'numeric')}"))
 
@@ -160,13 +210,14 @@ def indicator_table(plan, reader):
     yield table(
         [_("Indicator"), _("Unit"), _("Starting value"), _("Target"), _("Reported"), _("Verified")],
         [3, 1.4, 0, 0, 1.2, 1.2],
-        [indicator_line(row, reader) for row in plan["indicators"]],
+        [indicator_line(row, plan, reader) for row in plan["indicators"]],
     )
 
 
-def indicator_line(row, reader):
+def indicator_line(row, plan, reader):
+    remark = _("No longer measured") if row.get("is_retired") else indicator_note(row, plan)
     return [
-        stacked(reader.said(row["title"]), quiet(_("No longer measured") if row.get("is_retired") else "")),
+        stacked(reader.said(row["title"]), quiet(remark)),
         reader.said(row["unit"]),
         *(figure(reader.words.figure(row[name])) for name in ("start", "target")),
         *(reading_cell(row, name, reader) for name in ("reported", "verified")),

@@ -6,16 +6,17 @@ from decimal import Decimal
 
 from django.utils.text import Truncator
 
-from actionplans.models import Indicator
+from actionplans.indicator_results import headline_result
 from documents.cells import Cell, beside, figure, quiet, stacked
 from editions.document.results import report_results
+from editions.headlines import indicator_note, indicator_results, plan_headline
 from editions.labels import is_before_schema_6
 from editions.outputs.reader import Reader
 from editions.outputs.report import parts
-from editions.outputs.report.findings import Block, findings, year_cards
-from editions.outputs.report.parts import chapter, heading, nothing, table, words
+from editions.outputs.report.findings import Block, findings, purchase_cards, year_cards
+from editions.outputs.report.parts import chapter, empty, heading, nothing, table, words
 from editions.result_lines import Document
-from editions.told import late_plans
+from editions.told import is_late, late_plans
 from persian.wording import gettext as _
 from persian.wording import pgettext
 from reports.pages.money import unit_for
@@ -35,18 +36,11 @@ def summary(reader: Reader) -> Iterator[Block]:
     cards = year_cards(results, as_released=is_before_schema_6(reader.document))
     if lead := survey_cards.summary(cards, reader.words):
         yield words(lead)
-    yield from findings(results, cards)
+    yield from findings(results, cards + purchase_cards(reader.document))
     if results.surveyed:
         yield words(
             quiet(_("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."))
         )
-
-
-def is_met(indicator: Document) -> bool:
-    if indicator["verified"] is None or indicator["target"] is None:
-        return False
-    value, target = Decimal(indicator["verified"]), Decimal(indicator["target"])
-    return value <= target if indicator["direction"] == Indicator.Direction.DOWN else value >= target
 
 
 def indicators_in_force(plan: Document) -> list[Document]:
@@ -55,17 +49,18 @@ def indicators_in_force(plan: Document) -> list[Document]:
 
 def targets_met(plans: list[Document], reader: Reader, *, so_far: bool = False) -> str:
     """A sentence; empty without indicators."""
-    rows = [row for plan in plans for row in indicators_in_force(plan)]
-    counts = {"met": reader.words.figure(sum(map(is_met, rows))), "all": reader.words.figure(len(rows))}
+    rows = indicator_results(*plans)
+    counts = {"met": reader.words.figure(sum(row.is_met for row in rows)), "all": reader.words.figure(len(rows))}
     if so_far:
         return _("Indicator targets verified as met so far: %(met)s of %(all)s.") % counts if rows else ""
     return _("Indicator targets verified as met: %(met)s of %(all)s.") % counts if rows else ""
 
 
-def indicator_result(row: Document, reader: Reader) -> Cell:
+def indicator_cell(row: Document, plan: Document, reader: Reader) -> Cell:
     facts = {name: reader.words.figure(row[name]) if row[name] else _("No data") for name in ("verified", "target")}
     facts["unit"] = unit_after(row["target"] and Decimal(row["target"]), reader.text(row["unit"]))
-    return stacked(reader.said(row["title"]), quiet(_("%(verified)s (target: %(target)s %(unit)s)") % facts))
+    result = _("%(verified)s (target: %(target)s %(unit)s)") % facts
+    return stacked(reader.said(row["title"]), quiet(result), quiet(indicator_note(row, plan)))
 
 
 def achieved(reader: Reader) -> Iterator[Block]:
@@ -74,39 +69,64 @@ def achieved(reader: Reader) -> Iterator[Block]:
     advanced.sort(key=lambda plan: (-Decimal(plan["verified"]), -Decimal(plan["weight"])))
     yield heading(_("What was achieved"))
     if not advanced:
-        yield nothing(
+        yield empty(
             _("Nothing had been verified by %(day)s.") % {"day": reader.day(reader.document["edition"]["as_of"])}
         )
         return
     so_far = reader.document["progress"].get("is_final") is False
     yield words(beside(targets_met(plans, reader, so_far=so_far), _("These plans got furthest:")))
+    if reader.has_headlines:
+        rows = [[*_headline_cells(plan, reader), _headline_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
+        yield table([_("Action plan"), _("Status"), _("Verified result")], [1, 0.7, 1], rows)
+        return
     rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
     yield table([_("Action plan"), _("Verified result")], [1, 1], rows)
 
 
+def _headline_cells(plan: Document, reader: Reader) -> list[Cell]:
+    headline = plan_headline(plan)
+    status = stacked(
+        reader.status_cell(plan),
+        quiet(headline.reported_text if headline.is_reported_only else headline.figures),
+        quiet(headline.first_approved_text),
+    )
+    return [parts.plan_name(shortened(plan), reader), status]
+
+
+def _headline_result(plan: Document, reader: Reader) -> Cell:
+    result = headline_result(indicator_results(plan))
+    if result is None:
+        return ""
+    row = next(row for row in plan["indicators"] if row["number"] == result.indicator.number)
+    return indicator_cell(shortened(row), plan, reader)
+
+
 def _main_result(plan: Document, reader: Reader) -> Cell:
-    """The first indicator with a verified value, whether or not it met its target."""
+    """Before schema 7: the first indicator with a verified value, whether or not it met its target."""
     row = next((row for row in indicators_in_force(plan) if row["verified"] is not None), None)
-    return indicator_result(shortened(row), reader) if row else "—"
+    return indicator_cell(shortened(row), plan, reader) if row else "—"
 
 
 def fell_behind(reader: Reader) -> Iterator[Block]:
-    late = late_plans(reader.document)
-    yield heading(_("What fell behind, and why"))
+    late, is_new = late_plans(reader.document), reader.has_headlines
+    late = [(plan, said) for plan, said in late if is_late(plan) or not is_new]
+    has_reasons = not is_new or any(said.reason for _plan, said in late[:MOST_LATE])
+    yield heading(_("What fell behind, and why") if has_reasons else _("What fell behind"))
     if not late:
-        yield nothing(_("No plans fell behind.") if reader.document["plans"] else _("No data"))
+        yield empty(_("No plans fell behind.") if reader.document["plans"] else _("No data"))
         return
     rows = [
         [
-            _plan_cell(plan, reader),
+            *(_headline_cells(plan, reader) if is_new else [_plan_cell(plan, reader)]),
             *(
-                reader.in_persian(_cut(reader.typed(text), SENTENCE)) or quiet(_("not stated"))
+                reader.in_persian(_cut(reader.typed(text), SENTENCE)) or quiet("" if is_new else _("not stated"))
                 for text in (said.reason, said.action)
             ),
         ]
         for plan, said in late[:MOST_LATE]
     ]
-    yield table([_("Action plan"), _("Reason"), _("Corrective action")], [1, 1, 1], rows)
+    head = [_("Action plan"), *([_("Status")] if is_new else []), _("Reason"), _("Corrective action")]
+    yield table(head, [1] * len(head), rows)
     if len(late) > MOST_LATE:
         text = _("In all, %(count)s plans fell behind. They are listed under “Action plans”.")
         yield nothing(text % {"count": reader.words.count(len(late))})
@@ -116,7 +136,7 @@ def money(reader: Reader) -> Iterator[Block]:
     found = reader.document["money"]
     yield heading(_("Money"))
     if not found["lines"]:
-        yield nothing(_("No budget is recorded as approved by this year’s decisions."))
+        yield empty(_("No budget is recorded as approved by this year’s decisions."))
         return
     sums: dict[str, Counter[str]] = defaultdict(Counter)
     for line in found["lines"]:

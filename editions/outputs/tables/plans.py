@@ -1,5 +1,6 @@
 """Plans, their baselines and activities, and the curve of the year."""
 
+from editions.headlines import full_text, indicator_note, plan_headline
 from editions.outputs.tables.columns import (
     AMOUNT,
     LONG,
@@ -47,6 +48,8 @@ def plans(reader):
             *day_columns(_("Verified up to"), "verified_up_to"),
             Column(_("Activities left out"), "activities_left_out", WHOLE),
         ]
+    if reader.has_headlines:
+        columns.append(Column(_("Progress"), lambda row: full_text(plan_headline(row)), width=LONG))
     return table(_("Action plans"), reader.document["plans"], columns)
 
 
@@ -95,6 +98,8 @@ def indicators(reader):
         key_column(_("Reading behind the verified figure"), "verified_reading"),
         Column(_("No longer measured"), lambda row: yes_or_no(row.get("is_retired"))),
     ]
+    if reader.has_headlines:
+        columns.append(Column(_("Note"), lambda row: indicator_note(row, reader.plans[row["plan"]]), width=LONG))
     return table(_("Indicators"), below(reader.document["plans"], "indicators", "plan"), columns)
 
 

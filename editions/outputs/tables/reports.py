@@ -91,4 +91,6 @@ def evidence(reader):
         Column("SHA-256", "sha256", width=HASH_WIDTH),
         Column(_("Public"), lambda row: yes_or_no(row["is_public"])),
     ]
+    if any(row.get("withheld") for report in reports(reader) for row in report["evidence"]):
+        columns.append(Column(_("Note"), lambda row: reader.text(row["withheld"]), width=LONG))
     return table(_("Evidence"), below(reports(reader), "evidence", "report"), columns)

@@ -1,6 +1,8 @@
 """The headline figures of a year, each with the words it goes by: for the workbook's first sheet and the report."""
 
+from editions.document.results import stored_purchases
 from editions.handover_text import handover_sentence
+from editions.headlines import full_text, year_headline
 from editions.outputs.reader import jalali
 from editions.outputs.tables.columns import (
     ANY,
@@ -16,6 +18,7 @@ from editions.outputs.tables.columns import (
     yes_or_no,
 )
 from editions.outputs.tables.reach import FIRM_SUMS, firm_cell, firm_sum_titles
+from editions.progress import status_counts
 from editions.told import date_of, not_recorded, year_shares
 from persian.wording import gettext as _
 
@@ -24,7 +27,9 @@ def summary(reader):
     """A line for each figure: part, name, value."""
     columns = [Column(_("Part"), width=24), Column(_("What"), width=LONG), Column(_("Value"), kind=ANY, width=LONG)]
     lines = [*edition_lines(reader), *progress_lines(reader), *money_lines(reader), *training_lines(reader)]
-    lines += [*firm_total_lines(reader), *gap_lines(reader), *handover_lines(reader)]
+    lines += [*firm_total_lines(reader), *gap_lines(reader), *handover_lines(reader), *purchase_lines(reader)]
+    if reader.has_headlines:
+        lines = [line for line in lines if line[2][1] not in (None, "", not_recorded())]
     return Table(_("Summary"), columns, [list(line) for line in lines])
 
 
@@ -56,8 +61,19 @@ def progress_lines(reader):
     yield part, _("Reported percent"), (SHARE, exact(progress["reported"]))
     yield part, _("Verified percent"), (SHARE, exact(progress["verified"]))
     yield part, _("Action plans"), (WHOLE, len(reader.document["plans"]))
-    for status, count in sorted(progress["plans_by_status"].items()):
-        yield part, _("Action plans: %(status)s") % {"status": reader.export_label("status", status)}, (WHOLE, count)
+    counts = [(reader.export_label("status", key), count) for key, count in sorted(progress["plans_by_status"].items())]
+    if reader.has_headlines:
+        counts = [(reader.status(key), count) for key, count in status_counts(reader.document).items()]
+    for status, count in counts:
+        yield part, _("Action plans: %(status)s") % {"status": status}, (WHOLE, count)
+    if headline := year_headline(reader.document):
+        yield part, _("Expected percent"), (SHARE, exact(progress["expected"]))
+        yield part, _("Status in the report"), (TEXT, full_text(headline))
+
+
+def purchase_lines(reader):
+    if counts := stored_purchases(reader.document):
+        yield _("Public purchases"), counts.period, (TEXT, f"{counts.headline}. {counts.note}")
 
 
 def money_lines(reader):
