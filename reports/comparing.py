@@ -4,20 +4,20 @@ import datetime as dt
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from fractions import Fraction
+from typing import Any
 
 from django.db.models import Count
 
 from actionplans.arithmetic import Point
-from actionplans.facts import DisplayStatus, YearFigures
+from actionplans.facts import DisplayStatus
 from actionplans.figures import progress_of_years
+from actionplans.headline import Headline, headline_of, status_counts
 from actionplans.models import Funding
 from actionplans.money import Sums, funding_lines
 from council.models import Decision, ProgramYear
 from persian.jalali import today
 from reports.pages.firms import tables_of
-from reports.pages.progress_chart import Totals
 from reports.pages.remedied import readiness_at
-from reports.pages.year import counts
 from reports.reading import read_years, round_of
 
 _frozen = []
@@ -51,8 +51,9 @@ class Compared:
     is_sample: bool = False
     edition: str = ""
     url: str = ""
-    totals: YearFigures | Totals | None = None  # None for an annual report before schema 6
+    totals: Any = None  # has ``expected`` and ``is_final``; None for an annual report before schema 6
     asked: int | None = None  # firms that the survey went to
+    headline: Headline | None = None  # None for an annual report before schema 7
 
 
 def register_frozen(reader):
@@ -76,7 +77,7 @@ def read_comparison(user):
     frozen = {}
     for reader in _frozen:
         frozen |= reader(years)
-    return [replace(row, **frozen.get(row.year.pk, {})) for row in live]
+    return [replace(row, **{"headline": None} | frozen[row.year.pk]) if row.year.pk in frozen else row for row in live]
 
 
 def count_decisions(user):
@@ -107,8 +108,9 @@ def compared(progress, decisions, money):
         reported=figures.reported if figures.has_report else None,
         verified=figures.verified if figures.has_verification else None,
         plans=len(figures.plans) or year.reported_plan_count,
-        statuses=dict(counts(progress)),
+        statuses=dict(status_counts(plan.display_status for plan in figures.plans)),
         totals=figures,
+        headline=headline_of(figures) if has_figures else None,
         decisions=decisions or None,
         courses=year.courses or None,
         trained=year.trained if year.courses else None,

@@ -138,7 +138,7 @@ def verified(entry):
     return {
         "title": title,
         "text": text,
-        "link": absolute("reports:plan_detail", plan.year.year, plan.number) + f"#entry-{entry.pk}",
+        "link": absolute("reports:plan_history", plan.year.year, plan.number) + f"#entry-{entry.pk}",
         "guid": f"2024:verified/{plan.year.year}/{plan.number}/{activity.number}/{entry.as_of}/{entry.verified_at:%s}",
         "at": entry.verified_at,
     }

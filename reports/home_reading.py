@@ -9,12 +9,14 @@ from accounts.current_user import AnyUser
 from actionplans.figures import YearProgress, year_progress
 from actionplans.money import year_money
 from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Section
+from market.cases.counts import PurchaseCounts
 from market.models import Need
 from members.models import Firm
 from persian.jalali import today
 from persian.ordering import by_name
 from reports.courses_kept import KEPT, Reach
-from reports.reading import YearRows, read_decisions
+from reports.purchases import read_purchases
+from reports.reading import YearRows, read_decisions, read_reasons
 from reports.sections import SHOWN, Part, first_of
 from trainings.jobs.public import offered
 from trainings.models import Course, Vacancy
@@ -37,6 +39,7 @@ class HomeRows:
     needs: Part
     courses: list[Course]
     vacancies: list[Vacancy]
+    purchases: PurchaseCounts | None
 
 
 def read_home(*, user: AnyUser) -> HomeRows:
@@ -54,22 +57,25 @@ def read_home(*, user: AnyUser) -> HomeRows:
         needs=first_of(Need.objects.open_at(timezone.now()).order_by("deadline", "pk")),
         courses=next_courses(),
         vacancies=list(offered().order_by("last_day", "pk")[:SHOWN]),
+        purchases=read_purchases(),
     )
 
 
 def leading_progress(years: list[ProgramYear], user: AnyUser) -> YearProgress:
-    """That of the current year, which comes first. Until it has a verified report, last year's, if that has reports."""
+    """That of the current year, which comes first. Until it has a verified report, last year's, if that says more."""
     current = year_progress(years[0], user=user)
     before = next((year for year in years if year.year == years[0].year - 1 and year.approved_on), None)
     if before is None or current.figures.has_verification:
         return current
     earlier = year_progress(before, user=user)
-    return earlier if earlier.figures.has_report else current
+    says_more = earlier.figures.has_verification if current.figures.has_report else earlier.figures.has_report
+    return earlier if says_more else current
 
 
 def read_current_year(progress: YearProgress, years: list[ProgramYear], user: AnyUser) -> YearRows:
     year = progress.year
-    return YearRows(progress, years, read_decisions(year, user), money=year_money(year, user=user, day=progress.day))
+    money = year_money(year, user=user, day=progress.day)
+    return YearRows(progress, years, read_decisions(year, user), read_reasons(progress), money)
 
 
 def next_meeting(user: AnyUser) -> Meeting | None:

@@ -171,7 +171,7 @@ def money_line(funding, words):
         "subject": words.name(funding.subject, funding.subject_en) if funding.subject else "",
         "number": words.digits(plan.number),
         "plan": words.name(plan.title, plan.title_en),
-        "url": reverse("reports:plan_detail", args=[plan.year.year, plan.number]) + "#money",
+        "url": reverse("reports:plan_history", args=[plan.year.year, plan.number]) + "#money",
     }
 
 

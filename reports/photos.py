@@ -5,14 +5,14 @@ from typing import Any
 
 from django.db.models.functions import Coalesce
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from actionplans.models import Evidence
 from persian.sample_english import sample_english
 from reports.pages.addresses import Addresses
 from reports.pages.words import Words
-from reports.plan_reading import PlanRows
+from reports.plan_reading import REPORTS_SHOWN
+from reports.plan_summary import PlanSummary
 from reports.reading import YearRows
 
 SHOWN = 3
@@ -25,7 +25,7 @@ def newest_photos(plans: list[int], day: dt.date) -> list[dict[str, Any]]:
         as_of=Coalesce("entry__as_of", "reading__as_of"),
     )
     rows = rows.filter(plan__in=plans, as_of__lte=day).order_by("-as_of", "-pk")
-    columns = ("pk", "plan", "entry__activity", "reading__indicator", "caption", "verified_at")
+    columns = ("pk", "plan", "entry__activity", "reading__indicator", "caption")
     found: dict[str, dict[str, Any]] = {}
     for row in rows.values(*columns, "thumbnail", "thumbnail__sha256", "file__is_sample")[: 10 * SHOWN]:
         found.setdefault(row["thumbnail__sha256"], row)
@@ -38,24 +38,24 @@ def year_photos(rows: YearRows) -> list[dict[str, Any]]:
     words, addresses, cards = Words(), Addresses(rows.year, rows.day), []
     for photo in newest_photos(list(plans), rows.day):
         plan = plans[photo["plan"]]
-        name, url = words.name(plan.title, plan.title_en), addresses.plan(plan.number, "#photos")
-        cards.append(card(photo, name, url, words) | {"plan": words.digits(plan.number)})
+        subject = _("Plan %(number)s") % {"number": words.digits(plan.number)}
+        cards.append(card(photo, subject, addresses.plan(plan.number, "#photos"), words))
     return cards
 
 
-def plan_photos(rows: PlanRows) -> list[dict[str, Any]]:
-    """Each names its activity or indicator. No query if the page already has all evidence and none is a photo."""
-    on_page = {row.pk for files in rows.evidence.values() for row in files if row.thumbnail_id}
-    figures = rows.progress.figures
-    if figures is None or (not on_page and len(rows.entries) == rows.entry_count):
+def plan_photos(rows: PlanSummary) -> list[dict[str, Any]]:
+    """Each names its activity or indicator, and leads to its report in the history."""
+    plan, figures, day = rows.progress.plan, rows.progress.figures, rows.progress.day
+    if figures is None:
         return []
-    activities = {row.facts.activity: row.facts for row in figures.activities}
-    indicators = {row.pk: row for row in rows.indicators}
+    indicators = {row.indicator.pk: row.indicator for row in rows.results}
+    is_long = sum(count.total for count in rows.counts.values()) > REPORTS_SHOWN
+    history = Addresses(plan.year, None).history(plan.number, "?reports=all" if is_long else "")
     words, cards = Words(), []
-    for photo in newest_photos([rows.plan.pk], rows.day):
-        about = activities.get(photo["entry__activity"]) or indicators.get(photo["reading__indicator"]) or rows.plan
-        url = f"{'' if photo['pk'] in on_page else '?reports=all'}#evidence-{photo['pk']}"
-        cards.append(card(photo, words.name(about.title, about.title_en), url, words))
+    for photo in newest_photos([plan.pk], day):
+        activity = figures.baseline.by_activity.get(photo["entry__activity"])
+        about = activity or indicators.get(photo["reading__indicator"]) or plan
+        cards.append(card(photo, words.name(about.title, about.title_en), f"{history}#evidence-{photo['pk']}", words))
     return cards
 
 
@@ -67,6 +67,5 @@ def card(photo: dict[str, Any], subject: str, url: str, words: Words) -> dict[st
         "alt": _("Photo: %(caption)s") % {"caption": sample_english(caption) or caption},
         "subject": subject,
         "url": url,
-        "day": words.day(timezone.localdate(photo["verified_at"])),
         "is_sample": photo["file__is_sample"],
     }

@@ -2,7 +2,7 @@
 // (reports/pictures.py); the bar fills in the direction of reading.
 
 #let data = json(bytes(sys.inputs.data))
-#let labels = data.labels
+#let headline = data.headline
 #let is-persian = data.language == "fa"
 #let ink = rgb("#16262b")
 #let muted = rgb("#4a5c63")
@@ -39,30 +39,27 @@
     data.name,
   ))
 }
-#if data.bar != none {
-  let share(kind) = calc.min(calc.max(float(data.bar.at(kind)), 0.0), 100.0) * 1%
-  place(bottom, dy: -26pt, block(width: 100%, {
-    grid(columns: (auto, 1fr, auto), column-gutter: 14pt, align: (start + bottom, start + bottom, bottom),
-      {
-        text(size: 44pt, weight: "bold", fill: karun, data.figures.verified)
-        h(6pt)
-        text(size: 15pt, labels.verified)
-      },
-      [],
-      text(size: 15pt, fill: muted)[#labels.planned #text(fill: ink, weight: "bold", data.figures.planned) · #labels.reported #text(fill: ink, weight: "bold", data.figures.reported)],
-    )
-    v(8pt)
-    box(width: 100%, height: 20pt, {
-      place(start + horizon, rect(width: 100%, height: 20pt, radius: 10pt, fill: slate))
-      place(start + horizon, rect(width: share("verified"), height: 20pt, radius: 10pt, fill: karun))
-      place(start + horizon, rect(width: share("reported"), height: 20pt, radius: 10pt, stroke: 1.6pt + sun))
-      place(start + horizon, block(width: share("planned"), height: 32pt, align(if is-persian { left } else { right }, rect(width: 3pt, height: 32pt, fill: ink))))
-    })
+#if headline != none {
+  let colour = rgb(headline.colour)
+  place(bottom, dy: -24pt, block(width: 100%, {
+    block(below: 13pt, text(size: 32pt, weight: "bold", fill: colour, headline.title))
+    block(below: 12pt, text(size: 18pt, headline.figures))
+    if headline.done != none {
+      block(width: 100%, height: 14pt, {
+        place(start + horizon, rect(width: 100%, height: 14pt, radius: 3pt, fill: slate))
+        place(start + horizon, rect(width: float(headline.done) * 1%, height: 14pt, radius: 3pt, fill: colour))
+        if headline.expected != none {
+          let mark = align(end, rect(width: 3pt, height: 22pt, fill: ink))
+          place(start + horizon, block(width: float(headline.expected) * 1%, height: 22pt, mark))
+        }
+      })
+    }
+    if headline.note != "" { block(above: 10pt, text(size: 11pt, headline.note)) }
   }))
 } else {
-  place(bottom + start, dy: -40pt, text(size: 20pt, fill: muted, labels.nothing))
+  place(bottom + start, dy: -40pt, text(size: 20pt, fill: muted, data.nothing))
 }
 #place(bottom, grid(columns: (1fr, auto), align: (start, horizon),
-  text(size: 12pt, fill: muted, data.day + if data.status != "" { " · " + data.status } else { "" }),
+  text(size: 12pt, fill: muted, if headline != none { headline.date_line } else { "" }),
   text(size: 12pt, fill: muted, dir: ltr, data.site),
 ))

@@ -18,6 +18,8 @@ from django.utils.translation import gettext as _
 
 from council.models import Cluster
 from documents.typesetting import FONTS
+from reports.pages.badge import colour
+from reports.pages.words import geometry
 
 TEMPLATE = Path(__file__).with_name("picture.typ")
 PIXELS_PER_INCH = 144  # of 600 × 315 points: 1200 × 630
@@ -46,18 +48,17 @@ def picture_data(glance):
         "title": glance.title,
         "name": name,
         "name_is_persian": glance.is_persian,
-        "day": glance.day if glance.bar else "",
-        "status": glance.status,
         "sample": _("Sample") if glance.is_sample else "",
-        "bar": glance.bar,
-        "figures": glance.figures,
-        "labels": {
-            "verified": _("percent verified"),
-            "reported": _("Reported"),
-            "planned": _("Planned"),
-            "nothing": _("no figures yet"),
-        },
+        "headline": glance.headline and headline_data(glance.headline),
+        "nothing": _("no figures yet"),
     }
+
+
+def headline_data(headline):
+    texts = {name: getattr(headline, name) for name in ("title", "figures", "date_line", "note")}
+    shares = {"done": headline.done, "expected": headline.expected}
+    bar = {name: None if value is None else geometry(value) for name, value in shares.items()}
+    return texts | bar | {"colour": colour(headline)}
 
 
 def version_of(data):

@@ -1,19 +1,19 @@
-"""Reading the rows of a plan's page: its story, its reports with every verdict, its evidence, who stands behind."""
+"""Reading the rows of a plan's history: its decisions, its reports with every verdict, its evidence and payments."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import NamedTuple
 
 from django.contrib.auth import get_user_model
-from django.db.models import Exists, F, FilteredRelation, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, FilteredRelation, OuterRef, Q, Subquery
 
 from accounts import roles
-from actionplans.figures import PlanProgress, plan_progress, plans_of_year
+from actionplans.figures import PlanProgress, plan_progress
 from actionplans.models import (
     ActionPlan,
-    Baseline,
     BaselineTarget,
     Evidence,
-    Indicator,
     IndicatorReading,
     ProgressEntry,
     SupervisionVisit,
@@ -21,17 +21,17 @@ from actionplans.models import (
 )
 from actionplans.money import day_of_money, plan_money
 from actionplans.past_values import rewind
-from core.db.related import attach
 from council import names
 from council.models import AgendaItem, Institution, Seat, Section, Statement
 from filing.corrections import Shown, corrections_of
+from filing.withholding import Withheld
 from ideas.models import Idea
 from market.models import Finding
 from reports.plan_years import OtherYears, read_other_years
+from reports.year_results import YearResult, read_plan_results
 
 REPORTS_SHOWN = 100
 MOST_KEYS = 5000  # in one statement
-BASELINE_COLUMNS = ["plan", "version", "in_force_on", "decision__number"]
 ENTRY_COLUMNS = [
     *(column.name for column in ProgressEntry._meta.concrete_fields),
     *(f"activity__{name}" for name in ("plan", "number", "title", "title_en")),
@@ -40,18 +40,16 @@ ENTRY_COLUMNS = [
 
 @dataclass
 class PlanRows:
-    """Everything a plan's page shows. ``verdicts``/``evidence``: lists by ("entry" or "reading", id), oldest first."""
+    """What a plan's history shows. ``verdicts``/``evidence``: lists by ("entry" or "reading", id), oldest first."""
 
     progress: PlanProgress
-    siblings: list[tuple[int, str, str]]
     sections: list[Section]
     partners: list[Institution]
     corrections: list[Shown]
-    baselines: list[Baseline]
     targets: list[BaselineTarget]
     entries: list[ProgressEntry]
-    entry_count: int
-    indicators: list[Indicator]
+    counts: dict[int, int]  # of reports, by activity id
+    results: list[YearResult]
     readings: list[IndicatorReading]
     verdicts: dict
     evidence: dict
@@ -65,6 +63,7 @@ class PlanRows:
     findings: list[Finding]
     money: tuple
     ideas: list[Idea]
+    withheld: Withheld
     past_names: object = None
     other_years: OtherYears = field(default_factory=OtherYears)
 
@@ -82,7 +81,7 @@ class PlanRows:
 
 
 def read_plan(year, number, *, user, day=None, everything=False):
-    """The rows of a plan's page, None when there is no such plan for this user. At most 34 queries.
+    """The rows of a plan's history, None when there is no such plan for this user. At most 34 queries.
 
     At most ``REPORTS_SHOWN`` newest reports and those that count on the day are read, unless ``everything`` is asked.
     """
@@ -90,7 +89,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
     if plan is None:
         return None
     progress = plan_progress(plan, day=day)
-    entries, entry_count = read_entries(plan, progress, everything)
+    entries, counts = read_entries(plan, progress, everything)
     readings = list(IndicatorReading.objects.filter(indicator__plan=plan).order_by("-as_of", "-pk"))
     shown = ReportsShown(plan, entries, readings)
     visits = SupervisionVisit.objects.visible_to(user).filter(plans=plan).select_related("file")
@@ -100,22 +99,24 @@ def read_plan(year, number, *, user, day=None, everything=False):
     seats, evidence = read_seats(people), read_evidence(shown)
     agenda, statements = read_origin(plan)
     is_continued = plan.copied_from_id or plan.has_copies
-    siblings, indicators = read_siblings(plan, user), list(plan.indicators.order_by("number"))
-    targets = attach(BaselineTarget.objects.filter(baseline__plan=plan), "indicator", indicators)
-    rewind([plan, *siblings, *indicators, *(entry.activity for entry in entries)], year, progress.day)
+    results, withheld = read_indicators(progress), Withheld(user)
+    targets = BaselineTarget.objects.filter(baseline__plan=plan).select_related("indicator")
+    targets = list(targets.annotate(version=F("baseline__version")))
+    indicators = [row.indicator for row in [*results, *targets]]
+    withheld.mask([*entries, *readings, *visits, *(verdict for rows in verdicts.values() for verdict in rows)])
+    rewind([plan, *indicators, *(entry.activity for entry in entries)], year, progress.day)
     files = [row.pk for rows in evidence.values() for row in rows]
     visit_files = [row.pk for row in visits if row.file_id]
     return PlanRows(
         progress=progress,
-        siblings=[(row.number, row.title, row.title_en) for row in siblings],
+        withheld=withheld,
         sections=list(plan.sections.all()),
         partners=list(plan.partners.all()),
         corrections=corrections_of(plan, plan.activities.all(), plan.indicators.all()),
-        baselines=list(plan.baselines.select_related("decision").only(*BASELINE_COLUMNS).order_by("version")),
         targets=targets,
         entries=entries,
-        entry_count=entry_count,
-        indicators=indicators,
+        counts=counts,
+        results=results,
         readings=readings,
         verdicts=verdicts,
         evidence=evidence,
@@ -169,11 +170,6 @@ def find_plan(year, number, user):
     return plan
 
 
-def read_siblings(plan, user):
-    """The year's plans in order; drafts only beside a draft, so that a public page is the same for all. One query."""
-    return [row for row in plans_of_year(user, plan.year_id) if plan.is_draft or not row.is_draft]
-
-
 def read_findings(plan, user):
     """What the plan remedies, each with ``note``: how. Rejected findings are nobody's. One query."""
     links = FilteredRelation("links", condition=Q(links__plan=plan))
@@ -184,6 +180,26 @@ def read_findings(plan, user):
     return list(rows.with_proof().select_related("section", *reports).order_by("number"))
 
 
+def read_indicators(progress):
+    """The plan's indicators with their values and targets on the day; a draft's have no values. One query."""
+    if progress.figures:
+        return read_plan_results([progress], progress.day)
+    rows = progress.plan.indicators.current().order_by("number")
+    return [YearResult(row, None, row.target, progress.plan, Decimal(0), None, None) for row in rows]
+
+
+class ReportCount(NamedTuple):
+    total: int
+    waiting: int
+
+
+def count_reports(plan, *conditions):
+    """By activity id. One query."""
+    rows = plan_entries(plan).filter(*conditions).order_by().values_list("activity")
+    counted = rows.annotate(total=Count("pk"), waiting=Count("pk", filter=Q(is_seen=False)))
+    return {activity: ReportCount(total, waiting) for activity, total, waiting in counted}
+
+
 def plan_entries(plan):
     return ProgressEntry.objects.filter(activity__plan=plan)
 
@@ -191,18 +207,18 @@ def plan_entries(plan):
 def read_entries(plan, progress, everything):
     """The newest reports, and however old they are those that make the page's figures or say why an activity is late.
 
-    Gives them and how many there are in all. One query, and two more where some are left out.
+    Gives them and how many each activity has. One query, and two more where some are left out.
     """
     entries = plan_entries(plan).select_related("activity").only(*ENTRY_COLUMNS).order_by("-as_of", "-pk")
     first = list(entries if everything else entries[: REPORTS_SHOWN + 1])
     if everything or len(first) <= REPORTS_SHOWN:
-        return first, len(first)
+        return first, Counter(entry.activity_id for entry in first)
     newest = plan_entries(plan).order_by("-as_of", "-pk").values("pk")[:REPORTS_SHOWN]
     counting = set()
     for row in progress.figures.activities if progress.figures else []:
         counting |= {entry.id for entry in (row.reported_entry, row.verified_entry) if entry}
     shown = entries.filter(Q(pk__in=newest) | Q(pk__in=counting) | Q(pk__in=newest_reasons(plan, progress.day)))
-    return list(shown), entries.count()
+    return list(shown), {activity: count.total for activity, count in count_reports(plan).items()}
 
 
 def newest_reasons(plan, day):
@@ -231,7 +247,9 @@ class ReportsShown:
 def read_verdicts(shown, visits):
     """Every verdict on the reports, by what it is about, oldest first. One query."""
     found = defaultdict(list)
-    for verdict in attach(shown.of(Verification.objects).order_by("pk"), "visit", visits):
+    by_key = {visit.pk: visit for visit in visits}
+    for verdict in shown.of(Verification.objects).order_by("pk"):
+        verdict.visit = by_key.get(verdict.visit_id)  # a withdrawn visit is not cited
         found[subject_of(verdict)].append(verdict)
     return found
 

@@ -9,11 +9,13 @@ from django.db.models.functions import JSONObject
 
 from actionplans.arithmetic import Status
 from actionplans.figures import YearProgress, default_day, year_progress
+from actionplans.headline import LATE
 from actionplans.models import Activity, ProgressEntry
 from actionplans.money import Line, day_of_money, year_money
 from core.cache.view_cache import shared_between_pages
 from core.db.pagination import how_many
 from council.models import Decision, ProgramYear
+from filing.withholding import Withheld
 from members.models import Firm
 from reports.measures import TRAINED
 from reports.people_counts import add_course_counts, add_people
@@ -21,7 +23,6 @@ from reports.year_counts import counted_years, summarised_years, with_registered
 from trainings.models import Certificate, Course, Enrolment
 
 DECISIONS_SHOWN = 3
-LATE = {Status.AT_RISK, Status.BEHIND, Status.STOPPED}
 
 
 @dataclass
@@ -126,12 +127,11 @@ def round_of(year):
 def read_year(year, years, *, user, day=None):
     """The rows of a yearly page. Five queries: plans, baselines, entries, decisions, obstacles."""
     progress = year_progress(year, user=user, day=day)
-    late = [row for row in progress.plans if is_late(row.figures)]
     return YearRows(
         progress=progress,
         years=years,
         decisions=read_decisions(year, user, progress.day),
-        obstacles=read_obstacles([row.plan.pk for row in late], progress.day),
+        obstacles=read_reasons(progress),
     )
 
 
@@ -143,9 +143,26 @@ def read_year_page(year, years, *, user, day=None):
     return rows
 
 
+def needs_reason(figures):
+    """Whether a plan is or last was late, was stopped, or ended its year unfinished."""
+    if figures is None or (figures.verified if figures.has_verification else figures.reported) == 100:
+        return False
+    return figures.is_final or figures.status in (*LATE, Status.STOPPED)
+
+
 def is_late(figures):
-    """Whether a plan belongs to «what slipped»: its update is overdue, or its status says that it is behind."""
-    return figures is not None and (figures.update_overdue or (figures.display_status in LATE and figures.gap < 0))
+    """Whether a plan is listed under “What fell behind and why”. A missing final report alone is no delay."""
+    if figures is None or (figures.is_final and figures.lacks_final_report):
+        return False
+    return figures.update_overdue or (needs_reason(figures) and figures.gap < 0)
+
+
+def read_reasons(progress):
+    """The obstacles of a year's late plans, as the public reads them. Two queries, none without such a plan."""
+    late = [row.plan.pk for row in progress.plans if is_late(row.figures) or needs_reason(row.figures)]
+    found = read_obstacles(late, progress.day)
+    Withheld().mask_values(ProgressEntry, found.values())
+    return found
 
 
 def read_decisions(year, user, day=None):

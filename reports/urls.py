@@ -24,6 +24,7 @@ urlpatterns = [
     path("progress/<int:year>/badge.svg", sharing.year_badge, name="year_badge"),
     path("progress/<int:year>/picture.png", sharing.year_picture, name="year_picture"),
     path("progress/<int:year>/plans/<int:number>/", views.plan_detail, name="plan_detail"),
+    path("progress/<int:year>/plans/<int:number>/history/", views.plan_history, name="plan_history"),
     path("progress/<int:year>/plans/<int:number>/badge.svg", sharing.plan_badge, name="plan_badge"),
     path("progress/<int:year>/plans/<int:number>/picture.png", sharing.plan_picture, name="plan_picture"),
 ]

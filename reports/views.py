@@ -22,6 +22,8 @@ from reports.exports import firms_csv_response, money_csv_response, year_csv_res
 from reports.home_reading import read_home
 from reports.photos import plan_photos, year_photos
 from reports.plan_reading import read_plan
+from reports.plan_summary import read_summary
+from reports.purchases import read_purchases
 from reports.year_results import read_results
 from trainings.models import Course
 
@@ -74,7 +76,8 @@ of_a_day_without_counts = partial(of_a_day, counted=False)
 @of_a_day
 def year_detail(request, year, years, day):
     rows = reading.read_year_page(year, years, user=request.user, day=day)
-    context = pages.year_context(rows, read_results(rows.progress))
+    purchases = read_purchases(year.year) if rows.day == year.end else None
+    context = pages.year_context(rows, read_results(rows.progress), purchases)
     context |= {"photos": year_photos(rows), "run_by": run_by(rows.day)}
     return render(request, "reports/year_detail.html", context | pending(request, year, rows.day))
 
@@ -147,18 +150,39 @@ def section_detail(request, order):
 @require_safe
 @public_page
 def plan_detail(request, year, number):
+    """``?reports=all`` is a released address of every report, which the history now has."""
+    return plan_page(request, year, number, history if request.GET.get("reports") == "all" else summary)
+
+
+@require_safe
+@public_page
+def plan_history(request, year, number):
+    return plan_page(request, year, number, history)
+
+
+def plan_page(request, year, number, page):
     programme_year = get_object_or_404(ProgramYear.objects.visible_to(request.user), year=year)
     try:
         day = asked_day(programme_year, request.GET.get("as_of"))
     except DayRefusedError as refusal:
         return day_refused(request, programme_year, refusal, number)
-    everything = request.GET.get("reports") == "all"
-    rows = read_plan(programme_year, number, user=request.user, day=day, everything=everything)
+    with governance.as_of(day or default_day(programme_year)):
+        return page(request, programme_year, number, day)
+
+
+def summary(request, year, number, day):
+    rows = read_summary(year, number, user=request.user, day=day)
     if rows is None:
         raise Http404
-    with governance.as_of(rows.day):
-        context = pages.plan_context(rows) | pending(request, programme_year, rows.day, rows.plan)
-        return render(request, "reports/plan_detail.html", context | {"photos": plan_photos(rows)})
+    context = pages.plan_context(rows) | pending(request, year, rows.progress.day, rows.progress.plan)
+    return render(request, "reports/plan_detail.html", context | {"photos": plan_photos(rows)})
+
+
+def history(request, year, number, day):
+    rows = read_plan(year, number, user=request.user, day=day, everything=request.GET.get("reports") == "all")
+    if rows is None:
+        raise Http404
+    return render(request, "reports/plan_history.html", pages.history_context(rows))
 
 
 def pending(request, year, day, plan=None):

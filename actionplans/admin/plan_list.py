@@ -7,7 +7,6 @@ from django.contrib import admin
 from django.contrib.admin.views.main import SEARCH_VAR
 from django.db.models import Exists, OuterRef
 from django.http import HttpRequest
-from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from accounts.current_user import signed_in_user
@@ -19,7 +18,6 @@ from actionplans.figures import progress_of_years
 from actionplans.models import ActionPlan
 from actionplans.models.plan_state import state_on
 from actionplans.shares import sum_of
-from actionplans.standing import word_of
 from core.admin.admin import DeclaredList
 from council.models import ProgramYear
 from persian.digits import localised
@@ -114,6 +112,4 @@ class PlanList(DeclaredList):
 def badge_of(plan: ActionPlan, figures: PlanFigures | None) -> Badge:
     if figures is None:
         return state_badge(plan)
-    if plan.state == ActionPlan.State.CLOSED:
-        return Badge("stop", capfirst(word_of(plan, figures, plan.year.end)))
     return Badge(*STATUSES[figures.display_status])

@@ -13,8 +13,8 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
 from actionplans.desks.indicators import indicator_lines
 from actionplans.desks.sheet import Block, Line, Sheet
+from actionplans.headline import Headline, headline_of
 from actionplans.models import ActionPlan, Activity, Verification
-from actionplans.status_text import benchmark
 from core.templatetags.admin_ui import short_day
 from persian.jalali import format_day
 from persian.numbers import number
@@ -66,9 +66,8 @@ class PlanRow:
         return [line.entry for line in self.lines if line.entry and not line.entry["verdict"]]
 
     @property
-    def planned(self) -> Any:
-        """What was planned for the dates of the verified reports, as on the public page."""
-        return self.block and benchmark(self.block.figures, self.block.progress.day)[0]
+    def headline(self) -> Headline | None:
+        return headline_of(self.block.figures) if self.block else None
 
     @property
     def pending(self) -> Any:

@@ -6,22 +6,20 @@ from decimal import Decimal
 from typing import Any
 
 from django.db.models import OuterRef, Q, Subquery
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from accounts.models import User
-from actionplans.arithmetic import PlanFigures, Status
+from actionplans.arithmetic import PlanFigures
 from actionplans.change_lines import share
 from actionplans.facts import DisplayStatus
 from actionplans.figures import PlanProgress
-from actionplans.headline import LOOKS, shown_percent
-from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, ProgressEntry, Verification
-from actionplans.standing import word_of
-from actionplans.status_text import benchmark, plan_note
+from actionplans.headline import LOOKS, activity_headline, headline_of, shown_percent
+from actionplans.indicator_results import with_verified
+from actionplans.models import ActionPlan, Activity, Funding, ProgressEntry, Verification
 from council.models import ProgramYear
 from persian.jalali import today
-from persian.numbers import BILLION, MILLION, number, points_between, rial_in_words
+from persian.numbers import BILLION, MILLION, number, rial_in_words
 from persian.pairs import in_language
 
 STATUSES: dict[DisplayStatus, tuple[str, Any]] = {
@@ -41,41 +39,21 @@ def length(value: Any) -> str:
 
 
 def progress_bar(figures: PlanFigures) -> dict[str, Any]:
-    has_tick = figures.status not in (Status.DONE, Status.STOPPED)
-    return {
-        "fill": figures.verified,
-        "tick": figures.expected if has_tick else None,
-        "verified": shown_percent(figures.verified) if figures.has_verification else "—",
-    }
+    headline = headline_of(figures)
+    figure = headline.done_percent or headline.reported_text or "—"
+    return {"fill": headline.done, "tick": headline.expected, "verified": figure}
 
 
 def progress_summary(progress: PlanProgress) -> dict[str, Any] | None:
     figures = progress.figures
     if figures is None:
         return None
-    planned, dates = benchmark(figures, progress.day)
-    closed = word_of(progress.plan, figures, progress.day)
-    return progress_bar(figures) | {
-        "gap": gap_text(figures),
-        "planned": _("Planned by %(day)s: %(share)s") % {"share": shown_percent(planned), "day": dates},
-        "status": Badge("stop", capfirst(closed)) if closed else Badge(*STATUSES[figures.display_status]),
-        "note": plan_note(figures, STATUSES[figures.status][1]),
-    }
-
-
-def gap_text(figures: PlanFigures) -> str:
-    if not figures.has_verification:
-        return _("Nothing verified yet")
-    if figures.update_overdue:
-        return ""
-    points = points_between(figures.verified, figures.expected)
-    gap = _("%(points)s points behind plan") if points < 0 else _("%(points)s points ahead of plan")
-    return gap % {"points": number(abs(points))} if points else _("as planned")
+    return {"headline": headline_of(figures), "status": Badge(*STATUSES[figures.display_status])}
 
 
 def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
     due = progress.next_due
-    if due is None or progress.figures is None or not progress.plan.is_in_progress:
+    if due is None or progress.figures is None or progress.figures.is_final or not progress.plan.is_in_progress:
         return None
     days = (due.facts.finish - today()).days
     if days >= 0:
@@ -106,13 +84,10 @@ def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
     stored, found = {row.number: row for row in plan.activities.all()}, []
     for row in progress.figures.activities:
         verified = row.verified or 0
-        is_stopped = progress.figures.status == Status.STOPPED and row.display_status != Status.DONE
-        status = Status.STOPPED if is_stopped else row.display_status
         figures = {
-            "planned": share(number(row.planned if row.verified is None else row.expected, 0, "en")),
-            "planned_by": row.compared_on if row.verified is not None and row.expected != row.planned else None,
+            "expected": activity_headline(row).expected_percent,
             "verified": share(row.verified) if row.verified is not None else "",
-            "status": Badge(*STATUSES[status]),
+            "status": Badge(*STATUSES[row.display_status]),
         }
         found.append(
             activity_row(plan, stored[row.facts.number], row.facts, row.facts.is_milestone, verified) | figures
@@ -140,11 +115,8 @@ def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone:
 
 def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
     """Each indicator with its newest verified reading. One query."""
-    verdicts = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk").values("value")[:1]
-    readings = IndicatorReading.objects.verified().filter(indicator=OuterRef("pk")).annotate(seen=Subquery(verdicts))
-    newest = Subquery(readings.order_by("-as_of", "-pk").values("seen")[:1])
     rows = []
-    for row in plan.indicators.current().annotate(verified=newest).order_by("number"):
+    for row in with_verified(plan.indicators.current()).order_by("number"):
         reached = share_of_target(row)
         rows.append(
             {

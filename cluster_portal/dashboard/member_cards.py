@@ -7,6 +7,7 @@ from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.years import YearSummary, budget_of, year_summaries
 from council.desk.reading import is_member_only
 from council.panels import member_panels, member_record_panels
+from reports.pages.plan_list import FIRST
 
 LAGGING_SHOWN = 5
 
@@ -30,8 +31,8 @@ def own_actions(_subject: None, user: User) -> dict[str, Any] | None:
 
 def _card(summary: YearSummary, user: User) -> dict[str, Any]:
     approved = [line for line in summary.plans if line.figures]
-    lagging = [line for line in approved if line.look in {"late", "risk"}]
-    lagging.sort(key=lambda line: (line.look != "late", line.figures.verified - line.figures.expected))
+    lagging = [line for line in approved if line.figures.display_status in FIRST or line.headline.last_known]
+    lagging.sort(key=lambda line: (line.look != "late", line.figures.gap))
     return {
         "summary": summary,
         "budget": budget_of(summary.year, user),

@@ -2,18 +2,16 @@
 
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
-from fractions import Fraction
 from typing import Any
 
 from accounts.models import User
 from actionplans.detail.selectors import STATUSES
 from actionplans.figures import PlanProgress, YearProgress, default_day, progress_of_years
+from actionplans.headline import Headline, headline_of
 from actionplans.money import Sums, year_money
-from actionplans.standing import word_of
-from actionplans.status_text import benchmark
 from actionplans.working_years import running_years
 from council.models import ProgramYear
-from persian.numbers import BILLION, MILLION, number, points_between, rial_in_words
+from persian.numbers import BILLION, MILLION, number, rial_in_words
 from persian.pairs import in_language
 
 
@@ -25,6 +23,7 @@ class PlanLine:
     figures: Any
     look: str
     status: str
+    headline: Headline | None = None
 
     @property
     def title(self) -> str:
@@ -33,14 +32,10 @@ class PlanLine:
 
 @dataclass(frozen=True)
 class YearSummary:
-    """``behind`` is in percentage points, and negative when the year is ahead of its plan."""
-
     year: ProgramYear
     figures: Any
-    behind: Decimal
+    headline: Headline
     plans: list[PlanLine]
-    planned: Fraction
-    planned_by: str
 
 
 @dataclass(frozen=True)
@@ -83,13 +78,11 @@ def _in_unit_of(amount: int, total: int) -> str:
 
 def _summary(progress: YearProgress) -> YearSummary:
     figures = progress.figures
-    behind = points_between(figures.expected, figures.verified)
-    planned, dates = benchmark(figures, progress.day)
-    return YearSummary(progress.year, figures, behind, [_line(row) for row in progress.plans], planned, dates)
+    return YearSummary(progress.year, figures, headline_of(figures), [_line(row) for row in progress.plans])
 
 
 def _line(row: PlanProgress) -> PlanLine:
     if row.figures is None:
         return PlanLine(row.plan, None, "draft", row.plan.get_state_display())
     look, status = STATUSES[row.figures.display_status]
-    return PlanLine(row.plan, row.figures, look, word_of(row.plan, row.figures, row.day) or str(status))
+    return PlanLine(row.plan, row.figures, look, str(status), headline_of(row.figures))

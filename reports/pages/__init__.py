@@ -9,6 +9,7 @@ from reports.pages.firms import firms_context
 from reports.pages.home import home_context, index_context, refusal_context
 from reports.pages.money import money_context
 from reports.pages.plan import plan_context
+from reports.pages.plan_history import history_context
 from reports.pages.section import section_context
 from reports.pages.trainings import trainings_context
 from reports.pages.year_detail import year_context

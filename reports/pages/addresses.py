@@ -22,6 +22,9 @@ class Addresses:
         """Built on the year's own address: asking the resolver for each of ninety plans costs more than the sums."""
         return f"{self.path}plans/{number}/{self.query}{anchor}"
 
+    def history(self, number, anchor=""):
+        return f"{self.path}plans/{number}/history/{self.query}{anchor}"
+
     def here(self, number):
         """A plan's page without a day: what the form that asks for one sends to."""
         return f"{self.path}plans/{number}/"

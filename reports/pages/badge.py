@@ -9,6 +9,7 @@ from council.documents.addresses import absolute
 from reports.pages.words import year_title
 
 WIDTH, HEIGHT, EDGE = 360, 96, 14
+COLOURS = {"done": "#2a7444", "ok": "#2a7444", "risk": "#8f5b00", "late": "#b0362a", "part": "#0b6e75"}
 LONGEST = 52  # signs of a line at this width
 
 
@@ -21,31 +22,37 @@ def badge_context(glance):
         "name": shortened(glance.name),
         "width": WIDTH,
         "height": HEIGHT,
-        "rtl": is_rtl,
+        "direction": "rtl" if is_rtl else "ltr",
         "start": WIDTH - EDGE if is_rtl else EDGE,
         "end": EDGE if is_rtl else WIDTH - EDGE,
         "room": room,
         "edge": EDGE,
-        "bars": bars(glance.bar, is_rtl) if glance.bar else None,
+        "headline": glance.headline,
+        "bar": bar(glance.headline, is_rtl),
+        "colour": colour(glance.headline),
+        "footnote": glance.headline and footnote(glance.headline),
     }
 
 
-def bars(bar, is_rtl):
-    """(x, width) of what is verified and reported, x of the planned mark."""
-    room = WIDTH - 2 * EDGE
-
-    def length(kind):
-        return room * min(max(float(bar[kind]), 0), 100) / 100
-
-    def begin(kind):
-        return WIDTH - EDGE - length(kind) if is_rtl else EDGE
-
-    planned = WIDTH - EDGE - length("planned") if is_rtl else EDGE + length("planned")
+def bar(headline, is_rtl):
+    """Where the work done is drawn, and the mark of what was expected; None with nothing verified."""
+    if headline is None or headline.done is None:
+        return None
+    done, expected = ((WIDTH - 2 * EDGE) * float(value or 0) / 100 for value in (headline.done, headline.expected))
     return {
-        "verified": {"x": f"{begin('verified'):.1f}", "width": f"{length('verified'):.1f}"},
-        "reported": {"x": f"{begin('reported'):.1f}", "width": f"{length('reported'):.1f}"},
-        "planned": f"{planned:.1f}",
+        "x": f"{WIDTH - EDGE - done if is_rtl else EDGE:.1f}",
+        "width": f"{done:.1f}",
+        "expected": f"{WIDTH - EDGE - expected if is_rtl else EDGE + expected:.1f}" if expected else "",
     }
+
+
+def colour(headline):
+    return COLOURS.get(headline.look.tone if headline else "", "#4a5c63")
+
+
+def footnote(headline):
+    """The badge's last line has room for one remark: the one that qualifies the figure most."""
+    return headline.first_approved_text or next(iter(headline.caveats + headline.amendment), "")
 
 
 def shortened(text):

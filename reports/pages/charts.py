@@ -63,13 +63,6 @@ def plan_bars(axis, figures, day):
     return bars, first, last
 
 
-def activity_bars(axis, row, day):
-    """The calendar row of one activity: a span, or the diamond of a milestone."""
-    if row.facts.is_milestone:
-        return {"milestones": [milestone(axis, row, day)]}
-    return span_and_share(axis, row.facts.start, row.facts.finish, (row.verified or 0) / 100) | {"milestones": []}
-
-
 def span_and_share(axis, first, last, done):
     x, width = axis.span(first, last)
     done_x, done_width = axis.span(first, last, done)

@@ -2,15 +2,16 @@
 
 from django.utils.translation import pgettext
 
+from actionplans.facts import Outcome, Status
+from actionplans.headline import LOOKS, shown_percent
 from core.governance import gettext as _
 from persian.jalali import month_ends, today
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import Addresses
 from reports.pages.firms import response_rate
-from reports.pages.progress_chart import ProgressChart
-from reports.pages.status import is_final, status_word, year_state
-from reports.pages.words import Words, sentence, status_key
-from reports.pages.year import DISPLAY_ORDER
+from reports.pages.month_chart import small_chart
+from reports.pages.status import FINAL_WORDS, is_final, year_state
+from reports.pages.words import Words, sentence
 from reports.prices import Prices, index_of
 
 UNKNOWN = "—"
@@ -28,7 +29,6 @@ def comparison_context(rows):
         "look": f"tbl {'' if len(rows) > FIT else 'keep '}compare",
         "groups": with_years(groups(rows, words), rows, words),
         "panels": panels,
-        "chart_text": "; ".join(f"{one['title']}: {one['text']}".rstrip(".") for one in panels) + ".",
         "months": months(rows, words),
         "notes": notes(rows, words),
     }
@@ -44,8 +44,10 @@ def figures_date(row):
     return dates[-1] if dates and not has_final_figures(row) else row.day
 
 
-def planned(row):
-    """What was planned by the date of the year's verified reports."""
+def expected(row):
+    """What the verified figure is compared with; all of the plan in a closed year."""
+    if row.headline and not row.headline.is_final:
+        return row.headline.expected
     return row.totals.expected if row.totals and row.verified is not None else row.planned
 
 
@@ -68,7 +70,7 @@ def groups(rows, words):
         {
             "title": _("Progress at year end (percentage)"),
             "lines": [
-                line(_("Planned"), [percent(planned(row)) for row in rows]),
+                line(pgettext("progress", "Expected"), [percent(expected(row)) for row in rows]),
                 line(_("Reported"), [percent(row.reported) for row in rows]),
                 line(_("Verified"), [percent(row.verified) for row in rows]),
             ],
@@ -155,8 +157,8 @@ def with_years(found, rows, words):
     return found
 
 
-def line(name, cells, status=""):
-    return {"name": name, "cells": cells, "status": status}
+def line(name, cells, look=None):
+    return {"name": name, "cells": cells, "look": look}
 
 
 def known(value, write):
@@ -168,15 +170,21 @@ def money(amount):
     return {"words": rial_in_words(amount), "exact": rial(amount)}
 
 
+def look_of(status, row):
+    """An annual report before schema 7 has its own words for a closed year."""
+    if row.headline or not has_final_figures(row) or status not in FINAL_WORDS:
+        return LOOKS[status]
+    if status == Status.ON_TRACK:
+        return LOOKS[Outcome.ALMOST_COMPLETE]
+    return LOOKS[status]._replace(label=FINAL_WORDS[status])
+
+
 def plan_lines(rows, words):
     """All plans, then each status that any year has; a year without recorded plans knows no status."""
     lines = [line(_("All"), [known(row.plans, words.figure) for row in rows])]
-    for status in DISPLAY_ORDER:
-        if any(row.statuses.get(status) for row in rows):
-            cells = [words.figure(row.statuses.get(status, 0)) if row.statuses else UNKNOWN for row in rows]
-            finals = sorted({has_final_figures(row) for row in rows if row.statuses.get(status)})
-            names = dict.fromkeys(status_word(status, final=final) for final in finals)
-            lines.append(line(" / ".join(names), cells, status_key(status)))
+    counts = [{look_of(status, row): count for status, count in row.statuses.items()} for row in rows]
+    for look in dict.fromkeys(look_of(status, row) for status in LOOKS for row in rows if row.statuses.get(status)):
+        lines.append(line(look.label, [words.figure(one.get(look, 0)) if one else UNKNOWN for one in counts], look))
     return lines
 
 
@@ -185,16 +193,11 @@ def panel(row, words):
     found = {"title": words.year_name(row.year.year), "url": Addresses(row.year, None).path}
     if not row.series:
         return found | {"text": no_curve(row)}
-    chart = ProgressChart(row.year, row.day, row.series, words, figures=row.totals)
-    values = {"verified": words.percent(row.verified), "planned": words.percent(planned(row))}
-    text = _("%(verified)s%% verified, %(planned)s%% planned")
-    if row.verified is None:
-        text = _("nothing verified yet, planned %(planned)s%%")
-    return found | {
-        "heading": chart.heading(),
-        "svg": chart.small(),
-        "text": text % values,
-    }
+    found["svg"] = small_chart(row.year, row.series, words)
+    if row.headline:
+        return found | {"heading": row.headline.sentence, "text": row.headline.date_line}
+    done = pgettext("headline", "%(share)s done") % {"share": shown_percent(row.verified)}
+    return found | {"heading": _("Not verified") if row.verified is None else done, "text": row.edition}
 
 
 def no_curve(row):

@@ -2,22 +2,6 @@
 
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
-
-from reports.pages.words import sentence
-
-
-def frozen_line(facts, targets, words):
-    """«Five activities with weights that sum to 100, and four targets, were frozen.»"""
-    amount, goals = len(facts.activities), len(targets)
-    activities = ngettext("%(count)s activity", "%(count)s activities", amount) % {"count": words.count(amount)}
-    weight = words.figure(sum(row.weight for row in facts.activities))
-    if not goals:
-        text = _("Fixed in this version: %(activities)s with a total weight of %(weight)s.")
-        return sentence(text % {"activities": activities, "weight": weight})
-    ends = ngettext("%(count)s target", "%(count)s targets", goals) % {"count": words.count(goals)}
-    text = _("Fixed in this version: %(activities)s with a total weight of %(weight)s, and %(targets)s.")
-    return sentence(text % {"activities": activities, "weight": weight, "targets": ends})
 
 
 def baseline_changes(before, now, words):

@@ -12,10 +12,12 @@ KILO = 1024
 
 def evidence_of(subject, rows, words):
     """What proves a report or a reading: ``subject`` is ("entry" or "reading", id)."""
-    return [evidence_row(evidence, rows.open_files, words) for evidence in rows.evidence.get(subject, [])]
+    return [
+        evidence_row(evidence, rows.open_files, rows.withheld, words) for evidence in rows.evidence.get(subject, [])
+    ]
 
 
-def evidence_row(evidence, open_files, words):
+def evidence_row(evidence, open_files, withheld, words):
     file = evidence.file
     return {
         "pk": evidence.pk,
@@ -23,6 +25,7 @@ def evidence_row(evidence, open_files, words):
         "url": reverse("filing:file", args=[file.pk]) if evidence.pk in open_files else "",
         "kind": PurePosixPath(file.name).suffix.lstrip(".").upper(),
         "size": size(file.size, words),
+        "withheld": withheld.file_notice(file.pk),
         "sha256": file.sha256,
     }
 

@@ -1,7 +1,6 @@
-"""What a plan remedies: the findings that are tied to it, and their part in its story."""
+"""What a plan remedies: the findings that are tied to it."""
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
 
 from market.models import Finding
 from reports.pages.words import sentence
@@ -24,38 +23,6 @@ def finding_rows(rows, words):
         }
         for finding in rows.findings
     ]
-
-
-def finding_events(rows, words):
-    """Where the story begins, what was found; and where it ends, what a report of this plan closed."""
-    events = [
-        {
-            "kind": sentence(str(finding.get_kind_display())),
-            "date": finding.identified_on,
-            "rank": -1,
-            "title": words.name(finding.title, finding.title_en),
-            "url": finding_url(finding),
-            "lines": [words.persian(finding.note)] if finding.note else [],
-            "icon": "i-find",
-        }
-        for finding in rows.findings
-    ]
-    return events + [closed_event(finding, words) for finding in rows.findings if is_closed_here(finding, rows.plan)]
-
-
-def closed_event(finding, words):
-    event = {
-        "kind": _("Closed with evidence"),
-        "date": finding.closed_on,
-        "rank": 7,
-        "title": words.name(finding.title, finding.title_en),
-        "url": finding_url(finding),
-        "lines": [words.persian(finding.closing_note)] if finding.closing_note else [],
-        "icon": "s-done",
-    }
-    if finding.is_in_doubt:
-        event |= {"kind": _("Closed, but its report was later returned"), "icon": "s-ret", "tone": "bad"}
-    return event
 
 
 def is_closed_here(finding, plan):

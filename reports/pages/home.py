@@ -6,13 +6,11 @@ from django.utils.translation import ngettext
 
 from reports.pages import home_blocks
 from reports.pages.addresses import Addresses, as_of_form
-from reports.pages.plan_list import plan_row
+from reports.pages.plan_list import MOST_ROWS, columns, plan_rows, tally
 from reports.pages.status import year_state
 from reports.pages.words import Words, sentence
-from reports.pages.year import decisions, plans_summary, year_frame
+from reports.pages.year import decisions, plans_title, year_frame
 from reports.pages.year_notices import notices_of
-
-MAX_PLANS = 10
 
 
 def home_context(rows):
@@ -22,6 +20,7 @@ def home_context(rows):
     current = current_year(year_rows, words) if year_rows else None
     samples = [
         current and current["sample"],
+        rows.purchases and rows.purchases.is_sample,
         rows.meeting and rows.meeting.is_sample,
         *(fact["sample"] for fact in facts),
         *(row["is_sample"] for listing in listings for row in listing["rows"]),
@@ -32,7 +31,7 @@ def home_context(rows):
         "sample": any(samples),
         "facts": facts,
         "current": current,
-        "years": year_cards(rows.years, year_rows.year if year_rows else None, words),
+        "purchases": rows.purchases,
         "listings": listings,
         "meeting": rows.meeting,
         "partners": home_blocks.partners(rows.partners, words),
@@ -42,29 +41,27 @@ def home_context(rows):
 
 
 def current_year(rows, words):
-    """What the home page shows of the year: its verdict, its plans with the furthest first, its latest decision."""
+    """What the home page shows of the year: its headline, its plans or their count, its latest decision."""
     frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
     decision = next(iter(decisions(rows, words)), None)
-    # Chosen by weight: cutting the sorted list would hide exactly the plans that are late.
-    largest = sorted(rows.progress.plans, key=lambda row: -row.figures.weight if row.figures else 1)
-    shown = largest[:MAX_PLANS] if len(largest) > MAX_PLANS else rows.progress.plans
-    plans = sorted(shown, key=lambda row: -row.figures.verified if row.figures else 1)
+    plans = plan_rows(rows, addresses, words) if len(rows.progress.plans) <= MOST_ROWS else []
     new = next((year for year in rows.years if year.year > rows.year.year and year.approved_on), None)
     return frame | {
         "sample": frame["sample_plans"] or rows.year.is_sample or (decision and decision["is_sample"]),
         "url": addresses.progress(),
         "new_year": new and {"name": words.year_name(new.year), "url": Addresses(new, None).path},
         "decision": decision,
-        "plans": [plan_row(row, addresses, words) for row in plans],
-        "plans_total": words.figure(len(largest)) if len(largest) > MAX_PLANS else "",
-        "standing": plans_summary(rows, words) if "hero" in frame else "",
+        "plans": plans,
+        "columns": columns(plans),
+        "plans_title": plans_title(rows.progress.approved_count, words),
+        "tally": tally(rows, words),
     }
 
 
 def index_context(years):
     """The context of ``reports/progress_index.html``. No query."""
     words, years = Words(), list(reversed(years))
-    cards = zip(year_cards(years, None, words), years, strict=True)
+    cards = zip(year_cards(years, words), years, strict=True)
     return {
         "room": "progress",
         "sample": any(year.is_sample for year in years),
@@ -72,7 +69,7 @@ def index_context(years):
     }
 
 
-def year_cards(years, current, words):
+def year_cards(years, words):
     return [
         {
             "year": words.year_name(year.year),
@@ -80,7 +77,6 @@ def year_cards(years, current, words):
             "url": Addresses(year, None).path,
             "ordinal": _("The network’s year") if year.is_network_year else words.nth_year(year.ordinal),
             "state": sentence(year_state(year)),
-            "now": current is not None and year.pk == current.pk,
             "reported": reported(year, words),
         }
         for year in years

@@ -10,7 +10,7 @@ from django.urls import reverse
 from actionplans.models import Funding
 from actionplans.money import Sums, grouped
 from core.charts.bars import meter
-from persian.numbers import BILLION, MILLION, rial, rial_in_words, with_percent_sign
+from persian.numbers import BILLION, MILLION, rial, rial_in_words
 from persian.wording import gettext as _
 from persian.wording import pgettext
 from reports.pages.addresses import Addresses, decision_url
@@ -54,7 +54,7 @@ def year_money(rows, addresses, words):
             | {
                 "number": words.digits(plan.number),
                 "name": words.name(plan.title, plan.title_en),
-                "url": addresses.plan(plan.number, "#money"),
+                "url": addresses.history(plan.number, "#money"),
             }
             for plan, group in by_plan
         ],
@@ -123,25 +123,26 @@ def in_unit(amount, unit, words):
 
 
 def paid_of_budget(total, words):
-    """The headline of ``reports/money_answer.html``."""
+    """The key figure “2.28 billion rials paid, of 5.31 approved”. English does not repeat the unit."""
     unit, name = unit_for(total.paid)
-    paid = with_percent_sign(share(total, words))
-    of = _("%(share)s of the %(amount)s approved") % {"share": paid, "amount": rial_in_words(total.approved)}
+    is_implied = words.is_english and unit == unit_for(total.approved)[0]
+    approved = in_unit(total.approved, unit, words) if is_implied else rial_in_words(total.approved)
+    note = _("of %(amount)s approved") % {"amount": approved} if total.approved else _("The approved budget is zero")
     return {
-        "paid": in_unit(total.paid, unit, words),
-        "unit": _("%(unit)s paid") % {"unit": name},
-        "of": of if total.approved else _("The approved budget is zero"),
-        "bar": meter(total.paid, scale=total.approved, thick=True),
+        "figure": in_unit(total.paid, unit, words),
+        "title": _("%(unit)s paid") % {"unit": name},
+        "notes": [note],
+        "bar": meter(total.paid, scale=total.approved),
     }
 
 
 def plan_money(rows, words):
-    """The block of a plan's page: its commitments with their decisions, and every payment with the running sum."""
+    """The block of a plan's history: its commitments with their decisions, and every payment with the running sum."""
     lines, payments = rows.money
     if not lines:
         return None
     total = Sums.of(lines)
-    return paid_of_budget(total, words) | {
+    return {
         "day": words.day(rows.money_day),
         "rows": [commitment(line, words) for line in lines],
         "total": amounts(total, words),
@@ -191,7 +192,7 @@ def institution_money(lines, words):
                 | {
                     "plan": words.name(line.funding.plan.title, line.funding.plan.title_en),
                     "number": words.digits(line.funding.plan.number),
-                    "plan_url": reverse("reports:plan_detail", args=[year, line.funding.plan.number]) + "#money",
+                    "plan_url": reverse("reports:plan_history", args=[year, line.funding.plan.number]) + "#money",
                 }
                 for line in group
             ],

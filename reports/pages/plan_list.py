@@ -1,46 +1,101 @@
-"""Plans as rows of a list: name, bar, verified share and status. All bars run from 0 to 100%."""
+"""Plans as rows of a list, each with its headline and the reason that was given for a delay."""
 
-import datetime as dt
+from collections.abc import Sequence
 from typing import Any
 
-from django.utils.translation import gettext as _
+from django.utils.html import format_html
+from django.utils.translation import ngettext
 
-from actionplans.status_text import benchmark
+from actionplans.facts import ActivityFigures, Status, Unrated
+from actionplans.figures import PlanProgress
+from actionplans.headline import LOOKS, count_text, headline_of, shown_day, status_counts
 from core.charts.bars import meter
-from reports.pages.addresses import Addresses
-from reports.pages.status import plan_status
+from core.governance import gettext as _
+from reports.pages.addresses import Addresses, decision_url
 from reports.pages.words import Words
+from reports.reading import YearRows, needs_reason
+
+MOST_ROWS = 12
+FIRST = [Status.BEHIND, Status.AT_RISK, Unrated.UPDATE_OVERDUE]
+Block = dict[str, Any]
 
 
-def plan_row(row: Any, addresses: Addresses, words: Words) -> dict[str, Any]:
+def plan_row(row: PlanProgress, addresses: Addresses, words: Words) -> Block:
     """One row of ``reports/plan_list.html``. A draft, which only staff see, has no figures."""
-    plan, figures = row.plan, row.figures
+    plan = row.plan
     line = {
         "number": words.digits(plan.number),
         "name": words.name(plan.short_title or plan.title, plan.short_title_en or plan.title_en),
         "url": addresses.plan(plan.number),
         "is_sample": plan.is_sample,
     }
-    if figures is None:
+    if row.figures is None:
         return line | {"draft": plan.get_state_display()}
-    line |= plan_status(figures)
-    if figures.has_report and not figures.has_verification:
-        line["status_note"] = _("Reported %(share)s, not verified") % {"share": words.share(figures.reported)}
     return line | {
-        "bar": meter(figures.verified, pending=figures.reported, target=figures.expected),
-        "verified": words.share(figures.verified if figures.has_verification else None),
+        "headline": headline_of(row.figures),
+        "history_url": addresses.history(plan.number),
+        "stopped": stopped_by(row),
     }
 
 
-def verdict(figures: Any, day: dt.date, words: Words) -> dict[str, Any]:
-    """The three percentages of a year or a plan, with their dates, for ``reports/answer.html``."""
-    planned, dates = benchmark(figures, day)
+def stopped_by(row: PlanProgress) -> str:
+    decision = row.plan.stopped_by
+    if decision is None or row.figures is None or row.figures.status != Status.STOPPED:
+        return ""
+    text = _('By <a href="{url}">council decision</a> of {day}')
+    return format_html(text, url=decision_url(decision.number), day=shown_day(decision.adopted_on))
+
+
+def rank(row: PlanProgress) -> tuple[Any, ...]:
+    """In a running year, late plans first; in a closed one, the most complete. Drafts come last."""
+    figures = row.figures
+    if figures is None:
+        return (len(FIRST) + 1,)
+    if figures.is_final:
+        return 0, -figures.verified, -figures.reported
+    return (FIRST.index(figures.display_status) if figures.display_status in FIRST else len(FIRST),)
+
+
+def plan_rows(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
+    found = []
+    for row in sorted(rows.progress.plans, key=rank):
+        told = rows.obstacles.get(row.plan.pk) if needs_reason(row.figures) else None
+        obstacle = words.text(told["obstacle"], told["obstacle_en"]) if told else ""
+        found.append(plan_row(row, addresses, words) | {"obstacle": obstacle})
+    return found
+
+
+def columns(rows: Sequence[Block]) -> dict[str, bool]:
+    """Which columns any of these rows fills."""
+    headlines = [row["headline"] for row in rows if "headline" in row]
+    return {name: any(getattr(one, name) is not None for one in headlines) for name in ("done", "expected")}
+
+
+def tally(rows: YearRows, words: Words) -> list[Block]:
+    """How many plans have each status."""
+    return [
+        {
+            "look": LOOKS[status],
+            "text": count_text(status, count),
+            "plans": ngettext("%(count)s plan", "%(count)s plans", count) % {"count": words.figure(count)},
+        }
+        for status, count in status_counts(plan.display_status for plan in rows.progress.figures.plans)
+    ]
+
+
+def finished(activities: Sequence[ActivityFigures], words: Words, *, is_final: bool) -> Block | None:
+    """The key figure “13 of 36 activities finished”; None while nothing is verified."""
+    if all(row.verified is None for row in activities):
+        return None
+    done, total = sum(row.verified == 100 for row in activities), len(activities)
+    begun = [row for row in activities if row.verified and row.verified != 100]
+    note = ngettext("%(count)s more was begun", "%(count)s more were begun", len(begun))
+    if not is_final:
+        begun = [row for row in begun if row.display_status != Status.STOPPED]
+        note = _("%(count)s more under way") if done else _("%(count)s under way")
     return {
-        "planned": words.share(planned),
-        "planned_by": dates if planned < 100 else "",  # once all work is due, the date adds nothing
-        "reported": words.share(figures.reported) if figures.has_report else "",
-        "verified": words.share(figures.verified if figures.has_verification else None),
-        "verified_up_to": words.day(figures.verified_up_to),
-        "is_unverified": not figures.has_verification,
-        "bar": meter(figures.verified, pending=figures.reported, target=planned, thick=True),
+        "figure": _("%(share)s of %(weight)s") % {"share": words.figure(done), "weight": words.figure(total)},
+        "title": ngettext("activity finished", "activities finished", total),
+        "bar": meter(done, scale=total),
+        "notes": [note % {"count": words.figure(len(begun))}] if begun else [],
     }

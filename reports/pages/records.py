@@ -20,14 +20,14 @@ def entry_rows(rows, people, words):
             {
                 "anchor": f"entry-{entry.pk}",
                 "is_reading": False,
-                "activity": words.name(entry.activity.title, entry.activity.title_en),
                 "day": words.short_day(entry.as_of),
                 "iso": entry.as_of.isoformat(),
                 "reported": words.percent(entry.percent),
-                "word": words.persian(entry.progress_word),
+                "word": words.persian(readable(entry.progress_word, entry.withheld)),
                 "verified": words.percent(verified_figure(verdicts, "percent")),
                 "by": recorded(entry, people, words),
-                "narrative": words.persian(entry.narrative),
+                "narrative": words.persian(readable(entry.narrative, entry.withheld)),
+                "withheld": entry.withheld,
                 "notes": notes(entry, words),
                 "views": [entry_view(entry, verdict, people, words) for verdict in verdicts],
                 "evidence": evidence_of(("entry", entry.pk), rows, words),
@@ -36,11 +36,9 @@ def entry_rows(rows, people, words):
     return shown
 
 
-def state_of(verdicts):
-    """The name by which ``includes/status.html`` draws the newest verdict."""
-    if not verdicts:
-        return "waiting"
-    return "returned" if verdicts[-1].verdict == RETURNED else "verified"
+def readable(text, notice):
+    """The text, unless the notice that it is withheld has taken its place: pages print that once."""
+    return "" if text == notice else text
 
 
 def verified_figure(verdicts, name):
@@ -65,7 +63,9 @@ def notes(entry, words):
         (_("Obstacle"), entry.obstacle, entry.obstacle_en),
         (_("Corrective action"), entry.corrective_action, entry.corrective_action_en),
     ]
-    return [(word, words.text(persian, english)) for word, persian, english in pairs if persian]
+    return [
+        (word, words.text(persian, english)) for word, persian, english in pairs if readable(persian, entry.withheld)
+    ]
 
 
 def entry_view(entry, verdict, people, words):
@@ -82,9 +82,10 @@ def entry_view(entry, verdict, people, words):
 def view(verdict, word, people, words):
     return {
         "state": "ret" if verdict.verdict == RETURNED else "done",
-        "word": _("Import undone") if verdict.is_undo else word,
+        "word": verdict.undo_label if verdict.is_undo else word,
         "who": people.who(verdict.by_id, verdict.at),
         "day": words.day(timezone.localdate(verdict.at)),
         "visit": visit_link(verdict.visit, words),
-        "reason": words.persian(verdict.reason),
+        "reason": words.persian(readable(verdict.reason, verdict.withheld)),
+        "withheld": verdict.withheld,
     }

@@ -1,23 +1,19 @@
-"""The story of a plan: what was found and said, what was decided, frozen, changed, verified, returned and remedied.
+"""The story of a plan: where it comes from, what was decided and changed, and the supervisor's visits.
 
 The story runs up to today, except that the page of an earlier day leaves out the amendments adopted since.
 """
 
 import re
 from collections import defaultdict
+from itertools import pairwise
 
-from django.utils import timezone
 from django.utils.html import format_html
-from django.utils.translation import ngettext
 
 from actionplans.figures import default_day
 from core.governance import gettext as _
 from reports.pages.addresses import decision_url, meeting_url, minutes_url
-from reports.pages.differences import baseline_changes, frozen_line
-from reports.pages.findings import finding_events
-from reports.pages.records import RETURNED
-from reports.pages.visits import visit_events, visit_link
-from reports.pages.words import sentence
+from reports.pages.differences import baseline_changes
+from reports.pages.visits import visit_events
 
 STATEMENT = re.compile(r"statement (\w+)")
 AGENDA = re.compile(r"meeting\.agenda\[(\d+)\]")
@@ -26,13 +22,10 @@ AGENDA = re.compile(r"meeting\.agenda\[(\d+)\]")
 def story(rows, words):
     """The events, oldest first. Each: kind, day, title; optional url, lines, icon, tone, source."""
     events = [
-        *finding_events(rows, words),
         *origin(rows, words),
         *decision_events(rows, words),
         *baseline_events(rows, words),
         *visit_events(rows, words),
-        *verdict_events(rows, words),
-        *overdue_events(rows, words),
     ]
     events.sort(key=lambda event: (event["date"], event["rank"]))
     for event in events:
@@ -95,6 +88,7 @@ def decision_events(rows, words):
                 "url": decision_url(decision.number),
                 "lines": [minutes_link(decision, words), *reported_only(decision)],
                 "icon": "s-done",
+                "anchor": "baseline-1",
                 "source": decision.source,
             }
         )
@@ -142,121 +136,29 @@ def reported_only(decision):
 
 
 def baseline_events(rows, words):
-    """Every frozen version up to the page's day, with its decision and what it changed."""
-    events, before = [], None
-    facts = {baseline.version: baseline for baseline in rows.progress.facts.baselines}
-    targets = defaultdict(dict)
+    """Every later version up to the page's day, with its decision and what it changed."""
+    events, targets = [], defaultdict(dict)
     for target in rows.targets:
-        targets[target.baseline_id][target.indicator_id] = target
-    for baseline in rows.baselines:
-        if before and rows.day < min(baseline.in_force_on, default_day(rows.plan.year)):
+        targets[target.version][target.indicator_id] = target
+    for before, now in pairwise(rows.progress.facts.versions):
+        if rows.day < min(now.in_force_on, default_day(rows.plan.year)):
             break
-        now = (facts[baseline.version], targets[baseline.pk])
+        changes = baseline_changes((before, targets[before.version]), (now, targets[now.version]), words)
         events.append(
             {
-                "kind": _("Approved version %(version)s") % {"version": words.figure(baseline.version)},
-                "date": baseline.in_force_on,
+                "kind": _("Approved version %(version)s") % {"version": words.figure(now.version)},
+                "date": now.in_force_on,
                 "rank": 2,
-                "title": frozen_line(*now, words)
-                if before is None
-                else _("The council approved a new version of the plan."),
-                "lines": [
-                    *(baseline_changes(before, now, words) if before else []),
-                    decision_line(baseline.decision, words),
-                ],
+                "title": _("The council approved a new version of the plan."),
+                "lines": [*changes, decision_line(now.decision_number, words)],
                 "icon": "i-lock",
-                "anchor": f"baseline-{baseline.version}",
+                "anchor": f"baseline-{now.version}",
             }
         )
-        before = now
     return events
 
 
-def decision_line(decision, words):
+def decision_line(number, words):
     return format_html(
-        _('By <a href="{url}">decision {number}</a>'),
-        url=decision_url(decision.number),
-        number=words.code(decision.number),
+        _('By <a href="{url}">decision {number}</a>'), url=decision_url(number), number=words.code(number)
     )
-
-
-def verdict_events(rows, words):
-    """Each returned report, and the verified ones of one day together."""
-    events, verified = [], defaultdict(list)
-    for entry in rows.entries:
-        for verdict in rows.verdicts.get(("entry", entry.pk), []):
-            if verdict.is_undo:
-                continue
-            if verdict.verdict == RETURNED:
-                events.append(returned_event(entry, verdict, words))
-            else:
-                verified[timezone.localdate(verdict.at)].append((entry, verdict))
-    return events + [verified_event(day, pairs, words) for day, pairs in verified.items()]
-
-
-def returned_event(entry, verdict, words):
-    return {
-        "kind": _("Returned report"),
-        "date": timezone.localdate(verdict.at),
-        "rank": 3,
-        "title": format_html(
-            _("{activity}: {percent} percent was reported but not accepted."),
-            activity=words.name(entry.activity.title, entry.activity.title_en),
-            percent=words.percent(entry.percent),
-        ),
-        "url": f"#entry-{entry.pk}",
-        "lines": [
-            format_html(_("Reason: {reason}"), reason=words.persian(verdict.reason)),
-            *at_visits([verdict], words),
-        ],
-        "icon": "s-ret",
-        "tone": "warn",
-    }
-
-
-def verified_event(day, pairs, words):
-    other = sum(1 for entry, verdict in pairs if verdict.percent != entry.percent)
-    text = ngettext("%(count)s report was verified.", "%(count)s reports were verified.", len(pairs))
-    lines = []
-    if other:
-        differs = ngettext(
-            "%(count)s figure differs from the report.", "%(count)s figures differ from the report.", other
-        )
-        lines.append(sentence(differs % {"count": words.count(other)}))
-    return {
-        "kind": _("Verification"),
-        "date": day,
-        "rank": 4,
-        "title": sentence(text % {"count": words.count(len(pairs))}),
-        "url": f"#entry-{pairs[0][0].pk}",
-        "lines": [*lines, *at_visits([verdict for _entry, verdict in pairs], words)],
-        "icon": "s-done",
-    }
-
-
-def at_visits(verdicts, words):
-    """«At the visit of 31 Tir 1403», once for each visit at which they were given."""
-    visits = {verdict.visit_id: verdict.visit for verdict in verdicts if verdict.visit_id}
-    return [sentence(visit_link(visit, words)) for visit in visits.values()]
-
-
-def overdue_events(rows, words):
-    """Activities whose last day passed before the page's day without being verified as complete."""
-    figures, stopped = rows.progress.figures, rows.plan.stopped_on
-    if figures is None:
-        return []
-    return [
-        {
-            "kind": _("Overdue"),
-            "date": row.facts.finish,
-            "rank": 6,
-            "title": format_html(
-                _("{activity} was not verified as complete by its deadline."),
-                activity=words.name(row.facts.title, row.facts.title_en),
-            ),
-            "icon": "s-late",
-            "tone": "bad",
-        }
-        for row in figures.activities
-        if row.facts.finish < rows.day and row.missed_deadline and (stopped is None or row.facts.finish < stopped)
-    ]

@@ -16,22 +16,21 @@ def verdicts_at(rows):
     return Counter(verdict.visit_id for found in rows.verdicts.values() for verdict in found if verdict.visit_id)
 
 
-def visit_rows(rows, words):
-    """One dict per visit, newest first."""
-    counts = verdicts_at(rows)
-    return [
-        {
-            "pk": visit.pk,
-            "day": words.day(visit.visited_on),
-            "iso": visit.visited_on.isoformat(),
-            "findings": words.name(visit.findings, visit.findings_en),
-            "verdicts": judged(counts[visit.pk], words),
-            "file": words.persian(visit.file.name) if visit.file else "",
-            "file_url": reverse("filing:file", args=[visit.file_id]) if visit.pk in rows.open_visit_files else "",
-            "size": size(visit.file.size, words) if visit.file else "",
-        }
-        for visit in rows.visits
-    ]
+def file_lines(visit, rows, words):
+    """The visit's file: a link for those who may open it, and the notice if it is withheld."""
+    if visit.file is None:
+        return []
+    notice = rows.withheld.file_notice(visit.file_id)
+    name, length = words.persian(visit.file.name), size(visit.file.size, words)
+    if visit.pk in rows.open_visit_files:
+        url = reverse("filing:file", args=[visit.file_id])
+        return [format_html('<a href="{}">{}</a> ({})', url, name, length), notice]
+    return [notice or format_html("{} ({} · {})", name, length, _("not public"))]
+
+
+def visit_lines(visit, verdicts, rows, words):
+    notice = "" if visit.findings == visit.withheld else visit.withheld
+    return [line for line in [notice, judged(verdicts, words), *file_lines(visit, rows, words)] if line]
 
 
 def judged(amount, words):
@@ -55,8 +54,8 @@ def visit_events(rows, words):
             "date": visit.visited_on,
             "rank": 3,
             "title": words.name(visit.findings, visit.findings_en),
-            "url": f"#visit-{visit.pk}",
-            "lines": [line for line in [judged(counts[visit.pk], words)] if line],
+            "anchor": f"visit-{visit.pk}",
+            "lines": visit_lines(visit, counts[visit.pk], rows, words),
             "icon": "i-find",
         }
         for visit in rows.visits

@@ -1,21 +1,22 @@
 """Numbers, days and names as one page writes them, in the language of the page."""
 
 from fractions import Fraction
+from pkgutil import resolve_name
 
 from django.utils.html import format_html
 from django.utils.safestring import mark_safe
 from django.utils.translation import get_language
 
 from actionplans.facts import Status, Unrated
-from actionplans.headline import count_text
 from persian.digits import localised
 from persian.jalali import day_and_month, format_day, month_end_name, titled_year, to_jalali, year_name, year_of
 from persian.numbers import number, percent, points_between, with_percent_sign
 from persian.pairs import persian_mark
 from persian.sample_english import sample_english
 from persian.wording import gettext as _
-from persian.wording import gettext_lazy, ngettext, pgettext, pgettext_lazy
+from persian.wording import gettext_lazy, pgettext, pgettext_lazy
 
+# The released words of exports and the API. Pages use actionplans.headline.
 STATUS_WORDS = {
     Status.DONE: gettext_lazy("Completed"),
     Status.ON_TRACK: gettext_lazy("On track"),
@@ -46,11 +47,6 @@ YEAR_WORDS = [
     gettext_lazy("fourth year"),
     gettext_lazy("fifth year"),
 ]
-
-
-def status_key(status):
-    """The name by which ``includes/status.html`` knows a status: ``on_track``."""
-    return status.name.lower()
 
 
 def year_title(year):
@@ -179,53 +175,11 @@ class Words:
         return _("%(items)s and %(last)s") % {"items": comma.join(first), "last": last}
 
     def gap(self, verified, planned):
-        """How far the verified figure is from the plan, in words; what is behind by less than is shown says so."""
-        apart = points_between(verified, planned)
-        if not apart:
-            return _("as planned") if (verified or 0) >= planned else _("slightly behind schedule")
-        shown = number(abs(apart), 1, self.language)
-        if apart < 0:
-            return _("%(points)s points behind schedule") % {"points": shown}
-        return _("%(points)s points ahead of schedule") % {"points": shown}
+        """A released method, like the next. Their texts now belong to the annual reports that still use them."""
+        return resolve_name("editions.released.words.gap")(self, verified, planned)
 
     def plans_by_status(self, counts, *, final=False):
-        """«one is completed, three are on track and one is stopped» from pairs (status, how many)."""
-        phrase = plans_that_ended if final else plans_with
-        return self.listed([phrase(status, amount) % {"count": self.count(amount)} for status, amount in counts])
-
-
-def plans_that_ended(status, amount):
-    """As ``plans_with``, for a year that is over."""
-    match status:
-        case Status.ON_TRACK:
-            return ngettext("%(count)s is almost complete", "%(count)s are almost complete", amount)
-        case Status.AT_RISK:
-            return ngettext("%(count)s fell short", "%(count)s fell short", amount)
-        case Status.BEHIND:
-            return ngettext("%(count)s fell far short", "%(count)s fell far short", amount)
-        case Unrated.UNVERIFIED:
-            return ngettext("%(count)s was not verified", "%(count)s were not verified", amount)
-        case _other:
-            return plans_with(status, amount)
-
-
-def plans_with(status, amount):
-    """The phrase of one status; ``%(count)s`` is still to be filled in."""
-    phrases = {
-        Status.DONE: ngettext("%(count)s is complete", "%(count)s are complete", amount),
-        Status.ON_TRACK: ngettext("%(count)s is on track", "%(count)s are on track", amount),
-        Status.AT_RISK: ngettext("%(count)s is at risk", "%(count)s are at risk", amount),
-        Status.BEHIND: ngettext("%(count)s is behind schedule", "%(count)s are behind schedule", amount),
-        Status.STOPPED: ngettext("%(count)s is stopped", "%(count)s are stopped", amount),
-        Status.NOT_STARTED: ngettext("%(count)s has not started", "%(count)s have not started", amount),
-        Unrated.UPDATE_OVERDUE: ngettext(
-            "%(count)s is overdue for an update", "%(count)s are overdue for an update", amount
-        ),
-        Unrated.UNVERIFIED: ngettext(
-            "%(count)s has no verified report yet", "%(count)s have no verified report yet", amount
-        ),
-    }
-    return phrases.get(status) or count_text(status, amount)
+        return resolve_name("editions.released.words.plans_by_status")(self, counts, final=final)
 
 
 def sentence(text):

@@ -1,41 +1,37 @@
 """What the pages of a year share: its state, its headline, what was decided, the files to take along."""
 
-from collections import Counter
-
 from django.urls import reverse
 from django.utils.translation import ngettext
 
 from actionplans.facts import Status
 from actionplans.figures import default_day
-from actionplans.headline import LOOKS
-from actionplans.status_text import benchmark
+from actionplans.headline import headline_of
+from actionplans.status_legend import legend
 from core.governance import gettext as _
 from reports.pages.addresses import decision_url, open_graph, source_url
 from reports.pages.firms import has_sums
-from reports.pages.plan_list import verdict
-from reports.pages.status import comparison_rule, year_state
+from reports.pages.status import year_state
 from reports.pages.words import sentence
 from reports.pages.year_notices import files_of_day
 from reports.reading import DECISIONS_SHOWN
 
 ORDER = [Status.DONE, Status.ON_TRACK, Status.AT_RISK, Status.BEHIND, Status.NOT_STARTED, Status.STOPPED]
-DISPLAY_ORDER = list(LOOKS)
 
 
 def year_frame(rows, words):
-    """Title, state and headline of a year. ``hero`` is missing before its approval, ``nothing`` once it has plans."""
+    """A year's title and state. ``headline`` is missing before its approval, ``nothing`` once it has plans."""
     progress, year = rows.progress, rows.year.year
     context = {
         "room": "progress",
         "sample_plans": any(row.plan.is_sample for row in progress.plans),
         "year": words.year_name(year),
         "head": head(rows, words),
-        "comparison_rule": comparison_rule(rows.year.verification_interval),
+        "legend": legend(rows.year.verification_interval, is_final=progress.figures.is_final),
         "feed": reverse("reports:year_feed", args=[year]),
         "open_graph": open_graph("reports:year_picture", year),
     }
     if progress.figures.has_roll_up and progress.figures.plans:
-        context["hero"] = verdict(progress.figures, rows.day, words)
+        context["headline"] = headline_of(progress.figures)
     elif not progress.plans:
         context["nothing"] = nothing_yet(rows, words)
     return context
@@ -53,7 +49,7 @@ def head(rows, words):
         "is_network_year": year.is_network_year,
         "source": source,
         "decisions": [{"url": decision_url(number), "number": words.code(number)} for number in sorted(numbers)],
-        "lead": summary(rows, words) if figures.has_roll_up and figures.plans else "",
+        "lead": summary(figures) if figures.has_roll_up and figures.plans else "",
     }
 
 
@@ -79,47 +75,10 @@ def reported_source(rows):
     return {"source": reported.source, "url": source_url(rows.year.year, reported)} if reported else None
 
 
-def summary(rows, words):
-    """One sentence of progress and one of the plans, made from the figures."""
-    figures = rows.progress.figures
-    planned, dates = benchmark(figures, rows.day)
-    if figures.has_verification:
-        progress = verified_sentence(words, figures.verified, words.day(figures.verified_up_to), planned, dates)
-    else:
-        text = _("Nothing had been verified by %(day)s. Planned progress was %(planned)s%%.")
-        progress = text % {"day": dates, "planned": words.percent(planned)}
-    return f"{progress} {plans_summary(rows, words)}"
-
-
-def verified_sentence(words, verified, day, planned, planned_by):
-    """The planned figure names its own dates where they are not the newest report's."""
-    text = _(
-        "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against a planned "
-        "%(planned)s%%."
-    )
-    if planned_by != day:
-        text = _(
-            "By %(day)s, the technical supervisor had verified %(verified)s%% of the year’s work, against "
-            "%(planned)s%% planned by %(dates)s."
-        )
-    return text % {
-        "day": day,
-        "verified": words.percent(verified),
-        "planned": words.percent(planned),
-        "dates": planned_by,
-    }
-
-
-def plans_summary(rows, words):
-    count = len(rows.progress.figures.plans)
-    text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", count)
-    statuses = words.plans_by_status(counts(rows.progress), final=rows.progress.figures.is_final)
-    return text % {"count": words.count(count), "list": statuses}
-
-
-def counts(progress):
-    shown = Counter(plan.display_status for plan in progress.figures.plans)
-    return [(status, shown[status]) for status in DISPLAY_ORDER if shown[status]]
+def summary(figures):
+    """The headline as plain text, for search engines and link previews."""
+    headline = headline_of(figures, with_year=True)
+    return " ".join(f"{part}." for part in (headline.sentence, headline.date_line) if part)
 
 
 def plans_title(amount, words):

@@ -1,47 +1,48 @@
-"""The yearly page on a few screens: how far and who says so, the plans furthest behind, money, decisions, chart."""
+"""The yearly page on a few screens: the headline, results, plans, chart, decisions and budget."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from actionplans.facts import PlanFigures, Unrated
 from actionplans.figures import default_day
 from core import modules
+from market.cases.counts import PurchaseCounts
 from persian.jalali import format_day
 from persian.numbers import with_percent_sign
-from reports.pages import sums
+from reports.pages.achievements import achievements, targets_met
 from reports.pages.addresses import Addresses, as_of_form
 from reports.pages.badge import year_embedding
-from reports.pages.closed_year import closed_year
 from reports.pages.firms import year_firms
-from reports.pages.plan_list import plan_row
-from reports.pages.progress_chart import ProgressChart
+from reports.pages.month_chart import month_chart
+from reports.pages.plan_list import MOST_ROWS, columns, finished, plan_rows, tally
 from reports.pages.remedied import year_remedied
-from reports.pages.status import status_rules, status_word
-from reports.pages.words import Words, status_key
-from reports.pages.year import counts, decisions, downloads, known_note, plans_title, year_frame
+from reports.pages.words import Words
+from reports.pages.year import decisions, downloads, known_note, plans_title, year_frame
 from reports.pages.year_budget import other_plans, year_budget
 from reports.pages.year_notices import notices_of
-from reports.pages.year_plans import reasons, year_chart
-from reports.reading import YearRows, is_late
+from reports.reading import YearRows
 from reports.year_results import YearResult
 
-FIRST = 3  # plans that a phone shows unfolded
+UNFOLDED = 9  # of more plans than MOST_ROWS
 Block = dict[str, Any]
 
 
-def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
+def year_context(rows: YearRows, results: Sequence[YearResult] = (), purchases: PurchaseCounts | None = None) -> Block:
     """The context of ``reports/year_detail.html``. No query."""
     words, progress = Words(year=rows.year.year), rows.progress
     addresses, frame = Addresses(rows.year, rows.day), year_frame(rows, words)
-    plans, latest, facts = ranked(rows, addresses, words), decisions(rows, words), year_facts(rows, words)
+    plans, latest, facts = plan_rows(rows, addresses, words), decisions(rows, words), year_facts(rows, words)
     files, notices = downloads(rows, addresses, words), notices_of(rows.year, words)
     report = next((notice for notice in notices if notice.get("pdf")), None)
-    is_closed = progress.figures.is_final and "hero" in frame
-    first = min(FIRST, sum(map(fell_short, progress.figures.plans))) if is_closed else FIRST
+    is_final = progress.figures.is_final
+    first = UNFOLDED if len(plans) > MOST_ROWS else MOST_ROWS
     title = plans_title(progress.approved_count, words)
+    if is_final and plans[1:]:
+        title = _("%(plans_title)s, most complete first") % {"plans_title": title}
+    facts += [purchases_fact(purchases, words)] if purchases else []
     samples = [*(row["is_sample"] for row in latest), *(fact["sample"] for fact in facts)]
     return frame | {
         "sample": frame["sample_plans"] or rows.year.is_sample or any(samples),
@@ -51,16 +52,17 @@ def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
         "tabs": tabs(rows, words),
         "asked": as_of_form(rows.year, rows.day, words),
         "known": known_note(progress, words),
-        "status_rules": status_rules(),
         "tally": tally(rows, words),
-        "closed": closed_year(rows, results, addresses, words) if is_closed else None,
+        "targets": targets_met(results, words),
+        "finished": finished(progress.figures.activities, words, is_final=is_final),
+        "achieved": achievements(results, addresses, words),
+        "columns": columns(plans),
         "plans": plans[:first],
         "other_plans": plans[first:],
-        "plans_heading": _("%(plans_title)s, furthest behind first") % {"plans_title": title} if plans[1:] else title,
+        "plans_heading": title,
         "others": other_plans(plans, first, words),
-        "total": words.percents(progress.figures)["verified"] if "hero" in frame else "",
         "plans_url": addresses.plans(),
-        "curve": linked_chart(rows, addresses, words) if "hero" in frame else None,
+        "curve": linked_chart(rows, addresses, words),
         "money": year_budget(rows, addresses, words),
         "decisions": latest,
         "facts": facts,
@@ -73,10 +75,6 @@ def year_context(rows: YearRows, results: Sequence[YearResult] = ()) -> Block:
     }
 
 
-def fell_short(figures: PlanFigures) -> bool:
-    return bool(is_late(figures)) or figures.display_status == Unrated.UNVERIFIED
-
-
 def tabs(rows: YearRows, words: Words) -> list[Block]:
     return [
         {"name": words.year_name(year.year), "url": Addresses(year, None).path, "is_current": year.pk == rows.year.pk}
@@ -84,48 +82,10 @@ def tabs(rows: YearRows, words: Words) -> list[Block]:
     ]
 
 
-def tally(rows: YearRows, words: Words) -> list[Block]:
-    """How many plans have each status."""
-    final = rows.progress.figures.is_final
-    return [
-        {
-            "status": status_key(status),
-            "word": status_word(status, final=final),
-            "plans": ngettext("%(count)s plan", "%(count)s plans", count) % {"count": words.figure(count)},
-        }
-        for status, count in counts(rows.progress)
-    ]
-
-
-def ranked(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
-    """The plans, furthest behind first, each with what was reported as the reason and its share of the year's figure.
-
-    Drafts, which staff alone sees, come last and have no figures.
-    """
-    progress = rows.progress
-    in_force: list[Any] = [row for row in progress.plans if row.figures is not None]
-    shares = {}
-    if progress.figures.has_roll_up and in_force:
-        totals = {kind: getattr(progress.figures, kind) for kind in sums.KINDS}
-        table = sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words)
-        shares = {row["number"]: row["earned"] for row in table["rows"]}
-    plans = [
-        plan_row(row, addresses, words)
-        | reasons(row, rows.obstacles.get(row.plan.pk), addresses, words)
-        | {"share": shares.get(words.digits(row.plan.number)), "weight": words.figure(row.figures.weight)}
-        for row in sorted(in_force, key=lambda row: (not is_late(row.figures), row.figures.gap))
-    ]
-    return plans + [plan_row(row, addresses, words) for row in progress.plans if row.figures is None]
-
-
-def linked_chart(rows: YearRows, addresses: Addresses, words: Words) -> Block:
+def linked_chart(rows: YearRows, addresses: Addresses, words: Words) -> Block | None:
     """The year's chart; each past date of its table links to the page for that date."""
-    progress, last = rows.progress, default_day(rows.year)
-    if progress.figures.is_final:
-        chart = ProgressChart(rows.year, rows.day, progress.series, words, figures=progress.figures).compact()
-    else:
-        chart = year_chart(rows, words)
-    for row in chart["rows"]:
+    chart, last = month_chart(rows.year, rows.progress.series, words), default_day(rows.year)
+    for row in chart["rows"] if chart else ():
         if row["date"] <= last:
             row["url"] = f"{addresses.path}?as_of={format_day(row['date'], 'iso')}"
             row["is_day"] = row["date"] == rows.day
@@ -143,6 +103,15 @@ def year_facts(rows: YearRows, words: Words) -> list[Block]:
 def fact(anchor: str, figure: Any, title: str, note: str, url: str, *, sample: bool | None) -> Block:
     """One of ``reports/facts.html``. ``sample`` is None for what is neither sample nor real, such as a dash."""
     return {"anchor": anchor, "figure": figure, "title": title, "note": note, "url": url, "sample": sample}
+
+
+def purchases_fact(counts: PurchaseCounts, words: Words) -> Block:
+    figure = _("%(share)s of %(weight)s") % {
+        "share": words.figure(counts.outside),
+        "weight": words.figure(counts.total),
+    }
+    title, url = _("recorded purchases went outside the province"), reverse("market:case_figures")
+    return fact("purchases", figure, title, counts.note, url, sample=counts.is_sample)
 
 
 def firm_facts(firms: Block | None) -> Iterator[Block]:

@@ -8,14 +8,15 @@ from django.utils.translation import gettext as _
 
 from actionplans.arithmetic import Status
 from actionplans.figures import YearProgress
+from actionplans.headline import headline_of
 from reports.pages import charts, sums
 from reports.pages.addresses import Addresses, as_of_form, decision_url
 from reports.pages.badge import year_embedding
 from reports.pages.cards import plan_cards
-from reports.pages.progress_chart import ProgressChart
-from reports.pages.status import plan_status
+from reports.pages.month_chart import month_chart
+from reports.pages.plan_list import columns
 from reports.pages.words import Words, geometry
-from reports.pages.year import known_note, plans_summary, plans_title, year_frame
+from reports.pages.year import known_note, plans_title, year_frame
 from reports.reading import YearRows, is_late
 from reports.sections import SectionPlans
 
@@ -27,14 +28,15 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
     shown = rows if section is None else replace(rows, progress=only(rows.progress, section))
     progress = shown.progress
     in_force = [row for row in progress.plans if row.figures is not None]
-    frame = year_frame(rows, words)
+    frame, cards = year_frame(rows, words), plan_cards(progress, addresses, words)
     context = frame | {
         "sample": frame["sample_plans"],
         "here": addresses.plans(),
         "year_url": addresses.progress(),
         "asked": as_of_form(rows.year, rows.day, words),
         "known": known_note(progress, words),
-        "cards": plan_cards(progress, addresses, words),
+        "cards": cards,
+        "columns": columns(cards),
         "plans_title": plans_title(progress.approved_count, words),
         "gantt": gantt(in_force, rows, words),
         "slipped": slipped(shown, addresses, words),
@@ -55,22 +57,9 @@ def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any
     progress, figures = rows.progress, rows.progress.figures
     totals = {"planned": figures.planned, "reported": figures.reported, "verified": figures.verified}
     return {
-        "tally": plans_summary(rows, words),
-        "curve": year_chart(rows, words),
+        "curve": month_chart(rows.year, progress.series, words),
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
     }
-
-
-def year_chart(rows: YearRows, words: Words) -> dict[str, Any]:
-    """The year's chart, with a note where the council first stopped a plan."""
-    stops = [(row.plan.stopped_on, row.plan.number) for row in rows.progress.plans if row.plan.stopped_on]
-    event = None
-    if stops:
-        day, number = min(stops)
-        event = (day, _("Plan %(number)s stopped") % {"number": words.digits(number)})
-    return ProgressChart(rows.year, rows.day, rows.progress.series, words, figures=rows.progress.figures).context(
-        event=event
-    )
 
 
 def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] | None:
@@ -105,7 +94,7 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
 
 
 def slipped(rows: YearRows, addresses: Addresses, words: Words) -> list[dict[str, Any]]:
-    """Plans with less verified than planned, worst first, with the newest obstacle and remedy that was reported."""
+    """Plans with less verified than expected, worst first, with the newest obstacle and remedy that was reported."""
     late: list[Any] = [row for row in rows.progress.plans if is_late(row.figures)]
     late.sort(key=lambda row: row.figures.gap)
     return [slipped_row(row, rows.obstacles.get(row.plan.pk), addresses, words) for row in late]
@@ -116,7 +105,7 @@ def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, wor
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
         "url": addresses.plan(row.plan.number),
-        **plan_status(row.figures),
+        "headline": headline_of(row.figures),
         "variance": words.variance(row.figures.verified, row.figures.expected) if row.figures.has_verification else "—",
     }
 
@@ -127,7 +116,7 @@ def reasons(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: 
     return {
         "obstacle": words.text(told["obstacle"], told["obstacle_en"]) if told else "",
         "remedy": words.text(told["corrective_action"], told["corrective_action_en"]) if told else "",
-        "entry": addresses.plan(row.plan.number, f"#entry-{told['pk']}") if told else "",
+        "entry": addresses.history(row.plan.number, f"#entry-{told['pk']}") if told else "",
         "told_on": words.short_day(told["as_of"]) if told else "",
         "stopped_by": decision_link(stopped_by.number, words) if stopped_by else "",
     }

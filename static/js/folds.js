@@ -2,8 +2,11 @@
    by themselves. */
 "use strict";
 (() => {
+  const MOVED = /^#(entr|reading|evidence|visit|baseline|payment|story|findings|curve|months|years|asof|badge)/;
   const show = () => {
     const place = document.getElementById(location.hash.slice(1));
+    const other = document.querySelector("a[data-other-anchors]"); // older links name parts that have moved there
+    if (!place && other && MOVED.test(location.hash)) location.replace(other.href + location.hash);
     const closed = [];
     for (let at = place; at; at = at.parentElement) if (at.matches("details:not([open])")) closed.push(at);
     for (const fold of closed) fold.open = true;
