@@ -19,6 +19,7 @@ PATHS = {
     "download": "M12 4v11M7 11l5 5 5-5M5 20h14",
     "external": "M14 4h6v6M20 4l-9 9M18 14v6H4V6h6",
     "factory": "M3 20V10l6 3v-3l6 3V4h5v16z",
+    "file": "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
     "globe": "M12 3a9 9 0 100 18 9 9 0 000-18zM3 12h18M12 3c-5 5-5 13 0 18 5-5 5-13 0-18",
     "government": "M3 9l9-5 9 5zM6 12v5M10 12v5M14 12v5M18 12v5M3 20h18",
     "idea": "M9 17v-2a6.5 6.5 0 116 0v2zM10 21h4",

@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 from actionplans.desks.indicators import indicator_lines
 from actionplans.desks.sheet import Block, Line, Sheet
 from actionplans.headline import Headline, headline_of
-from actionplans.models import ActionPlan, Activity, Verification
+from actionplans.models import ActionPlan
 from core.templatetags.admin_ui import short_day
 from persian.jalali import format_day
 from persian.numbers import number
@@ -101,11 +101,9 @@ def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRo
 
 def returned_entries(sheet: Sheet) -> dict[int, list[Any]]:
     """Reports that await correction, by plan, whichever month they are for."""
-    entries = {pk: row for pk, row in sheet.last_entries.items() if row["verdict"] == Verification.Verdict.RETURNED}
-    activities = Activity.objects.filter(pk__in=entries).correctable().order_by() if entries else []
     found = defaultdict(list)
-    for activity in sorted(activities, key=lambda activity: entries[activity.pk]["pk"]):
-        found[activity.plan_id].append(entries[activity.pk])
+    for report in sheet.returned:
+        found[report["activity__plan"]].append(report)
     return found
 
 

@@ -9,7 +9,7 @@ from council.documents.addresses import absolute
 from reports.pages.words import year_title
 
 WIDTH, HEIGHT, EDGE = 360, 96, 14
-COLOURS = {"done": "#2a7444", "ok": "#2a7444", "risk": "#8f5b00", "late": "#b0362a", "part": "#0b6e75"}
+COLOURS = {"done": "#2a7548", "ok": "#2a7548", "risk": "#8f5b00", "late": "#b3372b", "part": "#0b6e75"}
 LONGEST = 52  # signs of a line at this width
 
 

@@ -29,6 +29,8 @@ def comparison_context(rows):
         "look": f"tbl {'' if len(rows) > FIT else 'keep '}compare",
         "groups": with_years(groups(rows, words), rows, words),
         "panels": panels,
+        "chart_text": "; ".join(f"{one['title']}: {one.get('heading', one['text'])}".rstrip(".") for one in panels)
+        + ".",
         "months": months(rows, words),
         "notes": notes(rows, words),
     }
@@ -183,9 +185,10 @@ def plan_lines(rows, words):
     """All plans, then each status that any year has; a year without recorded plans knows no status."""
     lines = [line(_("All"), [known(row.plans, words.figure) for row in rows])]
     counts = [{look_of(status, row): count for status, count in row.statuses.items()} for row in rows]
-    for look in dict.fromkeys(look_of(status, row) for status in LOOKS for row in rows if row.statuses.get(status)):
-        lines.append(line(look.label, [words.figure(one.get(look, 0)) if one else UNKNOWN for one in counts], look))
-    return lines
+    looks = dict.fromkeys(look_of(status, row) for status in LOOKS for row in rows if row.statuses.get(status))
+    return lines + [
+        line(look.label, [words.figure(one.get(look, 0)) if one else UNKNOWN for one in counts], look) for look in looks
+    ]
 
 
 def panel(row, words):
