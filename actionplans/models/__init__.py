@@ -6,6 +6,7 @@ from actionplans.models.funding import Funding, Payment, PaymentReversal
 from actionplans.models.indicator import Indicator
 from actionplans.models.leading import LeadReport, institutions_of
 from actionplans.models.month import MonthLock
+from actionplans.models.paper_correction import PaperCorrection
 from actionplans.models.plan import ActionPlan, Activity, PlanProposal
 from actionplans.models.progress import IndicatorReading, ProgressEntry, Verification
 from actionplans.models.visit import SupervisionVisit, VisitWithdrawal

@@ -30,6 +30,7 @@ TITLE_LENGTH = 500
 SILENT_DAYS = 60
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
 COPY = {"on_delete": models.SET_NULL, "editable": False}
+LEFT_BLANK = {"default": False, "db_default": False, "editable": False}  # the value comes from actionplans.defaults
 
 
 class ActionPlanQuerySet(models.QuerySet):
@@ -111,6 +112,7 @@ class ActionPlan(PlanStateMixin, models.Model):
     weight = models.DecimalField(
         _("weight"), **WEIGHT, default=0, validators=[MinValueValidator(0), MaxValueValidator(100)]
     )
+    is_weight_blank = models.BooleanField(_("weight left blank"), **LEFT_BLANK)
     state = models.CharField(
         _("status"), max_length=9, choices=State.choices, default=State.DRAFT, editable=False, db_index=True
     )
@@ -312,6 +314,8 @@ class Activity(models.Model):
     weight = models.DecimalField(_("weight"), **WEIGHT, validators=[MinValueValidator(0), MaxValueValidator(100)])
     start = models.DateField(_("start"))
     finish = models.DateField(_("finish"))
+    is_weight_blank = models.BooleanField(_("weight left blank"), **LEFT_BLANK)
+    is_start_blank = models.BooleanField(_("start left blank"), **LEFT_BLANK)
     profile = models.CharField(_("profile"), max_length=9, choices=Profile.choices, default=Profile.LINEAR)
     done_when = NormalisedTextField(_("done when"), blank=True)
     done_when_en = NormalisedTextField(_("done when, in English"), blank=True)
