@@ -7,6 +7,7 @@ from django.db.models.functions import RowNumber
 
 from actionplans.models import Evidence, Verification
 from council.models import Statement
+from filing.withholding import Withheld
 from market.models import Finding, FindingPlan
 
 SHOWN = 6  # of each quadrant on the board
@@ -93,7 +94,7 @@ def read_links(finding, user):
 def read_proof(finding, user):
     """(verdicts on the report that closed it, newest first; its evidence; which files the reader may open).
 
-    Three queries, none while it is not closed.
+    Four queries, none while it is not closed.
     """
     report = finding.closing_report
     if report is None:
@@ -101,7 +102,7 @@ def read_proof(finding, user):
     which = {"entry": finding.closing_entry_id} if finding.closing_entry_id else {"reading": finding.closing_reading_id}
     evidence = Evidence.objects.filter(**which)
     return (
-        list(report.verifications.order_by("-pk")),
+        Withheld(user).mask(report.verifications.order_by("-pk")),
         list(evidence.select_related("file").order_by("pk")),
         set(Evidence.objects.visible_to(user).filter(**which).values_list("pk", flat=True)),
     )
