@@ -29,7 +29,7 @@ class Look(NamedTuple):
 
 # In the order in which counts of plans are listed.
 LOOKS: dict[DisplayStatus, Look] = {
-    Status.DONE: Look(gettext_lazy("Completed"), "done", "done", "done"),
+    Status.DONE: Look(pgettext_lazy("status of a plan", "Completed"), "done", "done", "done"),
     Status.ON_TRACK: Look(gettext_lazy("On track"), "ok", "ok", "ok"),
     Status.AT_RISK: Look(gettext_lazy("At risk"), "risk", "risk", "risk"),
     Status.BEHIND: Look(gettext_lazy("Behind schedule"), "late", "late", "late"),
@@ -39,7 +39,7 @@ LOOKS: dict[DisplayStatus, Look] = {
     Outcome.NOT_DONE: Look(pgettext_lazy("status of a plan", "Not done"), "none", "none", "stop"),
     Unrated.AWAITING: Look(gettext_lazy("Awaiting verification"), "none", "glass", "draft"),
     Unrated.UPDATE_OVERDUE: Look(gettext_lazy("Update overdue"), "none", "wait", "draft"),
-    Unrated.UNVERIFIED: Look(gettext_lazy("Not verified"), "none", "none", "draft"),
+    Unrated.UNVERIFIED: Look(pgettext_lazy("status of a plan", "Not verified"), "none", "none", "draft"),
     Unrated.NO_FINAL_REPORT: Look(gettext_lazy("No verified final report"), "none", "wait", "draft"),
     Unrated.NO_REPORT: Look(gettext_lazy("No report yet"), "none", "none", "draft"),
     Status.NOT_STARTED: Look(gettext_lazy("Not started"), "none", "none", "draft"),
@@ -58,7 +58,8 @@ def shown_percent(value: Percent | None) -> str:
 def shown_day(day: dt.date, *, with_year: bool = False) -> str:
     """The year is left out if it is the current Iranian one."""
     is_short = not with_year and jalali.year_of(day) == jalali.year_of(jalali.today())
-    return str(jalali.format_day(day, "daymonth" if is_short else "long"))
+    text = str(jalali.format_day(day))
+    return text.rpartition(" ")[0] if is_short else text
 
 
 @dataclass(frozen=True)

@@ -33,7 +33,7 @@
 #text(size: if data.name == "" { 34pt } else { 22pt }, weight: "bold", data.title)
 #if data.name != "" {
   block(above: 10pt, text(
-    size: 19pt,
+    size: 17pt,
     lang: if data.name_is_persian { "fa" } else { data.language },
     dir: if data.name_is_persian or is-persian { rtl } else { ltr },
     data.name,

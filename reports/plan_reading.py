@@ -20,6 +20,7 @@ from actionplans.models import (
     Verification,
 )
 from actionplans.money import day_of_money, plan_money
+from actionplans.paper.history import CorrectedPlan, plan_corrections
 from actionplans.past_values import rewind
 from council import names
 from council.models import AgendaItem, Institution, Seat, Section, Statement
@@ -64,6 +65,7 @@ class PlanRows:
     money: tuple
     ideas: list[Idea]
     withheld: Withheld
+    paper_corrections: list[CorrectedPlan]
     past_names: object = None
     other_years: OtherYears = field(default_factory=OtherYears)
 
@@ -110,6 +112,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
     return PlanRows(
         progress=progress,
         withheld=withheld,
+        paper_corrections=read_paper_corrections(plan),
         sections=list(plan.sections.all()),
         partners=list(plan.partners.all()),
         corrections=corrections_of(plan, plan.activities.all(), plan.indicators.all()),
@@ -141,6 +144,11 @@ def among(queryset, keys):
     for start in range(0, len(keys), MOST_KEYS):
         found.update(queryset.filter(pk__in=keys[start : start + MOST_KEYS]).values_list("pk", flat=True))
     return found
+
+
+def read_paper_corrections(plan):
+    """One query, and none unless the plan was approved on paper."""
+    return plan_corrections(plan) if plan.approved_by and plan.approved_by.paper else []
 
 
 def read_origin(plan):

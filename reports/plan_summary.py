@@ -14,7 +14,7 @@ from actionplans.money import Line, day_of_money, funding_lines
 from actionplans.past_values import rewind
 from council.models import ProgramYear
 from filing.withholding import Withheld
-from reports.plan_reading import ReportCount, count_reports, read_indicators
+from reports.plan_reading import ReportCount, count_reports, read_indicators, read_paper_corrections
 from reports.reading import needs_reason, read_obstacles
 from reports.year_results import YearResult
 
@@ -31,6 +31,7 @@ class PlanSummary:
     results: list[YearResult]
     money: list[Line]
     withheld: Withheld
+    is_corrected: bool
 
 
 def read_summary(year: ProgramYear, number: int, *, user: AnyUser, day: dt.date | None) -> PlanSummary | None:
@@ -54,6 +55,7 @@ def read_summary(year: ProgramYear, number: int, *, user: AnyUser, day: dt.date 
         results=[row for row in results if not row.is_retired],
         money=funding_lines(plan.fundings.all(), user=user, day=day_of_money(year, progress.day)),
         withheld=withheld,
+        is_corrected=bool(read_paper_corrections(plan)),
     )
 
 

@@ -12,6 +12,7 @@ from actionplans.figures import YearProgress, default_day, year_progress
 from actionplans.headline import LATE
 from actionplans.models import Activity, ProgressEntry
 from actionplans.money import Line, day_of_money, year_money
+from actionplans.paper.history import struck_plans
 from core.cache.view_cache import shared_between_pages
 from core.db.pagination import how_many
 from council.models import Decision, ProgramYear
@@ -163,6 +164,12 @@ def read_reasons(progress):
     found = read_obstacles(late, progress.day)
     Withheld().mask_values(ProgressEntry, found.values())
     return found
+
+
+def read_struck(progress):
+    """Plans that were struck from a paper approval. One query, and none for a year that was approved here."""
+    on_paper = any(baseline.is_paper for plan in progress.facts.plans for baseline in plan.baselines)
+    return struck_plans(progress.year) if on_paper else []
 
 
 def read_decisions(year, user, day=None):

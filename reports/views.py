@@ -78,7 +78,7 @@ def year_detail(request, year, years, day):
     rows = reading.read_year_page(year, years, user=request.user, day=day)
     purchases = read_purchases(year.year) if rows.day == year.end else None
     context = pages.year_context(rows, read_results(rows.progress), purchases)
-    context |= {"photos": year_photos(rows), "run_by": run_by(rows.day)}
+    context |= {"photos": year_photos(rows), "run_by": run_by(rows.day), "struck": reading.read_struck(rows.progress)}
     return render(request, "reports/year_detail.html", context | pending(request, year, rows.day))
 
 

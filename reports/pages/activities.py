@@ -32,7 +32,7 @@ def activity_rows(rows: PlanSummary, figures: PlanFigures, words: Words) -> list
         line = {
             "headline": activity_headline(row),
             "due": words.day(row.facts.finish),
-            "count": count and report_count(words, *count),
+            "count": count and report_count(words, count.total, count.waiting if row.verified_entry else 0),
             "report": report and newest_report(report, rows, words),
         }
         found.append(heading(row.facts, words) | line)

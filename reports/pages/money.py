@@ -130,7 +130,7 @@ def paid_of_budget(total, words):
     note = _("of %(amount)s approved") % {"amount": approved} if total.approved else _("The approved budget is zero")
     return {
         "figure": in_unit(total.paid, unit, words),
-        "title": _("%(unit)s paid") % {"unit": name},
+        "title": pgettext("key figure", "%(unit)s paid") % {"unit": name},
         "notes": [note],
         "bar": meter(total.paid, scale=total.approved),
     }

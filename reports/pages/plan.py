@@ -46,6 +46,7 @@ def plan_context(rows: PlanSummary) -> Block:
         "objective": words.name(plan.objective, plan.objective_en) if plan.objective else "",
         "printed_on": words.day(today()),
         "facts": facts(progress, words),
+        "is_corrected": rows.is_corrected,
         "results": results(rows, addresses, words),
         "open_graph": plan.approved_by_id and open_graph("reports:plan_picture", plan.year.year, plan.number),
     }
@@ -90,8 +91,6 @@ def facts(progress: PlanProgress, words: Words) -> Block:
     }
     if plan.approved_by:
         found |= {"approved": words.day(plan.approved_by.adopted_on), "paper_note": plan.approved_by.paper_note}
-    if figures:
-        found["is_corrected"] = len(progress.facts.versions) < len(progress.facts.baselines)
-        if figures.baseline.version > progress.facts.versions[0].version:
-            found["amended"] = words.day(figures.baseline.in_force_on)
+    if figures and figures.baseline.version > progress.facts.versions[0].version:
+        found["amended"] = words.day(figures.baseline.in_force_on)
     return {name: value for name, value in found.items() if value}

@@ -25,6 +25,7 @@ def story(rows, words):
         *origin(rows, words),
         *decision_events(rows, words),
         *baseline_events(rows, words),
+        *correction_events(rows, words),
         *visit_events(rows, words),
     ]
     events.sort(key=lambda event: (event["date"], event["rank"]))
@@ -156,6 +157,22 @@ def baseline_events(rows, words):
             }
         )
     return events
+
+
+def correction_events(rows, words):
+    """On the day on which each was made, not the paper's."""
+    return [
+        {
+            "kind": _("Corrected by the office"),
+            "date": one.day,
+            "rank": 2,
+            "title": _("A mistake in copying the paper minutes was corrected."),
+            "url": decision_url(one.decision.number),
+            "lines": [*one.lines, format_html(_("Reason: {reason}"), reason=words.persian(one.reason))],
+            "icon": "s-ret",
+        }
+        for one in rows.paper_corrections
+    ]
 
 
 def decision_line(number, words):

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from reports.pages.progress_chart import ProgressChart, Totals
+from editions.released.chart import ProgressChart, Totals
 from reports.pages.words import Words
 
 
