@@ -101,7 +101,7 @@ RUN_THE_HANDOVER = _all("handover.criterion", "handover.duty") | {
 RUN_THE_EDITIONS = _view("editions.yearedition", "editions.editionfile", "editions.editionnote") | {
     "editions.freeze_edition", "editions.propose_edition",
     "editions.view_closingreport", "editions.add_closingreport", "editions.change_closingreport",
-    *_all("reports.priceindex"),
+    *_all("reports.priceindex", "reports.newsitem"),
 }  # fmt: skip
 READ_THE_ARCHIVE = _view(
     "post.message", "post.setaside", "filing.statechange", "filing.seal", "filing.storedfile",

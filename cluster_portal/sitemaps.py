@@ -13,6 +13,7 @@ from editions.models import YearEdition
 from ideas.models import Idea, IdeaCall
 from market.models import Finding, Need
 from members.models import DirectoryEntry, Network
+from reports.models import NewsItem
 from trainings.models import Course, Vacancy
 
 NOBODY = AnonymousUser()
@@ -143,6 +144,7 @@ SITEMAPS = {
         open_rows(YearEdition, "year__year number", "year__year", "number", "published_at"),
         "published_at",
     ),
+    "news": RowSitemap("reports:news_detail", open_rows(NewsItem, "pk", "pk", "changed_at"), "changed_at"),
     "meetings": MeetingSitemap,
     "decisions": DecisionSitemap,
     "institutions": RowSitemap("council:institution_detail", open_rows(Institution, "key", "key")),

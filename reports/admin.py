@@ -15,8 +15,11 @@ from filing.versions import VersionedAdmin, VersionedModelForm
 from persian.digits import localised
 from persian.numbers import number
 from reports.models import PriceIndex
+from reports.news.admin import NewsItemAdmin
 from reports.price_checks import break_question, stored_levels
 from reports.prices import Prices
+
+__all__ = ["NewsItemAdmin", "PriceIndexAdmin"]
 
 
 class PriceIndexForm(VersionedModelForm):

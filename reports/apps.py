@@ -9,12 +9,15 @@ class ReportsConfig(AppConfig):
     def ready(self):
         from actionplans import measures
         from council.panels import decision_filters, decision_panels, institution_panels, proposal_panels
-        from filing import data_checks
+        from filing import access, data_checks, public_images
         from notices.following import subjects
         from reports import following, panels
         from reports.measures import MEASURES
         from reports.price_checks import PRICE_BREAKS
 
+        news = self.get_model("NewsItem").objects
+        public_images.register("news", lambda: news.public().values("photo_id"))
+        access.register("news", lambda user: news.visible_to(user).values("photo_id"))
         data_checks.register(PRICE_BREAKS)
         decision_panels.register(10, panels.decision_plans)
         decision_panels.register(20, panels.decision_money)

@@ -32,6 +32,7 @@ from members import loading as members_part
 from notices import loading as notices_part
 from reach import erasing as reach_part
 from reports import price_loading
+from reports.news import loading as news_part
 from trainings import loading as trainings_part
 
 LISTS_LOADED = "lists loaded"
@@ -196,7 +197,7 @@ def remove_sample():
     """
     try:
         first = (*LAST, *LATER, reach_part, dues_part, notices_part, handover_part, ideas_part, market_part)
-        papers = [file_id for part in (*first, price_loading) for file_id in part.remove_sample()]
+        papers = [file_id for part in (*first, price_loading, news_part) for file_id in part.remove_sample()]
         papers += [*trainings_part.remove_courses(), *members_part.remove_firms()]
         plans, file_ids = plans_part.remove_plans()
         council_part.remove_council()

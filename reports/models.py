@@ -11,6 +11,9 @@ from core.db.constraints import always
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.fields import NormalisedCharField
+from reports.news.models import NewsItem
+
+__all__ = ["NewsItem", "PriceIndex"]
 
 
 class PriceIndex(models.Model):

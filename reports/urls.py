@@ -3,11 +3,15 @@
 from django.urls import path
 
 from reports import feeds, sharing, views
+from reports.news import views as news
 from reports.results.page import results_page
 
 app_name = "reports"
 urlpatterns = [
     path("", views.home, name="home"),
+    path("news/", news.news_list, name="news_list"),
+    path("news/feed.atom", news.news_feed, name="news_feed"),
+    path("news/<int:pk>/", news.news_detail, name="news_detail"),
     path("sections/<int:order>/", views.section_detail, name="section_detail"),
     path("results/", results_page, name="results"),
     path("progress/", views.progress_index, name="progress_index"),

@@ -26,6 +26,7 @@ class Kind(models.TextChoices):
     DECISION = "decision", _("Decisions")
     MEETING = "meeting", _("Meetings")
     PLAN = "plan", _("Action plans")
+    NEWS = "news", _("News")
     FINDING = "finding", _("Findings")
     IDEA = "idea", _("Ideas")
     INSTITUTION = "institution", _("Institutions")

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from core import modules
 from council.models.decision import closed_words
+from council.office.texts import as_plain_text
 from members.directory.asking import written
 from members.directory.searching import is_short
 from persian.cities import city_name
@@ -197,6 +198,8 @@ def item(kind, data, words):
     title = sentence(title_of(kind, data))
     if kind == Kind.PAGE and data["year"]:
         title = f"{title} ({year_name(int(data['year']))})"
+    if kind == Kind.NEWS:
+        data = data | {name: as_plain_text(data[name]) for name in ("text", "text_en")}
     closed = data["closed"]
     names = _(", ").join(other_names(data)) if kind == Kind.CAPABILITY else ""
     text = told([*texts_of(data, english=english), *filter(None, [names])], words)

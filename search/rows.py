@@ -32,7 +32,7 @@ def code_of(kind, data):
             return f"{data['year']}/{data['number']}"
         case Kind.FINDING | Kind.NEED | Kind.JOB:
             return str(data["number"])
-        case Kind.PAGE | Kind.SECTION | Kind.IDEA:
+        case Kind.PAGE | Kind.SECTION | Kind.IDEA | Kind.NEWS:
             return ""
         case _other:
             return data["slug"] or ""
@@ -63,6 +63,7 @@ ADDRESSES = {
     Kind.PAGE: address_of_page,
     Kind.SECTION: lambda data: ("reports:section_detail", data["number"]),
     Kind.IDEA: lambda data: ("ideas:idea_detail", data["number"]),
+    Kind.NEWS: lambda data: ("reports:news_detail", data["number"]),
     Kind.PLAN: lambda data: ("reports:plan_detail", data["year"], data["number"]),
     Kind.DECISION: lambda data: ("council:decision_detail", data["title"].replace("/", "-")),
     Kind.COURSE: lambda data: ("trainings:course_detail", data["slug"]),

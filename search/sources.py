@@ -34,6 +34,7 @@ from members.models import Capability, DirectoryCell
 from members.models.firm import public_name
 from persian.jalali import today
 from reports.json_lists import JSONList
+from reports.models import NewsItem
 from search.models import Kind, PortalPage
 from search.rows import BETWEEN
 from trainings.models import Course, Vacancy
@@ -231,6 +232,11 @@ def ideas():
     )
 
 
+def news():
+    columns = {name: F(name) for name in ("title", "title_en", "text", "text_en", "date")}
+    return rows_of(NewsItem.objects.public(), **columns, number=F("pk"), sample=F("is_sample"))
+
+
 def sections():
     return rows_of(
         Section.objects.all(),
@@ -276,6 +282,7 @@ SOURCES = {
     Kind.CAPABILITY: capabilities,
     Kind.SECTION: sections,
     Kind.IDEA: ideas,
+    Kind.NEWS: news,
     Kind.PLAN: plans,
     Kind.DECISION: decisions,
     Kind.COURSE: courses,

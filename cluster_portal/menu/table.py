@@ -233,6 +233,7 @@ SETTINGS = Group(
         title=_("Categories"),
     ),
     Entry(
+        rows(_("News"), "reports.newsitem", _("Tell the public what the cluster is doing.")),
         rows(_("Site pages"), "council.sitepage", _("Write pages for the public site, such as how to reach you.")),
         rows(_("Sources"), "council.source"),
         rows(_("Quotations"), "council.statement"),

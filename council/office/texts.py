@@ -1,10 +1,12 @@
 """Render the office's Markdown texts, without raw HTML or images."""
 
 from functools import cache
+from html import unescape
 from typing import TYPE_CHECKING
 
 from django.template.loader import render_to_string
 from django.utils import translation
+from django.utils.html import strip_tags
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import get_language
 
@@ -29,6 +31,11 @@ def as_html(text: str) -> SafeString:
         if token.type in ("heading_open", "heading_close"):
             token.tag = f"h{min(int(token.tag[1]) + 1, 6)}"
     return mark_safe(_reader().renderer.render(tokens, _reader().options, {}))  # noqa: S308  (made from text alone)
+
+
+def as_plain_text(text: str) -> str:
+    """The words without their markup, on one line."""
+    return " ".join(unescape(strip_tags(as_html(text))).split())
 
 
 def text_of(name: str, cluster: Cluster | None) -> str:

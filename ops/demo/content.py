@@ -9,6 +9,7 @@ from market.loading.needs import NEED
 from market.models import Finding
 from members.loading import FIRM
 from ops.demo.indicators import COUNTS
+from reports.models import NewsItem
 
 TEXTS_FILE = PROGRAM / "samples" / "live-texts.toml"
 LIVE_FILE = "live.toml"
@@ -38,6 +39,7 @@ LIVE: dict[str, Any] = {
     "plan": [PLAN],
     "gap?": [GAP],
     "photo?": [{"plan": files.whole, "activity": files.whole, "file": files.text, "caption": files.text}],
+    "news?": [{"file": files.text} | files.columns(NewsItem, "title title_en text text_en photo_description_en")],
     "need?": [NEED],
     "applicant?": [{name: rule for name, rule in FIRM.items() if name != "applied_on"}],
 }

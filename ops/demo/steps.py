@@ -12,6 +12,7 @@ from ops.demo import (
     market,
     meetings,
     members,
+    news,
     photos,
     plans,
     progress,
@@ -64,6 +65,7 @@ TODAY: list[Callable[[Demo], None]] = [
     handover.move_duties_on,
     handover.update_counted_scores,
     results.write_closing_report,
+    news.write_news,
     meetings.call_next_meeting,
     meetings.fail_one_invitation,
 ]

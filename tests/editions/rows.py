@@ -12,7 +12,7 @@ from editions.models import ClosingReport, ClosingVersion, EditionFile, YearEdit
 from editions.services import tail_of
 from editions.sums import sha256_of
 from filing.made import keep_made
-from reports.models import PriceIndex
+from reports.models import NewsItem, PriceIndex
 
 FILES = [("pdf", "fa"), ("pdf", "en"), ("xlsx", ""), ("csv", ""), ("json", "")]
 
@@ -27,7 +27,12 @@ def rows(cast, firm):
     ClosingVersion.objects.create(number=1, document=closing_document(report), published_at=timezone.now())
     names = ("edition_detail", "edition_changes", "report_pdf", "report_word", "report_xlsx", "report_csv", "snapshot")
     proposed = Decision.objects.filter(state="proposed").latest("pk")
-    return {f"editions:{name} number": 2 for name in names} | {"admin:editions_propose pk": proposed.pk}
+    news = NewsItem.objects.create(title="خبر آزمایشی", text="متن خبر", is_published=True)
+    return (
+        {"reports:news_detail pk": news.pk}
+        | {f"editions:{name} number": 2 for name in names}
+        | {"admin:editions_propose pk": proposed.pk}
+    )
 
 
 def published(year, number, decision):

@@ -1,0 +1,1 @@
+"""Public news items: their pages, feed and admin."""

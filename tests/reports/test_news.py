@@ -1,0 +1,132 @@
+"""Writing, previewing, publishing and withdrawing news."""
+
+import datetime as dt
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+from django.urls import reverse
+
+from council.models import Meeting
+from council.office.texts import as_plain_text
+from filing.public_images import store_image
+from persian.jalali import today
+from reports.models import NewsItem
+from reports.news.prefill import escaped
+from search.indexing import refresh_entries
+from tests import build
+from tests.forms import submit_form
+from tests.images import image
+
+pytestmark = pytest.mark.usefixtures("cluster", "english")
+ADD = "/en/admin/reports/newsitem/add/"
+EVERYWHERE = {"page", "photo", "file", "home", "list", "feed", "search", "sitemap", "menu"}
+
+
+@pytest.fixture
+def item(staff):
+    photo = store_image(SimpleUploadedFile("fair.png", image()), by=staff, longest_side=100)
+    return NewsItem.objects.create(title="Trade fair", text="Eight **firms** <b>went</b>.", photo=photo)
+
+
+def shown_in(item):
+    visitor, url = Client(), item.get_absolute_url()
+    own = {"page": url, "photo": reverse("filing:image", args=[item.photo_id])}
+    own["file"] = reverse("filing:file", args=[item.photo_id])
+    lists = {"home": "/en/", "list": "/en/news/", "feed": "/en/news/feed.atom", "search": "/en/search/?q=fair"}
+    lists["sitemap"] = "/sitemap-news.xml"
+    responses = {name: visitor.get(path) for name, path in own.items()}
+    found = {name for name, response in responses.items() if response.getvalue() and response.status_code == 200}
+    found |= {name for name, path in lists.items() if url in visitor.get(path).text}
+    return found | ({"menu"} if 'href="/en/news/"' in visitor.get("/en/about/").text else set())
+
+
+def test_only_published_items_are_public(item, staff_client):
+    change = reverse("admin:reports_newsitem_change", args=[item.pk])
+    refresh_entries()
+    assert shown_in(item) == set()
+
+    submit_form(staff_client, change, {"is_published": "on"})
+    refresh_entries()
+    assert shown_in(item) == EVERYWHERE
+
+    submit_form(staff_client, change, {"is_published": None})
+    assert shown_in(item) == set()
+
+
+def test_title_and_text_make_a_draft(staff_client):
+    page = submit_form(staff_client, ADD, {"title": "Fair", "text": "We went."}, twice=True)
+
+    assert "This is a draft." in page.text
+    assert "We went." in staff_client.get(NewsItem.objects.get().get_absolute_url()).text
+
+
+def test_deleted_item_is_gone(item, staff_client):
+    NewsItem.objects.update(is_published=True)
+
+    submit_form(staff_client, reverse("admin:reports_newsitem_delete", args=[item.pk]), {"post": "yes"})
+
+    assert shown_in(item) == set()
+
+
+def test_page_is_safe_and_shareable(item, client):
+    NewsItem.objects.update(is_published=True)
+
+    page = client.get(item.get_absolute_url()).text
+
+    assert "<strong>firms</strong> &lt;b&gt;went" in page
+    assert '<meta property="og:title" content="Trade fair">' in page
+    assert f'"og:image" content="https://portal.example{reverse("filing:image", args=[item.photo_id])}"' in page
+
+
+def test_only_public_plans_are_linked(item, client):
+    plan = build.activity(build.plan(title="Exports")).plan
+    NewsItem.objects.update(is_published=True, plan=plan)
+    assert "Exports" not in client.get(item.get_absolute_url()).text
+
+    build.approve(plan)
+
+    assert "Exports" in client.get(item.get_absolute_url()).text
+
+
+def test_future_item_cannot_be_published(item):
+    item.is_published, item.date = True, today() + dt.timedelta(days=1)
+
+    with pytest.raises(ValidationError, match="after today"):
+        item.full_clean()
+
+
+def test_item_has_one_subject(item):
+    item.plan, item.meeting = build.plan(), build.meeting()
+
+    with pytest.raises(ValidationError, match="not both"):
+        item.full_clean()
+
+
+def test_meeting_prefills_public_decisions(staff_client):
+    meeting = build.meeting()
+    build.adopted_decision(build.agenda_item(meeting), text="Open matter")
+    build.adopted_decision(build.agenda_item(meeting), text="Secret", confidential_until=today())
+    build.decision(build.agenda_item(meeting), text="Proposal")
+    url = f"{ADD}?meeting={meeting.pk}"
+    assert "Open matter" not in staff_client.get(url).text
+    Meeting.objects.update(state="published")
+    assert url in staff_client.get(reverse("admin:council_meeting_board", args=[meeting.pk])).text
+
+    submit_form(staff_client, url, button="_save")
+
+    assert NewsItem.objects.get(meeting=meeting).text_en == "These decisions were adopted:\n\n- Open matter"
+
+
+@pytest.mark.parametrize("text", ["1. Pay *now*", "[a](https://b.example) &amp; <c>", "- # x"])
+def test_decision_text_stays_text(text):
+    assert as_plain_text(f"- {escaped(text)}") == text
+
+
+def test_lists_show_the_newest(client):
+    NewsItem.objects.bulk_create(NewsItem(title=f"Item {n}.", text="Text", is_published=True) for n in range(13))
+
+    assert client.get("/en/").text.count('class="card news"') == 3
+    assert client.get("/en/news/").text.count('class="card news"') == 12
+    assert "Item 0." in client.get("/en/news/?page=2").text
