@@ -1,6 +1,7 @@
 """The one table of import paths that a release had and that have moved since: old name, new name."""
 
 MODULES = {
+    "reports.pages.progress_chart": "editions.released.chart",
     "cluster_portal.checks": "ops.checks",
     "cluster_portal.first_page": "cluster_portal.dashboard",
     "cluster_portal.first_page.finding": "cluster_portal.dashboard.search",
