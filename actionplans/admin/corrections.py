@@ -145,7 +145,7 @@ def reconsider_lead_report(request: HttpRequest, object_id: int) -> HttpResponse
         model=ProgressEntry,
         title=_("Reconsider"),
         subject=report,
-        consequences=[_("The report will await your answer again, and its sender will be told.")],
+        consequences=[_("The report will await your answer again. Its sender can see this.")],
         check=partial(leading.require_reconsiderable, report),
         perform=partial(leading.reconsider_lead_report, report=report, by=signed_in_user(request)),
         back=reverse("admin:actionplans_actionplan_progress", args=[report.subject.plan_id]),

@@ -187,7 +187,6 @@ class Sheet:
         entries = self._entries()
         returned = ProgressEntry.objects.to_correct().filter(activity__plan__year=year).order_by("as_of", "pk")
         self.returned = list(returned.values(*RETURNED_COLUMNS))
-        self.last_entries = {row["activity"]: row | {"verdict": "returned"} for row in self.returned}
         self._returned_by_day = {row["activity"]: row for row in self.returned if row["as_of"] <= as_of}
         self.blocks = list(self._read(entries))
         self.sent, rows = sent_in(year), {line.pk: line for line in self.lines()}

@@ -53,6 +53,7 @@ def test_the_page_lists_what_is_open_and_what_happens_to_each(client, facilitato
     context = client.get(CLOSE).context
 
     assert [(kind.title, len(kind.rows)) for kind in context["kinds"]] == [
+        ("Plans without a verified final report", 1),
         ("Reports awaiting verification", 1),
         ("Returned reports", 1),
         ("Approved amounts not yet paid", 1),

@@ -243,7 +243,7 @@ def test_closing_the_year_answers_what_nobody_took_over(plan, agent, facilitator
 
     report.refresh_from_db()
     assert (report.state, bool(report.answer)) == ("passed", True)
-    assert Message.objects.filter(key=f"lead-report/{report.pk}").count() == 1
+    assert Message.objects.filter(key=f"lead-report/{report.pk}/1").count() == 1
 
 
 def test_in_the_last_days_of_a_month_each_person_is_asked_once(plan, agent, facilitator):
@@ -340,7 +340,7 @@ def test_an_unanswered_value_ends_with_its_year_and_goes_with_its_plan(plan, age
     report = send_lead_value(indicator=build.indicator(plan, title="Interns"), value=Decimal(3), by=agent)
     with time_machine.travel("2025-04-10T12:00+03:30", tick=False):
         services.close_year(year=plan.year, by=facilitator)
-    assert "Interns" in Message.objects.get(key=f"lead-report/{report.pk}").body
+    assert "Interns" in Message.objects.get(key=f"lead-report/{report.pk}/1").body
 
     remove_progress([plan])
 
