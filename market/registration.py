@@ -1,8 +1,9 @@
 """What the market registers with the apps below it. Imported once the models are loaded."""
 
+from django.db.models import Q
 from django.utils.translation import gettext_noop
 
-from accounts import address_changes, personal_data, waiting
+from accounts import address_changes, mistakes, personal_data, waiting
 from accounts.start import on_start
 from actionplans.planning import beginnings
 from council import effects, redating, subjects
@@ -77,6 +78,10 @@ def register_privacy() -> None:
     address_changes.register("needs", erasing.follow_address)
     access.register("needs", files.need_files)
     access.register("answers to needs", files.answer_files)
+    for key in ("market.NeedAnswer.firm", "market.NeedAnswer.need"):
+        mistakes.register(key, mistakes.Refuse(sealed=lambda: Q(pk__in=sealed_rows.sealed_bids())))
+    mistakes.register("market.AnswerPartner.firm", mistakes.Refuse(lambda: Q(answer__in=sealed_rows.sealed_bids())))
+    mistakes.register("market.NeedQuestion.firm", mistakes.Delete(is_listed=False))
     hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries, about=sealed_rows.AUDITED_MODELS)
     hidden_rows.register("filing.StoredFile", "bids", sealed_rows.files)
     hidden_rows.register("market.NeedQuestion", "bids", sealed_rows.questions)

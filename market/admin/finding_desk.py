@@ -25,6 +25,7 @@ from council.models.cluster import in_language
 from filing.audit.labels import reason_in_words, state_in_words
 from filing.models import StateChange
 from filing.versions import VersionedAdmin
+from market.admin.mistakes import finding_mistake
 from market.findings.queues import JUDGE, QUEUES
 from market.models import Finding
 from market.services import findings as services
@@ -261,8 +262,11 @@ class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAd
         ),
         (pgettext_lazy("market", "Owner"), {"fields": [("owner_seat", "owner_institution")]}),
     ]
-    never = ("delete",)  # a finding that is none is rejected, with the reason
-    own_pages = [path("<int:pk>/desk/", finding_desk, name="market_finding_desk")]
+    never = ("delete",)  # only with a reason, on its own page
+    own_pages = [
+        path("<int:pk>/desk/", finding_desk, name="market_finding_desk"),
+        path("<int:pk>/mistake/", finding_mistake, name="market_finding_mistake"),
+    ]
 
     def get_queryset(self, request):
         return Finding.objects.visible_to(request.user)

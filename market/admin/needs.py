@@ -15,6 +15,7 @@ from council.admin.base import CouncilAdmin
 from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
 from market.admin.buyer_applications import buyer_applications
+from market.admin.mistakes import need_mistake
 from market.models import Need, NeedAnswer
 from market.models.need import POST
 from market.needs.mine.reading import with_activity, works_in_admin
@@ -61,7 +62,10 @@ class NeedAdmin(ImportingAdmin, OpensRequest):
     import_title = _("Import tenders from a spreadsheet")
     import_about = ABOUT
     import_help = "market"
-    own_pages = [path("buyer-applications/", buyer_applications, name="market_buyer_applications")]
+    own_pages = [
+        path("buyer-applications/", buyer_applications, name="market_buyer_applications"),
+        path("<int:pk>/mistake/", need_mistake, name="market_need_mistake"),
+    ]
 
     list_display = ["shown_number", "title", "institution", "state", "shown_deadline", "outcome", "is_sample"]
     list_display += ["status", "buyer", "bids"]

@@ -5,10 +5,8 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
 from accounts.waiting import Kind, WaitingItem
-from council.models import Seat
 from market.cases.counts import running_year
 from market.models import ProcurementCase
-from persian.jalali import today
 
 State = ProcurementCase.State
 
@@ -46,11 +44,8 @@ def cases_in(state):
     return f"{reverse('admin:market_procurementcase_changelist')}?{urlencode({'state__exact': state})}"
 
 
-def running_year_panel(_subject, user):
-    """For council members and the secretariat. One query, and another if there are counts."""
-    counts = running_year()
-    if counts is None or not (
-        user.has_perm("council.view_meeting") or Seat.objects.in_force(today()).filter(user=user)
-    ):
+def running_year_panel(_subject, _user):
+    """A card of the dashboard that only seat holders can open. One query."""
+    if (counts := running_year()) is None:
         return None
     return {"template": "market/cases/running_year.html", "context": {"counts": counts, "is_sample": counts.is_sample}}

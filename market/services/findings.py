@@ -13,6 +13,7 @@ from core.governance import gettext as _
 from filing.services import move_row, record_change, require_step
 from market.findings.coverage import addressed_since, last_addressed_since
 from market.models import Finding, FindingPlan
+from market.numbering import insert_numbered
 from persian.jalali import format_day, today
 from persian.text import normalise
 
@@ -24,7 +25,7 @@ FOLLOWING_PLANS = (State.ACCEPTED, State.ADDRESSED, State.CLOSED)
 @transaction.atomic
 def add_finding(*, finding, by, at=None):
     """Write a new finding with the next number; of two at once each gets one of its own. ``at``: for loading."""
-    numbering.insert_with_next_number(finding)
+    insert_numbered(finding)
     record_change(finding, by=by, old="", new=State.IDENTIFIED, at=at)
     return finding
 

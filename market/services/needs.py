@@ -8,7 +8,6 @@ from django.db.models import Case, Q, When
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from core.db.numbering import insert_with_next_number
 from filing import services
 from filing.services import record_change, record_changes
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters
@@ -16,6 +15,7 @@ from market.models.joint import with_partners
 from market.needs.matching import matching_firms
 from market.needs.people import involved_firms
 from market.notices import needs as notices
+from market.numbering import insert_numbered
 from members.models import Firm
 from persian.jalali import format_moment, today
 from persian.text import normalise
@@ -37,7 +37,7 @@ def lock_need(need):
 def draft_need(*, need, capabilities, by):
     """Write a new need as a draft and give it its number; two at once get two numbers."""
     need.posted_by = by
-    insert_with_next_number(need)
+    insert_numbered(need)
     need.capabilities.set(capabilities)
     record_change(need, by=by, old="", new=State.DRAFT)
     return need

@@ -48,6 +48,6 @@ def test_refusal_is_visible_without_script(visit, client, staff):
     browser.forgive("422")
     browser.sign_in(client, staff)
     browser.page.goto(f"/en/market/needs/mine/{build_needs.need('closed').number}/")
-    browser.page.get_by_role("button", name="Record the final outcome").click()
+    browser.page.get_by_role("button", name="Record the outcome").click()
     browser.page.wait_for_load_state("networkidle")
     assert browser.page.locator("#errors").bounding_box()["y"] < 400

@@ -76,7 +76,9 @@ def enter_year(staff, supervisor, year, content, matching=None):
     press(press(page, "Continue", matching) if matching else page, "Import")
     paper = {"decided_on": f"{year}/02/10", "number": f"{year}-7", "scan": SimpleUploadedFile("minutes.pdf", PDF)}
     staff.admin("earlier_decision", subject=year).form("scan").submit(paper).accepted()
-    press(upload(staff.admin("actionplans_progress_import", year), content), "Import")
+    page = upload(staff.admin("actionplans_progress_import", year), content)
+    (column,) = page.tree.xpath("//option[contains(., 'Progress:')]")
+    press(press(page, "Continue", {column.getparent().name: column.get("value")}), "Import")
     (review,) = (link for link in supervisor.admin("actionplans_verify_desk").links if "/verify/imports/" in link)
     press(supervisor.open(review), "Verify selected as reported")
     press(staff.admin("actionplans_year_close", year), "Close the year")
@@ -85,7 +87,7 @@ def enter_year(staff, supervisor, year, content, matching=None):
 def test_past_years_reach_the_public(submitted):
     people = set_up()
     enter_year(*people, 1403, town_plan(), {"column-0-1": "plan_title", "column-0-3": "activity"})
-    assert submitted.total() == 13
+    assert submitted.total() == 14
     assert Counter(ActionPlan.objects.values_list("state", flat=True)) == {"completed": 1, "closed": 2}
     assert Activity.objects.count() == 7
     assert ProgressEntry.objects.verified().count() == 6
@@ -93,6 +95,6 @@ def test_past_years_reach_the_public(submitted):
 
     submitted.clear()
     enter_year(*people, 1401, town_plan())
-    assert submitted.total() == 7
+    assert submitted.total() == 8
     for year in (1401, 1403):
         assert "75.0%" in Person().open(f"/en/progress/{year}/").text

@@ -24,6 +24,7 @@ def rows(cast, firm):
     return {
         **{f"market:{name} number": need.number for name in FIRM_PAGES + BUYER_PAGES},
         "market:purchase_correct number": need.number,
+        "admin:market_need_mistake pk": need.pk,
         "market:need_act act": "extend",
         "market:need_write pk": answer.pk,
         "market:need_together token": partner_token(partner),

@@ -4,9 +4,9 @@ import random
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from market.cases.counts import finished_years, headline_counts, running_year
-from market.cases.queues import running_year_panel
 from market.services.case_figures import publish_figures
 from market.services.disclosure import may_show_amount
 from persian.jalali import to_gregorian, today, year_of
@@ -48,7 +48,7 @@ def test_headlines_name_newest_year(client):
     record(4)
     record(1, winner="local")
     record(4, year=1404)
-    for url in ("/en/market/", "/en/market/cases/", "/en/progress/compare/"):
+    for url in ("/en/market/", "/en/market/cases/", reverse("reports:results")):
         text = client.get(url).text
         assert "4 of 5 recorded purchases went outside the province" in text
         assert "Not all purchases are recorded" in text
@@ -69,7 +69,7 @@ def test_running_year_is_not_public(client, staff, council_member):
     assert running_year() is None
     record(1, year=year_of(today()), winner="local")
     assert finished_years() == []
-    assert running_year_panel(None, build.user()) is None
+    build.seat(user=council_member)
     for user, url in ((staff, "/en/admin/market/procurementcase/"), (council_member, "/en/council/desk/")):
         client.force_login(user)
         assert "4 of 5 recorded purchases" in client.get(url).text

@@ -7,11 +7,13 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.mistakes import Deletion, delete_mistake
 from filing.models import StateChange
-from market.models import Need, ProcurementCase
+from market.models import Finding, Need, ProcurementCase
 from market.services import cases, findings, needs
 from market.services.case_reopening import reopen_case
 from market.services.need_cases import report_need
+from market.services.need_deletion import delete_need
 from market.services.need_reopening import correct_deadline, reopen_need, restore_need
 from market.services.purchases import conclude_purchase
 from persian.jalali import today
@@ -204,7 +206,12 @@ def test_reviewer_undoes_only_reviews(facilitator):
 def test_review_clears_a_wrong_buyer(client, staff):
     case = build_cases.case(buyer=build_cases.union())
     client.force_login(staff)
-    submit_form(client, reverse("admin:market_procurementcase_change", args=[case.pk]), {"supply": "no", "buyer": ""})
+    submit_form(
+        client,
+        reverse("admin:market_procurementcase_change", args=[case.pk]),
+        {"supply": "no", "buyer": ""},
+        button="Record the result",
+    )
     assert ProcurementCase.objects.get().buyer is None
 
 
@@ -229,3 +236,39 @@ def test_reopened_finding_keeps_its_date(client, staff, time_machine):
     url = reverse("admin:market_finding_desk", args=[finding.pk])
     submit_form(client, url, {"reopen-why": "Wrong one"}, button="Reopen the finding")
     assert findings.accept_finding(finding=finding, by=staff).accepted_on == finding.accepted_on
+
+
+def test_deleted_number_is_not_reused(client, staff):
+    finding = build_findings.finding()
+    client.force_login(staff)
+    submit_form(client, reverse("admin:market_finding_mistake", args=[finding.pk]), WHY)
+    findings.add_finding(finding=Finding(kind="gap", title="New", origin="study", source_text="Study"), by=staff)
+    assert Finding.objects.get().number == finding.number + 1
+
+
+def test_firms_hear_before_a_deletion(client, staff):
+    skill = people.skill()
+    build_needs.firm_of(build.user(), letters=True).capabilities.add(skill)
+    need = build_needs.need(capabilities=[skill])
+    people.delivered()
+    for step in (lambda: needs.withdraw_need(need=need, by=staff, **WHY), people.delivered):
+        with pytest.raises(ValidationError, match="Withdraw it"):
+            delete_need(need=need, by=staff, **WHY)
+        step()
+    client.force_login(staff)
+    submit_form(client, reverse("admin:market_need_mistake", args=[need.pk]), WHY)
+    assert not Need.objects.exists()
+
+
+def test_purchases_and_bids_prevent_deletion(won, reported, staff):
+    with pytest.raises(ValidationError, match=reported.code):
+        delete_need(need=won.need, by=staff, **WHY)
+    with pytest.raises(ValidationError, match="Bids"):
+        delete_need(need=reopen_need(need=won.need, by=staff, **WHY), by=staff, **WHY)
+
+
+def test_deletion_preview_reveals_no_bidder(staff):
+    firm = place_bid(build_needs.need()).firm
+    Deletion(firm).check(staff)
+    with pytest.raises(ValidationError, match="confidential"):
+        delete_mistake(firm, by=staff, **WHY)

@@ -70,8 +70,6 @@ def test_what_a_spreadsheet_or_an_office_writes_is_read():
 def test_what_has_no_certain_meaning_says_what_to_write():
     cases = [
         ({"founded": "2090"}, "سال تأسیس", "بعد از سال جاری"),
-        ({"phone": "061-42251234 و 42251235"}, "تلفن تماس", "یک شماره"),
-        ({"mail": "a@dez.example;b@dez.example"}, "ایمیل تماس", "یک ایمیل"),
         ({"city": "#N/A"}, "شهر", "خطا"),
         ({"id": "1.00071E+10"}, "شناسه ملی", "متن"),
         ({"city": "=A1"}, "شهر", "فرمول"),

@@ -6,11 +6,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from core.forms.layouts import Drawn, English, Group, laid_out
+from council.institution_field import InstitutionField
 from council.models import Section
 from filing.file_types import ACCEPTED
 from filing.uploads import store_file
 from filing.versions import VersionedModelForm
 from market.models import Need
+from market.models.need import POST
 from market.services.needs import require_future
 from market.uploads import retained_file
 from members.models import Capability
@@ -107,6 +109,8 @@ class NeedForm(DeadlineForm, VersionedModelForm):
     def __init__(self, *args, institutions, by, **kwargs):
         super().__init__(*args, **kwargs)
         self.by, self.stored = by, None
+        if by.has_perms([POST, "council.add_institution"]):
+            self.fields["institution"] = InstitutionField(label=self.fields["institution"].label)
         self.fields["institution"].queryset = institutions
         self.fields["capabilities"].queryset = Capability.objects.all()
         if not self.asks_for_section():

@@ -236,8 +236,8 @@ class MarketActions:
             facts = {"winner": winner, "decided_on": day, "category": self.capability}
             build_cases.case(self.secretary.user, **facts)
         for case in ProcurementCase.objects.waiting():
-            case = check_case(case=case, by=self.facilitator.user, seen=case.row_version, supply="no")
-            count_case(case=case, by=self.secretary.user, seen=case.row_version)
+            checked = check_case(case=case, by=self.facilitator.user, seen=case.row_version, supply="no")
+            count_case(case=case, by=self.secretary.user, seen=checked.row_version)
 
     @action(weight=2)
     def reopen_case(self):

@@ -1,0 +1,38 @@
+"""“Delete: entered by mistake” for requests and findings."""
+
+from functools import partial
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+
+from accounts.mistakes import confirm_deletion
+from core.admin.pages import for_who_may
+from market.findings.queues import JUDGE
+from market.models import Finding, Need
+from market.models.need import POST
+from market.services.need_deletion import delete_need, require_deletable
+
+
+@for_who_may(POST)
+def need_mistake(request: Any, pk: int) -> HttpResponse:
+    need = get_object_or_404(Need, pk=pk)
+    return confirm_deletion(
+        request,
+        need,
+        back=reverse("market:need_desk", args=[need.number]),
+        success_url=reverse("admin:market_need_changelist"),
+        check=partial(require_deletable, need),
+        perform=partial(delete_need, need=need, by=request.user),
+    )
+
+
+@for_who_may(JUDGE)
+def finding_mistake(request: Any, pk: int) -> HttpResponse:
+    return confirm_deletion(
+        request,
+        get_object_or_404(Finding, pk=pk),
+        back=reverse("admin:market_finding_desk", args=[pk]),
+        success_url=reverse("admin:market_finding_changelist"),
+    )
