@@ -170,4 +170,5 @@ def firm_lines(year, found):
 
 def people(sums):
     hidden = pgettext("figure", "hidden")
-    return [hidden if sums is None else getattr(sums, name) for name in PEOPLE]
+    values = [getattr(sums, name, None) for name in PEOPLE]
+    return [hidden if value is None else value for value in values]

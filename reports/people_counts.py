@@ -12,7 +12,7 @@ from typing import Any
 
 from actionplans.measures import with_live
 from actionplans.models import Indicator
-from members.snapshots import snapshot_of
+from members.withdrawn import public_total
 from reports.courses_kept import KEPT, Reach
 from reports.measures import PLEASED
 
@@ -78,7 +78,7 @@ OF_COURSES: dict[str, Callable[[Reach], Any]] = {
 
 def jobs(year: Any) -> int | None:
     """People employed by the firms that answered the year's survey; None if too few did."""
-    total = snapshot_of(year.return_round).total() if hasattr(year, "return_round") else None
+    total = public_total(year.return_round) if hasattr(year, "return_round") else None
     return total.staff if total else None
 
 

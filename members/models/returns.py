@@ -51,6 +51,8 @@ class ReturnRound(models.Model):
     verdict = models.JSONField(default=dict, db_default={}, editable=False)
     is_verdict_whole = models.BooleanField(default=False, db_default=False, editable=False)
     warned_on = models.DateField(null=True, editable=False)  # when staff were told that it will close by itself
+    jobs_withdrawn_on = models.DateField(null=True, editable=False)  # see members.withdrawn
+    sales_withdrawn_on = models.DateField(null=True, editable=False)
     sales_growth = models.JSONField(null=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
 
@@ -79,6 +81,10 @@ class ReturnRound(models.Model):
     @property
     def is_open(self):
         return self.closed_on is None
+
+    @property
+    def has_published(self):
+        return bool(self.published.get("number") or self.verdict)
 
     @property
     def response_count(self):

@@ -53,6 +53,10 @@ class FirmReview(models.Model):
         REJOIN_ASKED = "rejoin_asked", _("applied to rejoin")
         REJOINED = "rejoined", _("rejoined the cluster")
         MERGED = "merged", _("duplicate record merged")
+        REOPENED = "reopened", _("application reopened")
+        ADMISSION_UNDONE = "admission_undone", _("admission undone")
+        REDATED = "redated", _("joining date corrected")
+        SURVEY_DELETED = "survey_deleted", _("survey response deleted")
 
     CLERICAL = (Act.EDITED, Act.CONSENT)  # staff typed something: these decide nothing about an application
     GENERATED = (*CLERICAL, Act.IMPORTED, Act.ADDED, Act.SURVEY, Act.MERGED)  # their texts hold no personal data

@@ -3,8 +3,9 @@
 from actionplans.figures import default_day
 from members.aggregates import NO_SECTION, shown_growth, tables
 from members.models import Firm
-from members.snapshots import section_order, snapshot_of
+from members.snapshots import section_order, snapshot_of  # noqa: F401  (a released name)
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
+from members.withdrawn import JOBS, MEASURES_OF, SALES, notice, public_tables, withdrawn_of
 from persian.numbers import rial, rial_in_words
 from persian.wording import gettext as _
 from persian.wording import ngettext, pgettext
@@ -23,7 +24,7 @@ def tables_of(year):
     return_round = round_of(year)
     if return_round is None:
         return None
-    found = snapshot_of(return_round).tables(section_order(return_round))
+    found = public_tables(return_round)
     if found.total is None:
         found.has_sample = tables(return_round.sums, ()).has_sample
     return found if return_round.sums else None
@@ -50,8 +51,14 @@ def year_firms(year, years, words):
     if found.total is None:
         return block
     before = year_before(year, years)
+    compared = [round_of(row) for row in years if row.year == year.year - 1]
+    growth = [] if JOBS in withdrawn_of(return_round, *compared) else snapshot_of(return_round).growth
+    total, withdrawn = headline(found.total, before, growth, words), withdrawn_of(return_round)
+    if SALES in withdrawn:
+        total |= {name: {"words": pgettext("figure", "withdrawn"), "exact": ""} for name in MEASURES_OF[SALES]}
     return block | {
-        "total": headline(found.total, before, snapshot_of(return_round).growth, words),
+        "total": total,
+        "has_jobs": JOBS not in withdrawn,
         "sizes": table(sizes(found), words),
         "sections": table(sections(found, return_round, words), words),
         "has_hidden": found.has_hidden,
@@ -188,6 +195,7 @@ def firms_context(rows):
         "year": words.year_name(year.year),
         "year_url": Addresses(year, None).path,
         "firms": block,
+        "withdrawals": [notice(topic, row.year) for row in surveyed for topic in withdrawn_of(round_of(row))],
         "asked": asked(rows, return_round, words),
         "years": [totals_row(row, prices, words) for row in reversed(rows.years) if round_of(row)],
         "prices": price_note({row.year: index_of(row) for row in surveyed}),

@@ -77,7 +77,7 @@ def figures(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
 def employed(rows: SectionRows, words: Words) -> list[dict[str, Any]]:
     """Employment from the latest survey in which this sector's figure is not suppressed."""
     for year in reversed(rows.years):
-        if sums := shown_sums(year, rows.section.pk):
+        if (sums := shown_sums(year, rows.section.pk)) and sums.staff is not None:
             title = _("people employed in %(filed)s") % {"filed": firms_words(sums.firms, words)}
             note = _("as reported by firms for %(year)s") % {"year": words.year_name(year.year)}
             sample = bool(tables_of(year).has_sample)

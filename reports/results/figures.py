@@ -12,6 +12,7 @@ from members.aggregates import Sums, shown_growth
 from members.models import Firm
 from members.snapshots import snapshot_of
 from members.verdict import Tally, verdict_of
+from members.withdrawn import JOBS, SALES, public_total, withdrawn_of
 from persian.jalali import today
 from reach.counts import days_reached
 from reports.models import PriceIndex
@@ -25,13 +26,17 @@ AMOUNTS = ("local_sales", "exports")
 
 @dataclass(frozen=True)
 class Survey:
-    """What is public of one annual survey. ``jobs_added`` and ``growth`` (percent) are of the same firms."""
+    """What is public of one annual survey. ``jobs_added`` and ``growth`` (percent) are of the same firms.
+
+    ``withdrawn``: topics of ``members.withdrawn``, whose measures are None in ``total``.
+    """
 
     total: Sums
     asked: int | None
     is_open: bool
     jobs_added: int | None
     growth: dict[str, Decimal]
+    withdrawn: tuple[str, ...] = ()
 
     def amount(self, name: str) -> int | None:
         """A sum of money stays at zero until five firms have reported one, so zero is unknown."""
@@ -112,18 +117,22 @@ def survey_of(year: ProgramYear, years: list[ProgramYear]) -> Survey | None:
     return_round, total = round_of(year), _total_of(year)
     if total is None:
         return None
-    before = next((_total_of(row) for row in years if row.year == year.year - 1), None)
+    earlier = next((row for row in years if row.year == year.year - 1), None)
+    before = _total_of(earlier) if earlier else None
+    without_change = withdrawn_of(return_round, round_of(earlier) if earlier else None)
+    growth = {} if SALES in without_change else return_round.sales_growth or {}
     same_firms = shown_growth(snapshot_of(return_round).growth, total, before) if before else {}
     asked = Firm.objects.asked_for(year).count() if return_round.is_open else return_round.asked
     return Survey(
         total=total,
         asked=asked and max(asked, total.firms),
         is_open=return_round.is_open,
-        jobs_added=same_firms.get("staff"),
-        growth={name: Decimal(value) for name, value in (return_round.sales_growth or {}).items()},
+        jobs_added=None if JOBS in without_change else same_firms.get("staff"),
+        growth={name: Decimal(value) for name, value in growth.items()},
+        withdrawn=withdrawn_of(return_round),
     )
 
 
 def _total_of(year: ProgramYear) -> Sums | None:
     return_round = round_of(year)
-    return snapshot_of(return_round).total() if return_round else None
+    return public_total(return_round) if return_round else None

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from core.charts.trends import Period, Series
+from members.withdrawn import JOBS, SALES, notice
 from persian.jalali import year_name
 from persian.numbers import number, rial_in_words
 from reports.pages.words import Words
@@ -60,7 +61,10 @@ def summary(cards: list[Card], words: Words) -> str:
 
 
 def jobs_card(results: Results, whole_programme: bool = False) -> Card:
-    year, latest = results.surveyed[-1]
+    rows = [(year, survey) for year, survey in results.surveyed if JOBS not in survey.withdrawn]
+    if not rows:
+        return _withdrawn_card("jobs", _("Employment"), results, JOBS)
+    year, latest = rows[-1]
     total, added = latest.total, {at: survey.jobs_added for at, survey in results.surveyed}
     facts = {"year": year_name(year), "count": number(total.staff)}
     heading = _("Responding firms employed %(count)s people in %(year)s") % facts
@@ -69,12 +73,15 @@ def jobs_card(results: Results, whole_programme: bool = False) -> Card:
     found, years = chains(added), _later_years(results)
     if found and len(years) > 1:
         card = replace(card, steps=tuple((year_name(at), added.get(at)) for at in years))
-    return _with_change(card, found, _jobs_finding, years, whole_programme)
+    return _with_change(card, found, _jobs_finding, years, whole_programme, _notices(results, JOBS))
 
 
 def money_card(results: Results, name: str, whole_programme: bool = False) -> Card:
     rows = [(year, survey) for year, survey in results.surveyed if survey.amount(name)]
     topic, is_sample = str(TOPICS[name]), bool(results.surveyed[-1][1].total.samples)
+    notices = _notices(results, SALES)
+    if not rows and notices:
+        return _withdrawn_card(name, topic, results, SALES)
     if not rows:
         heading = _("Too few firms reported %(what)s for a total to be shown") % {"what": NAMES[name]}
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
@@ -85,16 +92,31 @@ def money_card(results: Results, name: str, whole_programme: bool = False) -> Ca
     chart = _index_chart(_leading(found, whole_programme), prices) if found else None
     card = Card(name, topic, heading, _response(latest), chart, is_sample=is_sample)
     years = _later_years(results)
-    return _with_change(card, found, lambda chain: _money_finding(chain, name, prices), years, whole_programme)
+    return _with_change(card, found, lambda chain: _money_finding(chain, name, prices), years, whole_programme, notices)
+
+
+def _notices(results: Results, topic: str) -> dict[int, str]:
+    return {year: notice(topic, year) for year, survey in results.surveyed if topic in survey.withdrawn}
+
+
+def _withdrawn_card(key: str, title: str, results: Results, topic: str) -> Card:
+    note, is_sample = sentences(*_notices(results, topic).values()), bool(results.surveyed[-1][1].total.samples)
+    return Card(key, title, _("These figures were withdrawn"), note, is_sample=is_sample)
 
 
 def _with_change(
-    level: Card, found: list[Chain], describe: Callable[[Chain], Finding], years: range, whole_programme: bool
+    level: Card,
+    found: list[Chain],
+    describe: Callable[[Chain], Finding],
+    years: range,
+    whole_programme: bool,
+    notices: dict[int, str],
 ) -> Card:
     """Put the change, if one is public, before the card's latest total. ``years``: those that could have a change."""
-    missing = [year_name(at) for at in years if not any(chain.first < at <= chain.last for chain in found)]
+    comparable = [at for at in years if at not in notices and at - 1 not in notices]
+    missing = [year_name(at) for at in comparable if not any(chain.first < at <= chain.last for chain in found)]
     gaps = _("No change is shown for %(years)s: too few firms can be compared, or it could reveal a firm’s figures.")
-    gaps = gaps % {"years": Words().listed(missing)} if missing else ""
+    gaps = sentences(gaps % {"years": Words().listed(missing)} if missing else "", *notices.values())
     total = sentences(f"{level.heading}.", level.note)
     if not found and whole_programme and years:
         return replace(level, heading=_("The change over the programme is not known"), note=sentences(gaps, total))
