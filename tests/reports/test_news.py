@@ -4,7 +4,6 @@ import datetime as dt
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
@@ -26,7 +25,7 @@ EVERYWHERE = {"page", "photo", "file", "home", "list", "feed", "search", "sitema
 
 @pytest.fixture
 def item(staff):
-    photo = store_image(SimpleUploadedFile("fair.png", image()), by=staff, longest_side=100)
+    photo = store_image(image(), by=staff, longest_side=100)
     return NewsItem.objects.create(title="Trade fair", text="Eight **firms** <b>went</b>.", photo=photo)
 
 
