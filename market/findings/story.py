@@ -157,7 +157,7 @@ def proof_words(finding, verdict):
 def proof_url(finding):
     """Where the report stands on its plan's page, with every verdict on it and its evidence."""
     plan = finding.closing_report.plan
-    return reverse("reports:plan_detail", args=[plan.year.year, plan.number]) + finding.report_anchor
+    return reverse("reports:plan_history", args=[plan.year.year, plan.number]) + finding.report_anchor
 
 
 def bdi(text):

@@ -33,7 +33,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "plan")]
 DAY = dt.date(2024, 9, 21)
 ROWS = [HEADS, ["Market", "Survey", 40], ["", "Fair", 20]]
 WRITE = ("act", "write")
-PUBLIC = "/en/progress/1403/plans/1/"
+PUBLIC = "/en/progress/1403/plans/1/history/"
 
 
 @pytest.fixture(scope="module")

@@ -268,7 +268,7 @@ def test_purchases_and_bids_prevent_deletion(won, reported, staff):
 
 
 def test_deletion_preview_reveals_no_bidder(staff):
-    firm = place_bid(build_needs.need()).firm
+    firm = build_needs.answer(build_needs.need(), build_firms.firm()).firm
     Deletion(firm).check(staff)
     with pytest.raises(ValidationError, match="confidential"):
         delete_mistake(firm, by=staff, **WHY)
