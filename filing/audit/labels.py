@@ -70,6 +70,8 @@ WORDS: dict[str, Any] = {
     "fee recalculated": _("fee recalculated"),
     "follow-up done": _("follow-up done"),
     "exported": _("exported"),
+    "invitation link copied": _("invitation link copied"),
+    "contact confirmed by staff": _("contact confirmed by staff"),
     "invited": _("invited"),
     "edited by staff": _("details changed by staff"),
     "consent recorded": _("consent recorded by staff"),
