@@ -87,6 +87,7 @@ WORDS: dict[str, Any] = {
     "agent dismissed": _("representative removed"),
     "issued": _("issued"),
     "revoked": _("revoked"),
+    "reinstated": _("reinstated"),
     "taken back": _("revoked"),
     "corrected": _("corrected"),
     "moved to another meeting": _("moved to another meeting"),
