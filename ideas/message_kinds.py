@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from ideas.links import find_idea, submitters
-from ideas.models import Idea
+from ideas.models import Idea, IdeaScore
 from post import kinds
 from post.models import Message
 
@@ -13,6 +13,8 @@ TRUE_WHILE = {
     "adopted": {State.ADOPTED, State.CONVERTED},
     "rejected": {State.REJECTED},
     "reopened": {State.SHORTLISTED, State.SCORED},
+    "reconsidered": set(State) - {State.REJECTED},
+    "question_withdrawn": set(State) - {State.ASKED},
 }
 
 
@@ -35,6 +37,11 @@ def goes_to_a_submitter(message: Message, idea: Idea) -> bool:
     )
 
 
+def is_not_asked_again(message: Message) -> bool:
+    return not IdeaScore.objects.filter(idea=message.about_id, scorer=message.owner_id).exists()
+
+
+SCORER_RELEASED = kinds.register("ideas.scorer_released", _("Scoring request withdrawn"), check=is_not_asked_again)
 DRAFT_CODE = kinds.register("ideas.draft", _("Code for submitting an idea"))
 PROGRESS = kinds.register("ideas.progress", _("Update on an idea"), check=is_still_true)
 

@@ -13,10 +13,11 @@ from actionplans.forms import editable_proposals
 from core.admin.pages import REFUSED, for_who_may
 from ideas import services
 from ideas.admin import forms
+from ideas.admin.undoing import UNDO
 from ideas.models import Idea
 from ideas.notices.letters import outcome_of
 from ideas.results import result_of
-from ideas.services.conflicts import conflict_of
+from ideas.services.conflicts import conflict_of, has_other_screener
 from ideas.services.erasing import erase_submitter
 
 State = Idea.State
@@ -134,10 +135,12 @@ def take(request, idea, name, form):
 def read(request, idea, name, form):
     """Everything that the page shows, in fixed queries; to who must not judge the idea neither grades nor scorers."""
     barred = conflict_of(idea, request.user)
+    may_handle = not barred or not has_other_screener(idea)
+    undo = UNDO.get(idea.state) if may_handle or idea.state == State.CONVERTED else None
     offered = {
         one: form if one == name else act.form(idea=idea)
         for one, act in ACTS.items()
-        if idea.state in act.states and request.user.has_perm(act.permission) and not (barred and act.judges)
+        if idea.state in act.states and request.user.has_perm(act.permission) and (may_handle or not act.judges)
     }
     if idea.state == State.SHORTLISTED and not Idea.objects.turned_down().filter(pk=idea.pk).exists():
         offered.pop("reject", None)
@@ -154,7 +157,8 @@ def read(request, idea, name, form):
         "refused": form,
         "sections": list(idea.sections.all()),
         "files": list(idea.attachments.select_related("file")),
-        "asked": [] if barred else list(asked),
+        "asked": list(asked) if may_handle else [],
+        "undo": undo if undo and request.user.has_perm(undo.permission) else None,
         "proposals": list(idea.proposals.select_related("decision__agenda_item__meeting__year")),
         "editable": editable_proposals().filter(idea_proposals__idea=idea),
         "scores": scores,

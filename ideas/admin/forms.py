@@ -10,7 +10,7 @@ from core.governance import gettext_lazy as _
 from council.models import AgendaItem, Meeting, ProgramYear
 from ideas import services
 from ideas.models import Idea, IdeaProposal
-from ideas.services.conflicts import barred_people
+from ideas.services.conflicts import barred_people, has_other_screener
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from persian.text import search_key
@@ -163,5 +163,6 @@ class ProposeForm(forms.Form):
 
     def __init__(self, *args, by, **kwargs):
         super().__init__(*args, **kwargs)
-        free = Idea.objects.to_decide().exclude(pk__in=Idea.objects.barred_to(by).values("pk"))
+        barred = [idea.pk for idea in Idea.objects.to_decide().barred_to(by) if has_other_screener(idea)]
+        free = Idea.objects.to_decide().exclude(pk__in=barred)
         self.fields["ideas"].queryset = free.order_by("sort_text", "pk")

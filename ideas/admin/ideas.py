@@ -24,7 +24,7 @@ from council.proposal_links import back_to_proposal
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin, VersionedModelForm
 from ideas import queues, services
-from ideas.admin import desk
+from ideas.admin import desk, undoing
 from ideas.admin.forms import ProposeForm
 from ideas.models import QUESTIONS, Idea, IdeaCall
 from persian.digits import localised
@@ -90,6 +90,7 @@ class IdeaAdmin(ReadOnlyAdmin, CouncilAdmin):
     search_fields = ["title", "name", "firm__name"]
     own_pages = [
         path("<int:pk>/desk/", desk.idea_desk, name="ideas_idea_desk"),
+        path("<int:pk>/undo/", undoing.undo_page, name="ideas_idea_undo"),
         path("propose/<int:pk>/", ideas_propose, name="ideas_propose"),
     ]
 

@@ -6,7 +6,7 @@ from core.governance import gettext_lazy
 from council.documents.addresses import absolute
 from council.models import Cluster
 from ideas.links import submitters, token_for
-from ideas.message_kinds import PROGRESS
+from ideas.message_kinds import PROGRESS, SCORER_RELEASED
 from post.models import Message
 from post.outcome import Outcome, can_reach
 from post.services import send_letter
@@ -16,6 +16,8 @@ SUBJECTS = {
     "asked": gettext_lazy("A question about your idea: %(idea)s"),
     "rejected": gettext_lazy("Your idea was not accepted: %(idea)s"),
     "reopened": gettext_lazy("The decision on your idea was revoked: %(idea)s"),
+    "reconsidered": gettext_lazy("Your idea is being considered again: %(idea)s"),
+    "question_withdrawn": gettext_lazy("You no longer need to answer our question: %(idea)s"),
     "adopted": gettext_lazy("The council adopted your idea: %(idea)s"),
 }
 
@@ -42,6 +44,22 @@ def tell_submitter(idea, occasion):
                 owner=person.user,
             )
     return len(people)
+
+
+def tell_released_scorer(score):
+    user = score.scorer
+    if user.is_active and not user.is_sample:
+        with translation.override(user.language):
+            send_letter(
+                user.email or user.mobile,
+                "members/email/withdrawn",
+                {},
+                subject=gettext_lazy("You no longer need to score the idea “%(idea)s”") % {"idea": score.idea},
+                key=f"scorer-released/{score.pk}",
+                kind=SCORER_RELEASED,
+                about=score.idea,
+                owner=user,
+            )
 
 
 def key_prefix(idea, occasion):

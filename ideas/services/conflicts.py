@@ -5,6 +5,8 @@ from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from members.conflicts import staff_with
+
 
 def reasons(idea):
     """Pairs of people who must not judge the idea, and why, in words. ``Idea.objects.barred_to()`` asks the other way.
@@ -44,4 +46,14 @@ def refuse_conflict(idea, user):
     """Raises ValidationError for who must not judge the idea."""
     words = conflict_of(idea, user)
     if words:
+        raise ValidationError(words, code="conflict")
+
+
+def has_other_screener(idea):
+    return staff_with("ideas.screen_idea").exclude(pk__in=barred_people(idea).values("pk")).exists()
+
+
+def refuse_handling(idea, user):
+    """For every step but scoring: a conflict bars the user only if a colleague can act instead."""
+    if (words := conflict_of(idea, user)) and has_other_screener(idea):
         raise ValidationError(words, code="conflict")

@@ -13,7 +13,7 @@ from council.services import hold_meeting, lock, raise_version, require_open
 from filing.services import move_row, record_change
 from ideas.models import Idea, IdeaProposal
 from ideas.notices.letters import tell_submitter
-from ideas.services.conflicts import refuse_conflict
+from ideas.services.conflicts import refuse_handling
 from ideas.services.states import lock_idea, move_idea, require_words
 
 State, Act = Idea.State, IdeaProposal.Act
@@ -27,7 +27,7 @@ def shortlist_idea(*, idea, agenda_item, by):
     if agenda_item.kind != AgendaItem.Kind.DECISION:
         raise ValidationError({"agenda_item": _("Choose an agenda item that requires a decision.")})
     idea = lock_idea(idea)
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     refuse_open_proposal(idea)
     if idea.state == State.SHORTLISTED:
         idea.agenda_item = agenda_item
@@ -44,7 +44,7 @@ def shortlist_idea(*, idea, agenda_item, by):
 def leave_shortlist(*, idea, by, why=""):
     """Off the agenda: the idea is only scored again. Refused while a proposed decision names it. ValidationError."""
     idea = lock_idea(idea)
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     refuse_open_proposal(idea)
     drop_stale_links(idea)
     return move_idea(idea, State.SCORED, by=by, why=why, agenda_item=None)
@@ -86,7 +86,7 @@ def propose_idea(decision, idea, act, reason, by):
     if idea.state != State.SHORTLISTED:
         text = _("“%(idea)s” is “%(state)s”. Only shortlisted ideas can be put to the council.")
         raise ValidationError(text % {"idea": idea, "state": idea.get_state_display()}, code="wrong_state")
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     refuse_open_proposal(idea)
     drop_stale_links(idea)
     proposal = IdeaProposal(decision=decision, idea=idea, act=act, reason=reason)
@@ -108,7 +108,7 @@ def withdraw_proposal(*, proposal, by):
     if decision.state not in (Decision.State.PROPOSED, Decision.State.DEFERRED):
         text = _("This decision is %(state)s, so what it says about the idea cannot be changed.")
         raise ValidationError(text % {"state": decision.get_state_display()}, code="decided")
-    refuse_conflict(lock_idea(proposal.idea), by)
+    refuse_handling(lock_idea(proposal.idea), by)
     proposal.delete()
     raise_version(meeting)
 

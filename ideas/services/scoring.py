@@ -12,7 +12,8 @@ from accounts.invitations import tell_appointed
 from accounts.role_terms import memberships_in_force
 from filing.services import record_change, record_changes
 from ideas.models import QUESTIONS, Idea, IdeaScore
-from ideas.services.conflicts import conflict_of, refuse_conflict
+from ideas.notices.letters import tell_released_scorer
+from ideas.services.conflicts import conflict_of, refuse_conflict, refuse_handling
 from ideas.services.states import lock_idea, move_idea, require_words
 
 FEWEST = 2  # scorers whose answers count
@@ -32,7 +33,7 @@ def scorers():
 def assign_scorers(*, idea, scorers, by):
     """Ask these people too; with those asked before they are two at least, none with a conflict. ValidationError."""
     idea = hold_open(idea)
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     before = set(idea.scores.values_list("scorer_id", flat=True))
     new = [person for person in scorers if person.pk not in before]
     for person in new:
@@ -59,7 +60,7 @@ def drop_scorer(*, score, by):
     A declared conflict stays, or the person could be asked once more.
     """
     idea = hold_open(score.idea)
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     row = idea.scores.select_for_update(of=("self",)).get(pk=score.pk)
     if row.given_at:
         raise ValidationError(_("This person has already scored the idea, and their score stands."), code="given")
@@ -69,9 +70,14 @@ def drop_scorer(*, score, by):
         )
     if idea.scores.asked().exclude(pk=row.pk).count() < FEWEST:
         raise ValidationError(_("An idea needs at least two scorers. Ask someone else first."), code="few")
-    record_change(row, by=by, old=ASKED, new=DROPPED)
-    row.delete()
+    release_scorer(row, by=by)
     reveal_when_complete(idea, by=by)
+
+
+def release_scorer(score, *, by):
+    record_change(score, by=by, old=ASKED, new=DROPPED)
+    tell_released_scorer(score)
+    score.delete()
 
 
 @transaction.atomic

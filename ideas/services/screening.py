@@ -7,7 +7,8 @@ from django.utils import timezone
 from core.governance import gettext as _
 from ideas.models import Idea
 from ideas.notices.letters import tell_submitter
-from ideas.services.conflicts import refuse_conflict
+from ideas.services.conflicts import refuse_handling
+from ideas.services.scoring import reveal_when_complete
 from ideas.services.states import lock_idea, move_idea, require_step, require_words
 
 State = Idea.State
@@ -18,8 +19,10 @@ def pass_screening(*, idea, by):
     """On to the scorers. Raises ValidationError."""
     idea = lock_idea(idea)
     require_step(idea, State.SCREENED)
-    refuse_conflict(idea, by)
-    return move_idea(idea, State.SCREENED, by=by, screened_at=timezone.now())
+    refuse_handling(idea, by)
+    move_idea(idea, State.SCREENED, by=by, screened_at=timezone.now())
+    reveal_when_complete(idea, by=by)  # it may have scores from before it was returned to screening
+    return idea
 
 
 @transaction.atomic
@@ -27,7 +30,7 @@ def ask_submitter(*, idea, by, question):
     """The submitter has the next word, on the tracking page. Raises ValidationError."""
     idea = lock_idea(idea)
     require_step(idea, State.ASKED)
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     require_words(question, "question", _("Enter your question for the submitter."))
     move_idea(idea, State.ASKED, by=by, question=question, answer="")
     tell_submitter(idea, "asked")
@@ -52,7 +55,7 @@ def reject_idea(*, idea, by, reason):
     """
     idea = lock_idea(idea)
     require_step(idea, State.REJECTED)
-    refuse_conflict(idea, by)
+    refuse_handling(idea, by)
     require_words(reason, "reason", _("Enter a reason. The submitter will see it."))
     if idea.state == State.SHORTLISTED and not Idea.objects.turned_down().filter(pk=idea.pk).exists():
         text = _("This idea is with the council for a decision. You can remove it from the shortlist first.")

@@ -1,0 +1,63 @@
+"""Undoing the latest step that staff took on an idea. Scores and the council's decisions stay."""
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+
+from accounts.models import User
+from actionplans.models import ActionPlan
+from core.governance import gettext as _
+from core.refusals import BlockedError
+from filing.services import move_row
+from ideas.models import Idea
+from ideas.notices.letters import outcome_of, tell_submitter
+from ideas.services.conflicts import refuse_handling
+from ideas.services.scoring import release_scorer
+from ideas.services.states import lock_idea, require_words
+from post.outcome import Outcome
+
+State = Idea.State
+UNDOABLE = (State.ASKED, State.SCREENED, State.REJECTED, State.CONVERTED)
+
+
+def require_undoable(idea: Idea, by: User, state: str) -> None:
+    """``state``: the one that the user saw."""
+    if idea.state != state or state not in UNDOABLE:
+        text = _("The idea is now “%(state)s”, so there is no such step to undo.")
+        raise ValidationError(text % {"state": idea.get_state_display()}, code="wrong_state")
+    if state != State.CONVERTED:
+        refuse_handling(idea, by)
+    if state == State.REJECTED and idea.decision_id:
+        text = _("The council declined this idea. Revoke its decision to reopen it.")
+        raise BlockedError(text, url=reverse("admin:council_decision_change", args=[idea.decision_id]), code="council")
+    if idea.plan and idea.plan.state != ActionPlan.State.DRAFT:
+        url = reverse("admin:actionplans_actionplan_change", args=[idea.plan_id])
+        raise BlockedError(_("“%(plan)s” is no longer a draft.") % {"plan": idea.plan}, url=url, code="approved")
+
+
+@transaction.atomic
+def undo_step(*, idea: Idea, state: str, by: User, why: str) -> Outcome | None:
+    """Return an idea from ``state`` to where it was before. None if the submitter was not told of that step."""
+    idea = lock_idea(idea)
+    require_undoable(idea, by, state)
+    require_words(why, "why", _("Enter a reason."))
+    if state == State.CONVERTED:
+        move_row(idea, State.ADOPTED, by=by, why=why, plan=None, activity=None, converted_at=None)
+        return None
+    if state == State.SCREENED:
+        for score in idea.scores.waiting():
+            release_scorer(score, by=by)
+        move_row(idea, State.SUBMITTED, by=by, why=why, screened_at=None)
+        return None
+    question = idea.question if idea.answer else ""
+    move_row(idea, _state_before(idea), by=by, why=why, question=question, reason="", decided_at=None)
+    occasion = "question_withdrawn" if state == State.ASKED else "reconsidered"
+    tell_submitter(idea, occasion)
+    outcome: Outcome = outcome_of(idea, occasion)
+    return outcome
+
+
+def _state_before(idea: Idea) -> str:
+    if not idea.is_revealed:
+        return State.SUBMITTED
+    return State.SHORTLISTED if idea.agenda_item_id else State.SCORED
