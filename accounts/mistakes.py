@@ -124,7 +124,6 @@ class Deletion(Consequences):
         going = describe(set(self.rows) - hidden, user)
         staying = describe({row for _name, rows in self.unlinked for row in rows} - set(self.rows), user)
         return [
-            _("“%(record)s” is deleted.") % {"record": self.row},
             *(_("Deleted with it. %(records)s") % {"records": line} for line in going),
             *(_("No longer linked to it. %(records)s") % {"records": line} for line in staying),
             _("The audit log and sent messages stay. Unsent messages are cancelled."),
@@ -219,6 +218,7 @@ def confirm_deletion(
     perform: Callable[..., object] | None = None,
     check: Callable[[], object] = lambda: None,
     notes: Iterable[object] = (),
+    name: str = "",
 ) -> HttpResponse:
     """The page that lists what goes. The caller checks permissions.
 
@@ -229,13 +229,13 @@ def confirm_deletion(
         request,
         model=type(row),
         title=TITLE,
-        subject=row,
-        consequences=[*deletion.summary(request.user), *notes],
+        subject=name or row,
+        consequences=[_("“%(record)s” is deleted.") % {"record": name or row}, *deletion.summary(request.user), *notes],
         check=lambda: (check(), deletion.check(request.user)),
         perform=perform or (lambda why: delete_mistake(row, by=request.user, why=why)),
         back=back,
         success_url=success_url,
-        done=_("“%(record)s” was deleted.") % {"record": row},
+        done=_("“%(record)s” was deleted.") % {"record": name or row},
         button=_("Delete"),
         is_final=True,
     )

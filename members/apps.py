@@ -23,7 +23,7 @@ class MembersConfig(AppConfig):
         from members.panels import desk_panels
         from members.queues import waiting_items
         from members.return_queues import waiting_items as return_items
-        from members.services import exports, snapshots, survey_closing
+        from members.services import deletion, exports, snapshots, survey_closing
         from members.services.directory import republishing
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
@@ -55,6 +55,7 @@ class MembersConfig(AppConfig):
         data_checks.register(UNLISTED)
         personal_records.register(erasing.producer_records)
         register_rules()
+        deletion.register_deletion_rules()
         register_parts()
 
     def register_files(self):

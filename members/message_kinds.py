@@ -90,6 +90,7 @@ CONFIRMATION = kinds.register("members.confirmation", _("Profile confirmation re
 SURVEY_REMINDER = kinds.register("members.survey_reminder", _("Annual survey reminder"), check=survey_is_unanswered)
 SURVEY_CLOSED = kinds.register("members.survey_closed", _("Annual survey closed early"), check=goes_to_a_member)
 SURVEY_CLOSING = kinds.register("members.survey_closing", _("Annual survey about to close"), check=survey_is_closing)
+WITHDRAWN = kinds.register("members.withdrawn", _("Notice of a mistake by the secretariat"))
 ENQUIRY = kinds.register("members.enquiry", _("Enquiry to a firm"), check=enquiry_goes_to_the_firm)
 ENQUIRY_COPY = kinds.register("members.enquiry_copy", _("Copy of an enquiry"), check=enquiry_exists)
 ENQUIRY_REPLY = kinds.register("members.enquiry_reply", _("Reply to an enquiry"), check=reply_exists)

@@ -17,7 +17,7 @@ register(
             "reports:year_firms*",
             "admin:members_returnround_*",
             "admin:sales_bands",
-            "admin:members_firm_survey",
+            "admin:members_firm_survey*",
         ),
         published=("reports:year_firms*",),
         code=("members.desk.returns", "members.return_queues", "members.staff.surveys"),

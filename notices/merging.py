@@ -1,10 +1,12 @@
-"""How replies to notices are merged when two records of a firm become one."""
+"""What happens to notices and replies when their firm is merged or deleted."""
 
+from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts import mistakes
 from members.merging.rules import Merge, Move, OnePer, delete_other, register
-from notices.models import NoticeReply
+from notices.models import Notice, NoticeReply
 from persian.jalali import format_moment
 from persian.numbers import number
 
@@ -40,3 +42,6 @@ def register_rules() -> None:
             outcome=gettext_lazy("One reply counts. Recorded attendance and completed purchases do not change."),
         ),
     )
+    has_bought = Q(is_coming=True, is_left_out=False, notice__bought_on__isnull=False)
+    mistakes.register("notices.NoticeReply.firm", mistakes.Delete(unless=has_bought))
+    mistakes.register("notices.Notice.from_firm", mistakes.Delete(unless=Q(state=Notice.State.SENT)))

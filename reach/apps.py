@@ -7,7 +7,7 @@ class ReachConfig(AppConfig):
     verbose_name = _("Visits and gatherings")
 
     def ready(self) -> None:
-        from accounts import personal_data, waiting
+        from accounts import mistakes, personal_data, waiting
         from actionplans import measures
         from members.merging.rules import Move, register
         from members.services.erasure import register_eraser
@@ -16,6 +16,7 @@ class ReachConfig(AppConfig):
         from reach.measures import MEASURES
 
         register("reach.Visit.firm", Move())
+        mistakes.register("reach.Visit.firm", mistakes.Delete())
         register_eraser(erasing.erase_notes)
         personal_data.register("notes of visits", erasing.erase_person)
         waiting.register(28, panels.waiting_items, is_cacheable=True)

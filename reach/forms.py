@@ -11,12 +11,11 @@ from django.utils.translation import gettext_lazy
 from accounts.models import User
 from actionplans.plan_field import PlanField, check_plan_year, offer_current_plan
 from members.models import Firm, JointAction
+from members.models.network import FEWEST_FIRMS
 from notices.models import Notice
 from persian.jalali import today
-from reach.models import can_be_visited, plan_of
+from reach.models import can_be_visited, left_to_colleagues, plan_of
 from reach.services import takes_attendance
-
-FEWEST_FIRMS = 2
 
 
 def surviving(firms: Any) -> list[Firm]:
@@ -34,7 +33,7 @@ class VisitForm(forms.ModelForm):
 
     def clean_firm(self) -> Firm:
         [firm] = surviving([self.cleaned_data["firm"]])
-        if Firm.objects.of(self.user).filter(pk=firm.pk).exists():
+        if left_to_colleagues(self.user).filter(pk=firm.pk).exists():
             raise forms.ValidationError(_("You represent this firm. Ask a colleague to record the visit."))
         if firm.pk != self.instance.firm_id and not can_be_visited(firm):
             raise forms.ValidationError(_("This is not possible for this member now."))

@@ -1,16 +1,18 @@
 """Visits of staff to firms, and the action plans of joint actions."""
 
 import datetime as dt
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
 from accounts.current_user import AnyUser
 from actionplans.models import ActionPlan
 from core.db.constraints import always
-from members.models import Firm, JointAction
+from members.conflicts import staff_with
+from members.models import Firm, JointAction, Representative
 from members.services.erasure import erased_slug
 from persian.fields import NormalisedCharField, NormalisedTextField
 from persian.jalali import format_day, today
@@ -21,12 +23,19 @@ def can_be_visited(firm: Firm) -> bool:
     return firm.state not in (Firm.State.DRAFT, Firm.State.MERGED) and firm.slug != erased_slug(firm)
 
 
+def left_to_colleagues(user: AnyUser | None) -> Any:
+    """The firms that the user represents, if somebody who does not can record their visits."""
+    own_people = Representative.objects.current().filter(firm=OuterRef(OuterRef("pk"))).values("user")
+    return Firm.objects.of(user).filter(Exists(staff_with("reach.add_visit").exclude(pk__in=own_people)))
+
+
 class VisitQuerySet(models.QuerySet["Visit"]):
     def visible_to(self, user: AnyUser) -> "VisitQuerySet":
-        """Staff only, and not the notes on a firm that they represent themselves."""
+        """Staff only. On a firm that they represent: at most their own visits, where no colleague can make them."""
         if not user.has_perm("reach.view_visit"):
             return self.none()
-        return self.exclude(firm__in=Firm.objects.of(user).values("pk"))
+        by_others = Q(firm__in=Firm.objects.of(user).values("pk")) & ~Q(visited_by=user.pk)
+        return self.exclude(by_others | Q(firm__in=left_to_colleagues(user).values("pk")))
 
     def to_follow_up(self) -> "VisitQuerySet":
         return self.filter(follow_up_on__isnull=False, followed_up_on=None)

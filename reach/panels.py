@@ -17,7 +17,7 @@ from persian.digits import localised
 from persian.jalali import today, year_of
 from persian.numbers import number
 from reach import timeline
-from reach.models import Visit, can_be_visited
+from reach.models import Visit, can_be_visited, left_to_colleagues
 
 MAY_SEE = "reach.view_visit"
 
@@ -31,7 +31,7 @@ def waiting_items(user: User) -> list[WaitingItem]:
 
 
 def record_visit(firm: Firm, user: User) -> Action | None:
-    if not user.has_perm("reach.add_visit") or not can_be_visited(firm) or is_own(firm, user):
+    if not user.has_perm("reach.add_visit") or not can_be_visited(firm) or left_to_colleagues(user).contains(firm):
         return None
     url = f"{reverse('admin:reach_visit_add')}?firm={firm.pk}"
     return Action(_("Record a visit"), url, "pin", is_default=firm.state != Firm.State.APPLIED)

@@ -24,7 +24,7 @@ from persian.text import normalise
 from reach import services, sources
 from reach.counts import members_not_reached
 from reach.forms import GatheringForm
-from reach.models import Visit
+from reach.models import Visit, left_to_colleagues
 
 PER_PAGE = 50
 frame = framed(Visit)
@@ -83,7 +83,7 @@ def not_reached(request: Any) -> HttpResponse:
         page=page,
         query=query,
         rows=[(shown[pk], day) for pk, day in page],
-        own=set(Firm.objects.of(request.user).values_list("pk", flat=True)),
+        own=set(left_to_colleagues(request.user).values_list("pk", flat=True)),
     )
     return render(request, "admin/reach/not_reached.html", context)
 

@@ -14,6 +14,7 @@ from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
 from members.admin.city_filter import CityFilter
 from members.admin.firm_list import FirmList, MemberTabs, SectorFilter, SizeFilter, TypeFilter, contact_cell, size_name
+from members.admin.survey_corrections import delete_response
 from members.exchange.admin import ExportFirmsMixin
 from members.matching import match_key
 from members.models import Firm
@@ -21,6 +22,7 @@ from members.reviewing import colleagues, views
 from members.services.duplicates import spellings
 from members.staff import merge_views
 from members.staff import views as member
+from members.staff.corrections import delete_page
 from members.staff.status import status_badge
 from persian.cities import city_name
 from persian.contacts import mobile_of
@@ -66,6 +68,8 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         path("<int:pk>/standing/<slug:act>/", views.firm_standing, name="members_firm_standing"),
         path("<int:pk>/action/<slug:name>/", member.member_action, name="members_firm_action"),
         path("<int:pk>/survey/<int:year>/", member.member_survey, name="members_firm_survey"),
+        path("<int:pk>/survey/<int:year>/mistake/", delete_response, name="members_firm_survey_mistake"),
+        path("<int:pk>/mistake/", delete_page, name="members_firm_mistake"),
         path("<int:pk>/merge/", merge_views.merge_page, name="members_firm_merge"),
         path("people/<int:pk>/<slug:act>/", colleagues.change_representative, name="members_representative"),
         path("changes/<int:pk>/", views.change_review, name="members_change_review"),

@@ -4,28 +4,33 @@ from django import forms
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
+from accounts import mistakes
 from core.admin.admin import column
 from core.admin.pages import read_or_write
 from core.db.pagination import page_of
 from core.forms.errors import refusal_told
 from council.models import ProgramYear
 from filing.admin import ReadOnlyAdmin
+from members.admin.survey_corrections import PAGES, PERMISSION
 from members.models import Firm, ReturnRound
 from members.notices.returns import is_rung, late_firms, late_list, occasion_of
+from members.outliers import responses_to_check
 from members.services.returns import close_round, move_due_day, open_round
 from members.services.snapshots import count_unpublished
 from members.services.survey_closing import closing_day
+from members.services.survey_corrections import withdrawable
 from members.verdict import Question, verdict_of
+from members.withdrawn import notice, withdrawn_of
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.holidays import warn_of_holidays
 from persian.jalali import today
 
-PERMISSION = "members.open_returnround"
 ON_A_PAGE = 20  # late firms
 
 
@@ -34,14 +39,18 @@ class DueForm(forms.Form):
 
 
 class OpenForm(DueForm):
-    """The years that have no round yet, the newest first."""
+    """The years that have begun and have no round yet. Only the last ended year is ever preselected."""
 
     field_order = ["year", "due_on"]
-    year = forms.ModelChoiceField(ProgramYear.objects.none(), label=gettext_lazy("year"), empty_label=None)
+    year = forms.ModelChoiceField(
+        ProgramYear.objects.none(), label=gettext_lazy("year"), empty_label=gettext_lazy("Choose a year")
+    )
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["year"].queryset = ProgramYear.objects.filter(return_round__isnull=True).order_by("-year")
+        years = ProgramYear.objects.filter(start__lte=today()).order_by("-year")
+        self.fields["year"].queryset = years.filter(return_round__isnull=True)
+        self.fields["year"].initial = years.filter(end__lt=today()).first()
 
 
 def take(form, refusal):
@@ -59,6 +68,7 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
     list_display = ["shown_year", "opened_on", "due_on", "closed_on", "shown_filed"]
     list_select_related = ["year"]
+    own_pages = PAGES
 
     shown_year = column(gettext_lazy("year"), "year__year", localised)
 
@@ -109,6 +119,9 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             round=return_round,
             form=form,
             may_act=may_act and return_round.is_open,
+            corrections=correction_links(return_round) if may_act else [],
+            withdrawals=[notice(topic, return_round.year.year) for topic in withdrawn_of(return_round)],
+            to_check=responses_to_check(return_round) if may_act and return_round.is_open else [],
             page=page,
             late=late_list(return_round, page) if page else [],
             filed=filed,
@@ -123,6 +136,20 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
 
     def frame(self, request, **context):
         return self.admin_site.each_context(request) | {"opts": ReturnRound._meta} | context
+
+
+def correction_links(survey):
+    steps = [
+        ("withdraw", _("Withdraw published figures"), withdrawable(survey)),
+        ("restore", _("Restore withdrawn figures"), withdrawn_of(survey)),
+        ("reopen", _("Reopen the survey"), not survey.is_open and not survey.has_published),
+        ("mistake", mistakes.TITLE, not survey.response_count and not survey.has_published),
+    ]
+    return [
+        (label, reverse(f"admin:members_returnround_{name}", args=[survey.pk]))
+        for name, label, is_possible in steps
+        if is_possible
+    ]
 
 
 def verdict_rows(return_round):

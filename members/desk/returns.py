@@ -18,6 +18,7 @@ from council.forms import WholeNumberField, WholeNumberInput
 from members.desk.verdict import VerdictForm
 from members.desk.views import own_firm
 from members.models import Firm, FirmReturn, ReturnRound
+from members.outliers import large_changes, nearest
 from members.panels import panel_url
 from members.services.returns import FIGURES, ReturnChangedError, file_return
 from members.services.verdict import ballot_of, record_verdict
@@ -58,6 +59,10 @@ class ReturnForm(forms.Form):
     exports = money(gettext_lazy("Of which exports, in rials"), gettext_lazy("In whole rials. Enter 0 if none."))
     seen_version = forms.IntegerField(required=False, min_value=0, widget=forms.HiddenInput)
 
+    def __init__(self, *args, firm=None, year=None, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.firm, self.year = firm, year
+
     def clean(self):
         """What can be seen from the answers alone, all at once: the model's own rules, said at the fields."""
         data = super().clean()
@@ -66,7 +71,19 @@ class ReturnForm(forms.Form):
             FirmReturn(**{name: value for name, value in figures.items() if value not in (None, "")}).clean()
         except forms.ValidationError as refusal:
             self.take(refusal)
+        if self.firm:
+            self.ask_about_large_changes(figures)
         return data
+
+    def ask_about_large_changes(self, figures):
+        """Figures that are already on record were confirmed when they were entered."""
+        responses = list(self.firm.returns.select_related("year"))
+        filed = next((row for row in responses if row.year.year == self.year), None)
+        new = {name: value for name, value in figures.items() if value != getattr(filed, name, None)}
+        if doubts := large_changes(new, nearest(responses, self.year)):
+            self.fields["is_checked"] = forms.BooleanField(label=_("I have checked these figures and they are correct"))
+            if not self["is_checked"].data:
+                self.add_error("is_checked", " ".join([*doubts, _("Correct the figures, or confirm them.")]))
 
     def figures(self):
         return {name: value for name, value in self.cleaned_data.items() if name != "seen_version"}
@@ -115,7 +132,7 @@ def firm_return(request, firm, year):
     """Only the firm's own representatives find it. What was typed stays, whatever the refusal."""
     return_round = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
     filed = FirmReturn.objects.filter(firm=firm, year=return_round.year_id).first()
-    form = ReturnForm(request.POST) if request.method == "POST" else ReturnForm(initial=shown(filed))
+    form = ReturnForm(request.POST if request.method == "POST" else None, initial=shown(filed), firm=firm, year=year)
     verdict = VerdictForm(request.POST if form.is_bound else None, ballot_of(firm, return_round))
     if form.is_valid() and verdict.is_valid() and send(request, firm, return_round, form, verdict.answers()):
         return redirect(request.path)

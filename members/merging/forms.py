@@ -29,6 +29,8 @@ def detail_fields(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = Fals
 def display_value(firm: Firm, name: str) -> str:
     if name in LISTS:
         parts = list(getattr(firm, name).all())
+    elif name == "logo":
+        parts = [firm.logo] if firm.logo else []
     else:
         values = {part: getattr(firm, part) for part in (IDENTIFICATION if name == "legal_kind" else [name])}
         parts = [readable(firm_field(part).formfield(), str(value)) for part, value in values.items() if value]

@@ -20,7 +20,9 @@ from persian.numbers import number
 DETAILS = "members.merging.details writes them"
 
 
-def end_other_access(_retained: Representative, other: Representative, _merge: Merge) -> None:
+def end_other_access(retained: Representative, other: Representative, _merge: Merge) -> None:
+    retained.position = retained.position or other.position
+    retained.save(update_fields=["position"])
     other.left_at = timezone.now()
     other.save(update_fields=["left_at"])
 

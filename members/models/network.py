@@ -13,6 +13,7 @@ from members.models.firm import Firm
 from persian.fields import NormalisedCharField, NormalisedTextField, SortKeyField, optional_link
 from persian.jalali import today
 
+FEWEST_FIRMS = 2  # in a joint action
 MOST_RIALS = 10**15
 
 

@@ -34,6 +34,10 @@ SUBJECTS = {
     Act.SURVEY: gettext_lazy("The secretariat entered the annual survey response for %(firm)s"),
     Act.REJOINED: gettext_lazy("%(firm)s is a member of the cluster again"),
     Act.MERGED: gettext_lazy("Two records of %(firm)s were merged"),
+    Act.REOPENED: gettext_lazy("The application from %(firm)s is being reviewed again"),
+    Act.ADMISSION_UNDONE: gettext_lazy("The admission of %(firm)s to the cluster was undone"),
+    Act.REDATED: gettext_lazy("The secretariat corrected the joining date of %(firm)s"),
+    Act.SURVEY_DELETED: gettext_lazy("The secretariat deleted the annual survey response for %(firm)s"),
 }
 
 

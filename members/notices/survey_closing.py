@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from council.documents.addresses import absolute
 from members.message_kinds import SURVEY_CLOSING, survey_staff
 from members.models import Firm, ReturnRound
+from members.outliers import responses_to_check
 from persian.digits import localised
 from persian.jalali import format_day
 from post.services import send_letter
@@ -15,6 +16,7 @@ from post.services import send_letter
 
 def warn_staff(survey: ReturnRound, closes_on: dt.date) -> None:
     asked = Firm.objects.asked_for(survey.year).count()
+    doubtful = len(responses_to_check(survey))
     for user in [] if survey.is_sample else survey_staff():
         with translation.override(user.language):
             facts = {"year": localised(survey.year.year), "day": format_day(closes_on)}
@@ -22,6 +24,7 @@ def warn_staff(survey: ReturnRound, closes_on: dt.date) -> None:
                 "person": user.full_name,
                 "responded": localised(survey.response_count),
                 "asked": localised(asked),
+                "doubtful": localised(doubtful) if doubtful else "",
                 "link": absolute("admin:members_returnround_change", survey.pk),
             }
             send_letter(

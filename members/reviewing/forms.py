@@ -9,7 +9,8 @@ from members.checklist import CHECKS, OTHER_FIRM, RIGHT, SAME_FIRM, found
 from members.merging.forms import detail_fields
 from members.models import Firm, ReviewReason
 from members.services.duplicates import TO_SETTLE
-from persian.forms import NormalisedCharField
+from members.services.membership import left_day
+from persian.forms import JalaliDateField, NormalisedCharField
 
 APPROVE, ASK, REJECT, JOIN, PASS_ON = "approve", "ask", "reject", "join", "pass_on"
 VERDICTS = {
@@ -69,6 +70,11 @@ class ReviewForm(forms.Form):
         widget=forms.Textarea({"rows": 7, "class": "tall"}),
     )  # fmt: skip
     note = NormalisedCharField(label=_("Note for reviewers (not shown to the firm)"), max_length=2000, required=False)
+    joined_on = JalaliDateField(
+        label=_("Member since"),
+        help_text=_("For an existing member, enter the date it joined. If left blank, it joins today."),
+        required=False,
+    )
     seen = RowVersionField()
     all_correct = forms.BooleanField(required=False, widget=forms.HiddenInput)
 
@@ -91,7 +97,9 @@ class ReviewForm(forms.Form):
         if may_decide:
             offered = {ASK, APPROVE, REJECT} | ({JOIN} if standing else set())
         self.fields["verdict"].choices = [pair for pair in VERDICTS.items() if pair[0] in offered]
-        self.initial |= {"seen": firm.row_version}
+        self.initial |= {"seen": firm.row_version, "joined_on": firm.active_since}
+        if not may_decide or left_day(firm):
+            del self.fields["joined_on"]
 
     def add_choices(self, kind, names, choices, known):
         for name in names:

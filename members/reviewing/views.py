@@ -13,6 +13,7 @@ from django.views.decorators.http import require_safe
 from core.admin.pages import for_who_may
 from core.db.pagination import page_of
 from core.forms.errors import refusal_in
+from members.conflicts import is_barred
 from members.differences import diff_rows
 from members.directory.confirming import firms_to_ring
 from members.models import Firm, FirmChange, FirmReview
@@ -21,11 +22,13 @@ from members.reviewing import reading
 from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
 from members.services import changes, joining, leaving, rejoining, review
 from members.services.duplicates import possible_duplicates
+from members.staff.overview import correction_links
 
 TITLE = pgettext_lazy("members", "Applications")
 QUEUE = "admin:members_review_queue"
 DECIDE = "members.approve_firm"
 ON_A_PAGE = 15
+UNDOING_A_DECISION = ("reopen", "withdraw-question", "undo-admission")
 LATE, REFUSED = 409, 422
 ACTS = {
     APPROVE: review.approve_firm,
@@ -142,7 +145,9 @@ def decide(user, firm, form):
     if data["verdict"] == JOIN:
         facts["other"] = data["other"]
         facts["choices"] = {key: data[field.name] for key, field in form.details(data["other"]).items()}
-    elif data["verdict"] != APPROVE:
+    elif data["verdict"] == APPROVE:
+        facts["joined_on"] = data.get("joined_on")
+    else:
         facts["reasons"] = [reason.key for reason in data["reasons"]]
     return ACTS[data["verdict"]](firm=firm, by=user, seen=data["seen"], **facts)
 
@@ -160,6 +165,8 @@ def with_letter(form):
 def page(request, firm, form, *, status=200, late=None):
     there, taken_back, shown = reading.documents_of(firm, request.GET.get("doc"))
     people = list(firm.representatives.current().select_related("user"))
+    is_own = firm.representatives.filter(user=request.user).exists()
+    barred = is_own and is_barred(firm, request.user)
     context = frame(
         request,
         firm=firm,
@@ -179,7 +186,9 @@ def page(request, firm, form, *, status=200, late=None):
         language=firm.get_language_display(),
         may_decide=request.user.has_perm(DECIDE),
         is_waiting=firm.state == Firm.State.APPLIED,
-        is_own=firm.representatives.filter(user=request.user).exists(),
+        is_own=is_own,
+        is_barred=barred,
+        corrections=[] if barred else correction_links(firm, request.user, UNDOING_A_DECISION),
     )
     return render(request, "admin/members/review.html", context, status=status)
 

@@ -53,6 +53,8 @@ def restore_representative(*, representative: Representative, by: User, reason: 
         raise ValidationError(
             _("This removal cannot be undone because the person has already rejoined or their account is closed.")
         )
+    if removed.user == by:
+        raise ValidationError(_("You cannot restore your own access. Ask the firm to invite you."), code="own")
     _require(reason)
     row = firm.representatives.create(user=removed.user, position=removed.position, muted_topics=removed.muted_topics)
     give_role(user=row.user, role=FIRM_REPRESENTATIVE, by=by)

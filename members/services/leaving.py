@@ -42,7 +42,7 @@ def reinstate_firm(*, firm, by, reason):
     firm.confirmed_until = firm.confirmed_until or today() + CONFIRMED_FOR
     try:
         with transaction.atomic():
-            review = move_firm(firm, state=state, act=FirmReview.Act.REINSTATED, by=by, message=reason)
+            review = move_firm(firm, state=state, act=FirmReview.Act.REINSTATED, by=by, message=reason, why=reason)
     except IntegrityError as error:
         raise same_identifier() from error
     publish_firm(firm)
@@ -51,7 +51,12 @@ def reinstate_firm(*, firm, by, reason):
 
 def state_before_leaving(firm):
     """A merge records in its ``reasons`` the state that came of it."""
-    for step in firm.reviews.filter(act__in=[Act.SUSPENDED, Act.RESUMED, Act.REJOINED, Act.MERGED]).reverse():
+    acts = [Act.SUSPENDED, Act.RESUMED, Act.REJOINED, Act.MERGED, Act.ADMISSION_UNDONE]
+    is_undone = False
+    for step in firm.reviews.filter(act__in=acts).reverse():
+        if is_undone or step.act == Act.ADMISSION_UNDONE:  # skip the steps of an undone membership
+            is_undone = step.act != Act.REJOINED
+            continue
         if step.act != Act.MERGED:
             return Firm.State.SUSPENDED if step.act == Act.SUSPENDED else Firm.State.ACTIVE
         if step.reasons[0] in Firm.MEMBER_STATES:

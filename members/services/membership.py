@@ -3,13 +3,20 @@
 import datetime as dt
 from collections.abc import Iterable
 
+from django.core.exceptions import ValidationError
 from django.utils.timezone import localdate
+from django.utils.translation import gettext as _
 
 from members.models import Firm, FirmReview, MembershipGap
 from persian.jalali import today
 
 Act = FirmReview.Act
 Period = tuple[dt.date, dt.date]  # the first day, and the first day after it; ``date.max`` while it lasts
+
+
+def require_past(joined_on: dt.date) -> None:
+    if joined_on > today():
+        raise ValidationError({"joined_on": _("This date is in the future.")})
 
 
 def left_day(firm: Firm) -> dt.date | None:

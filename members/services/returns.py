@@ -48,6 +48,8 @@ def lock_with_next(return_round):
     year = return_round.year.year
     rows = ReturnRound.objects.select_for_update(of=("self",)).select_related("year").order_by("year__year")
     found = {row.year.year: row for row in rows.filter(year__year__in=[year, year + 1])}
+    if year not in found:
+        raise ValidationError(_("This record has already been deleted."), code="gone")
     return found[year], found.get(year + 1)
 
 
@@ -62,6 +64,11 @@ def require_member(firm, year):
     if not firm.was_member_on(year.end):
         text = _("The firm was not a member at the end of %(year)s, so that year’s survey does not apply.")
         raise ValidationError(text % {"year": localised(year.year)}, code="not_member")
+
+
+def is_counted(filed):
+    """Staff can correct such a response even after the firm has left, because it is still going to be published."""
+    return filed is not None and FirmReturn.objects.counted().filter(pk=filed.pk).exists()
 
 
 def require_open(return_round):
@@ -113,9 +120,9 @@ def close_round(*, return_round, by, closed_on=None):
     return_round.closed_on = closed_on or today()
     return_round.asked = Firm.objects.asked_for(return_round.year).count()
     return_round.save(update_fields=["closed_on", "asked"])
-    record_change(return_round, by=by, old=OPEN, new=CLOSED)
+    entry = record_change(return_round, by=by, old=OPEN, new=CLOSED)
     if return_round.closed_on < return_round.due_on:
-        tell_of_change(return_round, version=CLOSED)
+        tell_of_change(return_round, version=entry.pk)
     publish_snapshot(return_round)
     if following := ReturnRound.objects.filter(year__year=return_round.year.year + 1).first():
         publish_snapshot(following)  # if it closed first, its growth waited for this year
@@ -139,8 +146,9 @@ def file_return(*, firm, return_round, figures, by, seen_version=None, at=None, 
     return_round, following = lock_with_next(return_round)
     require_open(return_round)
     firm = lock_firm(firm)
-    require_member(firm, return_round.year)
     filed = FirmReturn.objects.filter(firm=firm, year=return_round.year_id).first()
+    if not (channel and is_counted(filed)):
+        require_member(firm, return_round.year)
     if filed and all(getattr(filed, name) == figures[name] for name in FIGURES):
         return filed, False
     if filed and filed.row_version != seen_version:

@@ -5,12 +5,13 @@ from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
 from members.checklist import CHECKS, OTHER_FIRM, RIGHT, found
+from members.conflicts import has_colleague, is_barred
 from members.models import Firm, FirmReview
 from members.models.firm import CONFIRMED_FOR
 from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.duplicates import standing_duplicates
-from members.services.membership import close_gap
+from members.services.membership import close_gap, require_past
 from members.services.states import lock_firm, move_firm
 from persian.jalali import format_moment, today
 
@@ -47,17 +48,17 @@ def hold_for_review(firm, *, by, seen):
 
 
 def refuse_own(firm, by):
-    """Nobody reviews a firm for which they act or ever acted. Raises ValidationError."""
-    if firm.representatives.filter(user=by).exists():
+    """A firm for which one acts or acted is left to a colleague, if there is one. Raises ValidationError."""
+    if is_barred(firm, by):
         raise ValidationError(
             _("You are or were a representative of this firm, so someone else must review it."), code="own"
         )
 
 
 def refuse_second_judgement(firm, by):
-    """Who rejected the application before this one does not decide on this one. Raises ValidationError."""
-    before = FirmReview.objects.filter(firm=firm, round=firm.round - 1, act=Act.REJECTED, by=by)
-    if before.exists():
+    """Whoever rejected the previous application leaves this one to a colleague, if there is one. ValidationError."""
+    before = firm.reviews.filter(round=firm.round - 1, act__in=[Act.REJECTED, Act.REOPENED]).last()
+    if before and before.act == Act.REJECTED and before.by_id == by.pk and has_colleague(firm, by):
         raise ValidationError(
             _("You rejected this firm’s previous application, so someone else must decide on this one."), code="second"
         )
@@ -118,8 +119,8 @@ def reject_firm(*, firm, by, seen, message, reasons=(), note="", checklist=()):
 
 
 @transaction.atomic
-def approve_firm(*, firm, by, seen, message="", note="", checklist=()):
-    """The firm is a member from today, its profile fresh for a year, and in the directory if it agreed to that.
+def approve_firm(*, firm, by, seen, message="", note="", checklist=(), joined_on=None):
+    """The firm is a member from ``joined_on`` or today, confirmed for a year, and listed if it agreed to that.
 
     ``checklist``: ``{"check": …, "found": "right"}`` and ``{"look_alike": tracking code, "found": "other"}``. Raises
     ValidationError unless every check is right and every look-alike settled.
@@ -128,6 +129,9 @@ def approve_firm(*, firm, by, seen, message="", note="", checklist=()):
     refuse_second_judgement(firm, by)
     require_everything_checked(firm, checklist)
     act = Act.REJOINED if close_gap(firm) else Act.APPROVED
+    if joined_on and act == Act.APPROVED:
+        require_past(joined_on)
+        firm.active_since = joined_on
     firm.active_since = firm.active_since or today()  # an imported firm may have been a member before
     firm.confirmed_until = today() + CONFIRMED_FOR
     try:

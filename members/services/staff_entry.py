@@ -19,6 +19,7 @@ from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
 from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.leaving import refuse_registered_again
+from members.services.membership import require_past
 from members.services.people import invite_representative
 from members.services.registration import save_firm, slug_for
 from members.services.returns import file_return
@@ -40,8 +41,7 @@ def add_member(
 ) -> FirmReview:
     """A member since ``joined_on`` or today. With ``channel`` it agreed to be listed. Raises ValidationError."""
     joined_on = joined_on or today()
-    if joined_on > today():
-        raise ValidationError({"joined_on": _("This date is in the future.")})
+    require_past(joined_on)
     firm = Firm(tracking_code=new_code(), state=State.ACTIVE, applied_at=timezone.now(), active_since=joined_on)
     firm.confirmed_until = today() + CONFIRMED_FOR
     _assign(firm, {name: value for name, value in values.items() if name in DETAILS})

@@ -35,10 +35,11 @@ class MemberAction:
     is_dangerous: bool = False
     upload_form: Callable[[Any, Any, Firm], forms.Form] | None = None  # instead of ``form``; gets the files too
     template: str = ""  # shown below the text
+    is_final: bool = False
 
 
 def is_own(firm: Firm, user: User) -> bool:
-    """Staff do not manage a firm that they represent or have represented."""
+    """Staff do not read colleagues' notes on a firm that they represent or have represented."""
     return bool(firm.representatives.filter(user=user).exists())
 
 
@@ -78,6 +79,7 @@ ACTIONS = {
         lambda firm: bool(recipients_of(firm, Topic.MEMBERSHIP)),
         send_message,
         lambda data, _firm: MemberMessageForm(data),
+        is_final=True,
     ),
     "invite": MemberAction(
         gettext_lazy("Invite to manage the page"),

@@ -1,17 +1,21 @@
 """The members app's own figures, actions and timeline entries on a member's page."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.timezone import localdate
 
+from accounts import mistakes
 from accounts.models import User
+from members.conflicts import is_barred
 from members.models import Firm, FirmReview, JointAction
 from members.services.directory import is_stale
 from members.services.membership import left_day
 from members.staff import registry
-from members.staff.actions import ACTIONS, EDIT, MERGE, is_own
+from members.staff.actions import ACTIONS, EDIT, MERGE
+from members.staff.corrections import CORRECTIONS, DELETE
 from members.staff.registry import Action, Entry, Figure, Kind
 from members.staff.surveys import survey_entries, survey_figure
 from persian.jalali import format_day
@@ -24,6 +28,7 @@ NETWORKS = Kind("networks", gettext_lazy("Networks"), "members")
 JOINT_ACTIONS = Kind("joint", gettext_lazy("Joint actions"), "joint")
 JOINING = (Act.APPROVED, Act.ADDED)
 MILESTONES = (*JOINING, Act.REJECTED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED, Act.REJOINED, Act.MERGED)
+UNDOING = (Act.REOPENED, Act.ADMISSION_UNDONE)
 STANDING: dict[str, list[tuple[str, Any]]] = {
     State.ACTIVE: [("suspend", gettext_lazy("Suspend membership")), ("leave", gettext_lazy("End membership"))],
     State.SUSPENDED: [("resume", gettext_lazy("Lift the suspension")), ("leave", gettext_lazy("End membership"))],
@@ -49,30 +54,43 @@ def menu_of(firm: Firm, user: User) -> list[Action]:
         found.append(Action(_("Review the application"), url, "check" if is_waiting else "", is_waiting))
     if hasattr(firm, "entry"):
         found.append(Action(_("View on site"), reverse("members:firm_detail", args=[firm.slug])))
-    if is_own(firm, user) or firm.state == State.DRAFT:
+    if is_barred(firm, user) or firm.state == State.DRAFT:
         return found
     for name, action in ACTIONS.items():
         if user.has_perm(action.permission) and action.is_possible(firm):
             url = reverse("admin:members_firm_action", args=[firm.pk, name])
             is_next = name == "confirm" and is_stale(firm)
             found.append(Action(action.title, url, "check" if is_next else "", is_next, action.is_dangerous))
+    found += correction_links(firm, user, CORRECTIONS)
     if user.has_perms([EDIT, MERGE]):
         found.append(Action(_("Merge with another record"), reverse("admin:members_firm_merge", args=[firm.pk])))
     for act, label in STANDING.get(firm.state, ()) if user.has_perm("members.suspend_firm") else ():
         url = reverse("admin:members_firm_standing", args=[firm.pk, act])
         found.append(Action(label, url, is_destructive=act in ("suspend", "leave")))
+    if user.has_perm(DELETE):
+        found.append(Action(mistakes.TITLE, reverse("admin:members_firm_mistake", args=[firm.pk]), is_destructive=True))
     return found
 
 
+def correction_links(firm: Firm, user: User, names: Iterable[str]) -> list[Action]:
+    return [
+        Action(CORRECTIONS[name].title, reverse("admin:members_firm_action", args=[firm.pk, name]))
+        for name in names
+        if user.has_perm(CORRECTIONS[name].permission) and CORRECTIONS[name].is_possible(firm)
+    ]
+
+
 def membership_entries(firm: Firm, _user: Any) -> list[Entry]:
-    steps = list(FirmReview.objects.filter(firm__in=firm.records, act__in=MILESTONES).select_related("by"))
+    steps = list(FirmReview.objects.filter(firm__in=firm.records, act__in=MILESTONES + UNDOING).select_related("by"))
     gaps = {gap.rejoined_on: gap for gap in firm.gaps.all()} if firm.rejoined_on else {}
-    found = []
+    found, joinings = [], [step for step in steps if step.act in JOINING]
     for step in reversed(steps):
         day, detail = localdate(step.at), [str(step.by)] if step.by else []
         if step.act in (*JOINING, Act.REJOINED) and (gap := gaps.pop(day, None)):
             days = {"first": format_day(gap.left_on), "last": format_day(gap.rejoined_on)}
             detail.insert(0, _("Not a member from %(first)s to %(last)s") % days)
+        if step.act == Act.APPROVED and joinings == [step]:
+            day = firm.active_since or day
         title = _("Joined the cluster") if step.act == Act.APPROVED else capfirst(step.get_act_display())
         found.append(Entry(MEMBERSHIP, day, title, " · ".join(detail)))
     return found

@@ -14,14 +14,16 @@ from core import modules
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in
 from filing.versions import TRIES, RowChanged
+from members.conflicts import is_barred
 from members.desk.returns import shown
 from members.models import Firm, FirmReturn, ReturnRound
 from members.notices.representatives import outcome_of
 from members.reviewing.views import posted
 from members.services import staff_entry
-from members.services.returns import ReturnChangedError, require_member, require_open
+from members.services.returns import ReturnChangedError, is_counted, require_member, require_open
 from members.staff import registry, tabs
-from members.staff.actions import ACTIONS, EDIT, is_own
+from members.staff.actions import ACTIONS, EDIT
+from members.staff.corrections import CORRECTIONS, correction_page
 from members.staff.forms import AddMemberForm, EditMemberForm, StaffSurveyForm
 from members.staff.overview import menu_of
 from members.staff.status import status_badge
@@ -55,7 +57,7 @@ def member_page(request: Any, pk: int) -> HttpResponse:
         return redirect(page_of(firm.merged_into))
     if request.GET.get("export") == "timeline":
         return timeline_file(request, firm)
-    may_edit = request.user.has_perm(EDIT) and firm.state != State.DRAFT and not is_own(firm, request.user)
+    may_edit = request.user.has_perm(EDIT) and firm.state != State.DRAFT and not is_barred(firm, request.user)
     if request.method != "POST":
         return show(request, firm, may_edit=may_edit)
     if not may_edit:
@@ -147,10 +149,12 @@ def member_add(request: Any) -> HttpResponse:
 
 @for_who_may("members.view_firm")
 def member_action(request: Any, pk: int, name: str) -> HttpResponse:
+    if name in CORRECTIONS:
+        return correction_page(request, get_object_or_404(Firm, pk=pk), CORRECTIONS[name])
     if name not in ACTIONS:
         raise Http404
     action, firm = ACTIONS[name], get_object_or_404(Firm, pk=pk)
-    if not request.user.has_perm(action.permission) or is_own(firm, request.user):
+    if not request.user.has_perm(action.permission) or is_barred(firm, request.user):
         raise PermissionDenied
     data = posted(request)
     form = action.upload_form(data, request.FILES or None, firm) if action.upload_form else action.form(data, firm)
@@ -170,19 +174,22 @@ def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
     firm = get_object_or_404(Firm, pk=pk)
     survey = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
     filed = FirmReturn.objects.filter(firm=firm, year=survey.year_id).first()
-    form = StaffSurveyForm(posted(request), initial=shown(filed) | {"channel": filed.channel if filed else ""})
+    initial = shown(filed) | {"channel": filed.channel if filed else ""}
+    form = StaffSurveyForm(posted(request), initial=initial, firm=firm, year=year)
     back = f"{page_of(firm)}?tab=surveys"
     if request.GET.get("from") == "survey":
         back = reverse("admin:members_returnround_change", args=[survey.pk])
     try:
         require_open(survey)
-        require_member(firm, survey.year)
+        if not is_counted(filed):
+            require_member(firm, survey.year)
     except ValidationError as refusal:
         return closed_form(request, refusal.messages[0], back=back, form=form)
     if form.is_valid() and enter(request, firm, survey, form):
         return redirect(back)
     title = _("Annual survey of %(year)s") % {"year": localised(year)}
     context = frame(request, title=title, firm=firm, form=form, filed=filed, back=back)
+    context["earlier"] = filed.history.order_by("-history_id")[1:] if filed else []
     return render(request, "admin/members/member/survey.html", context, status=REFUSED if form.errors else 200)
 
 

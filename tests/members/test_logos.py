@@ -6,8 +6,12 @@ from django.test import Client
 from django.urls import reverse
 
 from filing.models import StoredFile
+from members.merging.details import merged_details
+from members.merging.forms import detail_fields
+from members.models import Firm
 from members.services.erasure import erase_record
 from members.services.logos import set_logo
+from members.services.merging import merge_firms
 from tests import build
 from tests.images import image
 from tests.members import build_firms
@@ -109,3 +113,27 @@ def test_the_home_page_and_the_firm_s_other_pages_share_one_menu(client, firm):
 
     assert menus[0].links() == menus[1].links() == menus[2].links()
     assert tuple(menu.one("a", **{"aria-current": "page"}).attributes["href"] for menu in menus) == paths
+
+
+def test_merge_keeps_the_only_logo(firm, staff):
+    duplicate = build_firms.firm()
+    set_logo(firm=duplicate, upload=image(), by=staff)
+    expected = logos("/members/")
+    merge_firms(keep=firm, duplicate=duplicate, by=staff)
+    assert logos(f"/members/{firm.slug}/") == expected
+
+
+def test_merge_offers_both_logos(firm, staff):
+    duplicate = build_firms.firm()
+    for one in (firm, duplicate):
+        set_logo(firm=one, upload=image(), by=staff)
+        one.refresh_from_db()
+    assert detail_fields(firm, duplicate)["detail-logo"].initial == "keep"
+    assert merged_details(firm, duplicate, {"detail-logo": "duplicate"}).values["logo"] == duplicate.logo
+
+
+def test_merge_forgets_no_field(firm):
+    identity = {"id", "slug", "tracking_code", "merged_into", "is_sample", "created_at", "row_version"}
+    membership = {"state", "round", "applied_at", "active_since", "rejoined_on", "confirmed_until"}
+    unmerged = {field.name for field in Firm._meta.fields} - merged_details(firm, firm).values.keys()
+    assert unmerged == identity | membership | {"match_key", "match_key_en", "sort_text"}

@@ -93,7 +93,7 @@ class Verdict(Office):
     def answer_in_the_form(self):
         firm = self.pick(self.asked(with_account=True))
         address = url("members:firm_return", firm.row.tracking_code, self.survey.year.year)
-        self.answer(firm, self.browser(self.pick(firm.people)).open(address).form("staff"), FIGURES | {"staff": 3})
+        self.answer(firm, self.browser(self.pick(firm.people)).open(address).form("staff"), FIGURES | {"staff": 1000})
 
     @action(weight=14)
     def answer_by_link(self):
@@ -102,7 +102,7 @@ class Verdict(Office):
         self.require(not self.is_outbox_held)
         self.serial += 1
         form = self.staff_page("admin:members_firm_survey", firm.row.pk, self.survey.year.year).form("staff")
-        self.send(form, FIGURES | {"staff": self.serial, "channel": "phone"})
+        self.send(form, FIGURES | {"staff": 1000 + self.serial, "channel": "phone"})
         self.deliver()
         self.answer(firm, self.new_browser().open(self.links.pop(firm)).form(action="/opinion/"))
 

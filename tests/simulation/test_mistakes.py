@@ -1,0 +1,13 @@
+"""Applications, surveys and ideas through random mistakes and their undoing."""
+
+import pytest
+
+from tests.simulation.office.mistakes import Mistakes
+from tests.simulation.running import simulate
+
+
+@pytest.mark.simulation
+def test_mistakes(db):
+    statistics = simulate(Mistakes)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert {"undo_decision", "delete_firm", "reopen_survey", "withdraw_or_restore"} <= set(statistics.done)
