@@ -73,6 +73,9 @@ OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_pass
 WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
 # Linked from the dashboard until the setup is done; from a course that has a fee.
 WHEN_NEEDED |= {"admin:setup", "admin:dues_course", "admin:dues_enrolment"}
+# Linked from a decided receipt, a former member's dues, a late withdrawal, a revoked certificate or a vacancy.
+WHEN_NEEDED |= {"admin:dues_receipt_reopen", "admin:dues_charge_mistake", "admin:trainings_course_fee"}
+WHEN_NEEDED |= {"admin:trainings_certificate_reinstate", "admin:trainings_vacancy_mistake", "trainings:job_reopen"}
 # Linked while an indicator lacks a recent reading; from a meeting that had no quorum.
 WHEN_NEEDED |= {"admin:actionplans_stale_indicators", "admin:council_meeting_second_call"}
 # Delete is linked only on a row that nothing refers to, and the world's rows of these kinds are in use.
