@@ -6,14 +6,18 @@ from fractions import Fraction
 
 from django.urls import reverse
 
+from editions.headlines import year_headline
 from editions.models import YearEdition
 from editions.progress import series, status_counts, totals
+from members.withdrawn import JOBS, withdrawn_of
+from reports.reading import round_of
 
 
 def frozen_figures(years):
     """{key of the year: fields of ``reports.comparing.Compared``} of the editions that are valid now. One query."""
     rows = YearEdition.objects.filter(year__in=years, state=YearEdition.State.PUBLISHED).select_related("year")
-    return {row.year_id: figures_of(row, json.loads(row.document)) for row in rows}
+    withdrawn = {year.pk: {"staff": None} for year in years if JOBS in withdrawn_of(round_of(year))}
+    return {row.year_id: figures_of(row, json.loads(row.document)) | withdrawn.get(row.year_id, {}) for row in rows}
 
 
 def figures_of(edition, document):
@@ -39,6 +43,7 @@ def figures_of(edition, document):
         "gaps_closed": gaps["closed"] if any(gaps.values()) else None,
         "readiness": handover and Decimal(handover["share"]),
         "series": series(document),
+        "headline": year_headline(document),
         "totals": totals(document),
         "is_sample": edition.is_sample,
         "edition": str(edition),

@@ -5,6 +5,7 @@ from typing import Any
 
 from editions.labels import is_before_schema_6, label
 from members.verdict import Answer
+from members.withdrawn import MEASURES_OF, notice
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, pgettext
 from reports.pages.words import Words
@@ -61,3 +62,11 @@ def verdict_lines(document: Document) -> list[tuple[str, list[int | None]]]:
 
 def count_words(count: int | None, words: Words) -> str:
     return pgettext("figure", "hidden") if count is None else str(words.figure(count))
+
+
+def withdrawn_measures(document: Document) -> set[str]:
+    return {name for topic in (document["firms"] or {}).get("withdrawn", ()) for name in MEASURES_OF[topic]}
+
+
+def withdrawal_notices(document: Document) -> list[str]:
+    return [notice(topic, document["year"]["year"]) for topic in (document["firms"] or {}).get("withdrawn", ())]

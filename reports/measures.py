@@ -111,7 +111,8 @@ def active_firms(plan, first, last):
 
 def jobs(plan, first, last):
     """People employed according to the published snapshot of the year that begins on ``first``."""
-    answers = PublishedReturn.objects.filter(round__year__start=first, until=None).order_by().values("round")
+    answers = PublishedReturn.objects.filter(round__year__start=first, round__jobs_withdrawn_on=None, until=None)
+    answers = answers.order_by().values("round")
     people = Sum(Cast(KT(f"amounts__{SURVEY_MEASURES.index('staff')}"), IntegerField()))
     return Subquery(answers.annotate(people=people).values("people"), output_field=DecimalField())
 
@@ -122,7 +123,8 @@ def respondents(**survey):
 
 def same_firms(first):
     """The year's survey with its published growth, under the conditions of ``members.aggregates.shown_growth``."""
-    rows = ReturnRound.objects.filter(year__start=first).annotate(
+    withdrawn_before = ReturnRound.objects.filter(year__year=OuterRef("year__year") - 1).exclude(jobs_withdrawn_on=None)
+    rows = ReturnRound.objects.filter(~Exists(withdrawn_before), year__start=first, jobs_withdrawn_on=None).annotate(
         both=Cast(KT("published__growth__0"), IntegerField()),
         added=Cast(KT(f"published__growth__{1 + GROWING.index('staff')}"), IntegerField()),
     )
@@ -207,7 +209,7 @@ def of_sizes(plan, first, last):
 
 
 def of_returns(plan, first, last):
-    survey = ReturnRound.objects.filter(year__start=first).first()
+    survey = ReturnRound.objects.filter(year__start=first, jobs_withdrawn_on=None).first()
     total = snapshot_of(survey).total() if survey else None
     return [_("Firms"), _("People employed")], [[total.firms, total.staff]] if total else []
 

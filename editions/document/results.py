@@ -29,6 +29,7 @@ def year_rows(years: list[Any], *, last: int) -> list[Row]:
     for found in (results_of(year, years, today()) for year in years if year.year <= last):
         row = _facts(found) | {
             "total": survey_total(found.survey.total if found.survey else None),
+            "withdrawn": list(found.survey.withdrawn) if found.survey else [],
             "trained": found.trained,
         }
         if any(row.values()):
@@ -63,6 +64,7 @@ def report_results(document: Row) -> Results:
         "is_running": bool(document["year"]["approved_on"]) and not document["progress"].get("is_final", True),
         "total": (document["firms"] or {}).get("total"),
         "asked": (document["firms"] or {}).get("asked"),
+        "withdrawn": (document["firms"] or {}).get("withdrawn", []),
         "trained": courses["trained"] if courses["courses"] else None,
     }
     return stored_results([*document.get("earlier_years", []), document.get("results", {}) | own])
@@ -79,9 +81,12 @@ def _year_results(row: Row) -> YearResults:
         index = PriceIndex(value=Decimal(stored["index"]), is_sample=stored["is_sample"])
     if row["total"]:
         growth = {name: Decimal(value) for name in AMOUNTS if (value := same.get(f"{name}_change"))}
-        total = Sums(**{name: value for name, value in row["total"].items() if value is not None})
+        total = Sums(**{name: value for name, value in row["total"].items() if value is not None or name in GROWING})
         asked = row.get("asked") and max(row["asked"], total.firms)
-        survey = Survey(total, asked=asked, is_open=False, jobs_added=same.get("jobs_added"), growth=growth)
+        withdrawn = tuple(row.get("withdrawn", ()))
+        survey = Survey(
+            total, asked=asked, is_open=False, jobs_added=same.get("jobs_added"), growth=growth, withdrawn=withdrawn
+        )
     return YearResults(
         year=row["year"],
         is_running=row.get("is_running", False),

@@ -11,6 +11,7 @@ from handover.standing import readiness_of
 from market.findings.standing import addressed_as_of, gaps_addressed_in, gaps_closed_in
 from market.models import Finding
 from members.aggregates import NO_SECTION
+from members.withdrawn import withdrawn_of
 from persian.jalali import today
 from reports.pages.firms import tables_of
 from reports.pages.trainings import SUMS
@@ -143,6 +144,7 @@ def firm_facts(year):
     return {
         "closed_on": day(return_round.closed_on),
         "asked": return_round.asked,
+        "withdrawn": list(withdrawn_of(return_round)),
         "total": survey_total(found.total),
         "sizes": [{"size": key, "sums": survey_row(sums)} for key, sums in found.sizes.items()],
         "sections": [

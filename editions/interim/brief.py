@@ -35,8 +35,8 @@ def plans(reader: Reader) -> Iterator[Block]:
 
 
 def plan_cell(plan: Document, reader: Reader) -> Cell:
-    status = beside(reader.status_cell(plan), quiet(note(plan)) or reader.quietly(plan["lead"]))
-    return stacked(reader.said(short(plan["title"])), status)
+    status = beside(reader.status_cell(plan), quiet(note(plan)))
+    return stacked(beside(reader.said(short(plan["title"])), reader.quietly(plan["lead"])), status)
 
 
 def late(reader: Reader) -> Iterator[Block]:

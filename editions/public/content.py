@@ -16,6 +16,7 @@ from editions.public.values import anchor, date, decision, exact, name, percent
 from editions.released import words as released
 from editions.released.chart import ProgressChart
 from editions.told import comparable_shares, explained_delays
+from reports.pages.month_chart import month_chart
 from reports.pages.words import sentence
 
 KINDS = ("planned", "reported", "verified")
@@ -49,16 +50,20 @@ def content(document, words):
         **facts(document, words),
     }
     if headline := year_headline(document):
-        context |= {"headline": headline, "plan_counts": plans_sentence(document["plans"])}
+        curve = month_chart(span_of(document), series(document), words)
+        context |= {"curve": curve, "headline": headline, "plan_counts": plans_sentence(document["plans"])}
     elif document["progress"]["planned"] is not None and not has_headlines(document):
         context |= roll_up(document, words)
     return context
 
 
+def span_of(document):
+    return Span(document["year"]["year"], date(document["year"]["start"]), date(document["year"]["end"]))
+
+
 def roll_up(document, words):
     """Headline and curve before schema 7, which only an approved year has."""
     progress, as_of = comparable(document["progress"]), date(document["edition"]["as_of"])
-    span = Span(document["year"]["year"], date(document["year"]["start"]), date(document["year"]["end"]))
     shown = {kind: percent(share, words) for kind, share in comparable_shares(document).items()}
     counts = status_counts(document)
     return {
@@ -73,7 +78,7 @@ def roll_up(document, words):
             "value": words.figure(sum(counts.get(status, 0) for status in GOOD)),
             "of": _("of %(count)s plans") % {"count": words.figure(sum(progress["plans_by_status"].values()))},
         },
-        "curve": ProgressChart(span, as_of, series(document), words, figures=totals(document)).context(),
+        "curve": ProgressChart(span_of(document), as_of, series(document), words, figures=totals(document)).context(),
     }
 
 

@@ -8,8 +8,16 @@ from editions.document.results import stored_purchases
 from editions.handover_text import handover_sentence
 from editions.labels import awaits_survey, label, says_one_course
 from editions.public.values import date, decision, exact, name, percent, plan_number
-from editions.result_lines import count_words, figure_lines, index_source, verdict_head, verdict_lines
+from editions.result_lines import (
+    count_words,
+    figure_lines,
+    index_source,
+    verdict_head,
+    verdict_lines,
+    withdrawal_notices,
+)
 from editions.told import correction_words, report_words, votes
+from members.withdrawn import SALES
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import decision_url
 from reports.pages.firms import reported_amount
@@ -25,6 +33,7 @@ def facts(document, words):
         "money": money(document["money"], words),
         "trainings": trainings(document["trainings"], words, says_one_course(document)),
         "firms": firms(document["firms"], words, awaits_survey(document)),
+        "withdrawals": withdrawal_notices(document),
         "results": results(document, words),
         "purchases": stored_purchases(document),
         "gaps": gaps(document["findings"], document["year"]["year"], words),
@@ -111,10 +120,12 @@ def firms(found, words, is_awaited=False):
     if is_awaited:
         return {"state": "", "total": None, "is_awaited": True}
     total = found["total"]
+    withdrawn = {"words": pgettext("figure", "withdrawn"), "exact": ""} if SALES in found.get("withdrawn", ()) else None
     return {
         "state": state_of_returns(found, words),
         "total": total
-        and {key: words.figure(total[key]) for key in PEOPLE} | {key: reported_amount(total[key]) for key in MONEY},
+        and {key: words.figure(total[key]) for key in PEOPLE}
+        | {key: withdrawn or reported_amount(total[key]) for key in MONEY},
         "sections": [
             table_row(_("no sector") if row["section"] is None else name(row["section"], words), row, words)
             for row in found["sections"]

@@ -83,6 +83,7 @@ FIELDS = {
     "is_running": _("Year still running"),
     "outside": _("Won by suppliers outside the province"),
     "local": _("Won by local firms"),
+    "withdrawn": _("These figures were withdrawn"),
     "withheld": _("Withheld"),
     "is_final": _("Year closed"),
     "verification_interval": _("Months between verifications"),
@@ -199,6 +200,7 @@ FIELDS = {
 
 BY_VALUE = {
     "status": LABELS["status"],
+    "withdrawn": {"jobs": _("Employment"), "sales": _("Sales and exports")},
     "pillar": LABELS["pillar"],
     "kind": LABELS["money"] | LABELS["course"],
     "state": LABELS["gap"],

@@ -22,7 +22,7 @@ from tests.reports.build_year import at, day, evidence, small_year
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: it is done on purpose, and SCHEMA says so.
-PINNED = "b9e97d909acd8f44fd204b9e86c570df86104af3e2f9606cdb66355afdb109b8"
+PINNED = "737f28ea0b6ae1ffa696c7c2775ecfb9483f5535f2fe40a50c5ebbd117809902"
 
 
 def full_year(*, backwards=False):

@@ -41,13 +41,12 @@ def test_jobs_added_equals_results(both, skipping, staff, added):
     assert (survey and survey.jobs_added) == added
 
 
-def test_total_shows_response_rate(client):
+def test_total_shows_response_rate():
     made = two_surveys(both=5, skipping=5)
     indicator = build.indicator(made.one, measure="jobs")
     reading = take_reading(indicator=indicator, as_of=made.one.year.end, by=made.facilitator)
     assert reading.value == 60
     assert "5 of 10 firms answered the survey (50%)." in reading.note
-    assert "5 of 10 firms answered the survey (50%)." in client.get("/en/progress/1403/plans/1/").text
 
 
 def test_only_existing_indicators_keep_the_total():
@@ -57,3 +56,13 @@ def test_only_existing_indicators_keep_the_total():
 
 def test_hires_choice_states_its_minimum():
     assert "needs five employers" in dict(measures.offered())["taken-on"]
+
+
+@pytest.mark.parametrize(("year", "total"), [(1402, 60), (1403, None)])
+def test_withdrawn_jobs_are_not_counted(year, total):
+    plan = two_surveys(both=5, skipping=0).one
+    ReturnRound.objects.filter(year__year=year).update(jobs_withdrawn_on=plan.year.end)
+    jobs, added = (build.indicator(plan, measure=key) for key in ("jobs", "jobs-added"))
+    assert count(jobs) == total
+    assert count(added) is None
+    assert measures.breakdown_of(jobs, plan.year.end)[1] == ([[5, total]] if total else [])

@@ -8,6 +8,7 @@ from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.tables.reach import firm_lines, firm_sum_titles
 from editions.outputs.tables.summary import training_words
 from editions.progress import gap, note
+from editions.result_lines import withdrawal_notices, withdrawn_measures
 from editions.told import correction_words, explained_delays, plan_words
 from persian.numbers import rial_in_words
 from persian.wording import pgettext
@@ -221,8 +222,10 @@ def firm_table(reader, columns):
 
 
 def firm_figures(reader):
-    yield firm_table(reader, PEOPLE)
-    if total := reader.document["firms"]["total"]:
+    withdrawn = withdrawn_measures(reader.document)
+    yield from map(words, withdrawal_notices(reader.document))
+    yield firm_table(reader, [name for name in PEOPLE if name not in withdrawn])
+    if (total := reader.document["firms"]["total"]) and "exports" not in withdrawn:
         titles = {"local_sales": _("Sales in the province"), "exports": _("Exports")}
         rows = [[title, reported_amount(total[name])["words"]] for name, title in titles.items()]
         yield {"kind": "facts", "rows": rows}

@@ -14,6 +14,7 @@ from editions.outputs.tables.columns import (
     table,
     yes_or_no,
 )
+from editions.result_lines import withdrawn_measures
 from persian.wording import gettext as _
 from persian.wording import pgettext
 from reports.results.figures import AMOUNTS
@@ -68,14 +69,16 @@ def firms(reader):
     """A cell that is hidden says so in words: it is neither empty nor zero."""
     numbers = [Column(title, kind=ANY, width=20) for title in firm_sum_titles()]
     rows = [
-        [group, name, *(firm_cell(sums, column, is_total=not place) for column in FIRM_SUMS)]
+        [group, name, *(firm_cell(reader, sums, column, is_total=not place) for column in FIRM_SUMS)]
         for place, (group, name, sums) in enumerate(firm_lines(reader))
     ]
     return Table(_("Firms and jobs"), [Column(_("Sums")), Column(_("Name"), width=LONG), *numbers], rows)
 
 
-def firm_cell(sums, column, *, is_total):
+def firm_cell(reader, sums, column, *, is_total):
     """Money is given for the total only."""
+    if column in withdrawn_measures(reader.document):
+        return TEXT, pgettext("figure", "withdrawn")
     is_withheld = sums is None or (column in AMOUNTS and not (is_total and sums[column]))
     return (TEXT, pgettext("figure", "hidden")) if is_withheld else (WHOLE, sums[column])
 

@@ -19,6 +19,7 @@ from editions.outputs.tables.columns import (
 )
 from editions.outputs.tables.reach import FIRM_SUMS, firm_cell, firm_sum_titles
 from editions.progress import status_counts
+from editions.result_lines import withdrawal_notices
 from editions.told import date_of, not_recorded, year_shares
 from persian.wording import gettext as _
 
@@ -116,7 +117,9 @@ def firm_total_lines(reader):
     if not total:
         return
     for name, word in zip(FIRM_SUMS, firm_sum_titles(), strict=True):
-        yield _("Firms and jobs"), word, firm_cell(total, name, is_total=True)
+        yield _("Firms and jobs"), word, firm_cell(reader, total, name, is_total=True)
+    for text in withdrawal_notices(reader.document):
+        yield _("Firms and jobs"), _("Note"), (TEXT, text)
 
 
 def gap_lines(reader):

@@ -1,0 +1,48 @@
+"""An indicator has one verified value, wherever it is shown."""
+
+from decimal import Decimal
+
+import pytest
+
+from actionplans.desks.queue import Queue
+from actionplans.detail.selectors import indicator_rows
+from actionplans.figures import plan_progress
+from actionplans.indicator_results import meets_target, target_is_met, with_verified
+from actionplans.models import Indicator, Verification
+from actionplans.next_indicators import next_start
+from editions.interim.reading import state_document
+from reports.year_counts import counted_years
+from reports.year_results import read_plan_results
+from tests import build
+from tests.reports.build_year import day, small_year
+
+pytestmark = [pytest.mark.django_db, pytest.mark.engines]
+
+
+def test_every_reader_skips_a_returned_reading():
+    made = small_year()
+    indicator, year = build.indicator(made.one, measure="active-firms"), made.one.year
+    build.approve(made.one, made.decision)
+    replaced = build.reading(indicator, 20, day(4, 1))
+    build.reading(indicator, 35, day(4, 1), verified=30)
+    Verification.objects.create(reading=replaced, verdict="verified", value=20, by=made.supervisor)
+    build.reading(indicator, 10, day(3, 1), verified=10)
+    returned = build.reading(indicator, 90, day(5, 1), verified=90)
+    Verification.objects.create(reading=returned, verdict="returned", reason="Wrong", by=made.supervisor)
+    assert counted_years().get(pk=year.pk).counted[0]["reading"] == 30
+    waiting = build.reading(indicator, 50, day(6, 1))
+    assert Queue(year, user=made.supervisor).by_prefix[f"r{waiting.pk}"].before == 30
+    assert indicator_rows(made.one)[0]["indicator"].verified == 30
+    assert next_start(indicator) == (30, day(4, 1))
+    assert read_plan_results([plan_progress(made.one)], year.end)[0].value == 30
+    assert state_document(year, year.end)["plans"][0]["indicators"][0]["verified"] == "30.00"
+    assert with_verified(Indicator.objects.all(), day(3, 31)).get().verified == 10
+
+
+@pytest.mark.parametrize(("direction", "met"), [("up", {10, 11}), ("down", {0, 10})])
+def test_target_follows_direction(direction, met):
+    plan, values = build.plan(), (None, 0, 10, 11)
+    for value in values:
+        build.reading(build.indicator(plan, target=10, direction=direction), 5, verified=value)
+    assert {value for value in values if meets_target(value, Decimal(10), direction)} == met
+    assert {row.verified for row in with_verified(Indicator.objects.all()).filter(target_is_met())} == met
