@@ -14,6 +14,13 @@ def admin_groups() -> QuerySet[Group]:
     return Group.objects.filter(pk__in=Group.objects.filter(Q(name__in=roles.ADMIN_ROLES) | is_custom).values("pk"))
 
 
+def is_last_administrator(user: User) -> bool:
+    """Whether nobody else could give this person their access back. An invitation that is still open does not count."""
+    administrators = User.objects.filter(Q(is_superuser=True) | Q(groups__name=roles.ADMINISTRATOR), is_active=True)
+    activated = administrators.filter(Q(emailaddress__verified=True) | Q(is_mobile_verified=True))
+    return administrators.filter(pk=user.pk).exists() and not activated.exclude(pk=user.pk).exists()
+
+
 def follow_roles(user: User) -> bool:
     """Set ``is_staff`` from the user's roles. Call it after they changed; returns whether the flag changed."""
     is_staff = user.is_superuser or admin_groups().filter(user=user).exists() or user.user_permissions.exists()

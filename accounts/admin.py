@@ -18,7 +18,8 @@ from accounts import roles, services
 from accounts.access import assignable_groups, may_control
 from accounts.editing import account_words, facts_of, following_roles, settle_edit
 from accounts.forms import GroupForm, PasswordByAdministratorForm, PseudonymiseForm, UserAddForm, UserForm
-from accounts.invitations import tell_appointed
+from accounts.invitation_page import invitation_link
+from accounts.invitations import copy_obstacle, tell_appointed
 from accounts.models import User
 from accounts.personal_data import erasure_notices, pseudonymise_user
 from accounts.proof import proved_addresses
@@ -26,6 +27,7 @@ from core.admin.admin import column
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_in
 from filing.versions import VersionedAdmin
+from post.channels import can_send_messages
 from post.outcome import Outcome, can_reach
 
 # Addresses, second factors and sessions belong to their owners: the desk sees the user's row only.
@@ -153,7 +155,14 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     actions = ["invite_again", "remove_second_factors"]
     add_fieldsets = [(None, {"fields": ["full_name", ("email", "mobile"), "groups"]})]
     never = ("delete",)
-    own_pages = [path("<int:object_id>/remove/", user_pseudonymise, name="accounts_user_pseudonymise")]
+    own_pages = [
+        path("<int:object_id>/remove/", user_pseudonymise, name="accounts_user_pseudonymise"),
+        path("<int:object_id>/invitation/", invitation_link, name="accounts_user_invitation"),
+    ]
+
+    def get_actions(self, request):
+        actions = super().get_actions(request)
+        return {name: action for name, action in actions.items() if name != "invite_again" or can_send_messages()}
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("groups")
@@ -166,10 +175,13 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
         user = self.get_object(request, unquote(kwargs["id"]))
         if user and not may_control(request.user, user):
             raise PermissionDenied
+        if user and not copy_obstacle(user):  # a password alone would lead to a code that cannot be sent
+            return redirect("admin:accounts_user_invitation", user.pk)
         return super().user_change_password(request, **kwargs)
 
     def render_change_form(self, request, context, *args, **kwargs):
         context["may_control"] = context["original"] and may_control(request.user, context["original"])
+        context["may_copy_link"] = context["may_control"] and not copy_obstacle(context["original"])
         return super().render_change_form(request, context, *args, **kwargs)
 
     def formfield_for_manytomany(self, db_field, request, **kwargs):
@@ -185,7 +197,11 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     def response_add(self, request, obj, post_url_continue=None):
         """The form is complete, so it does not lead on to a second one as Django's does."""
-        if can_reach(obj.get_username()):
+        if not can_send_messages():
+            messages.success(request, _("Pass the invitation link on to %(person)s yourself.") % {"person": obj})
+            if not {"_popup", "_addanother"} & set(request.POST):
+                return redirect("admin:accounts_user_invitation", obj.pk)
+        elif can_reach(obj.get_username()):
             messages.success(request, _("An invitation is being sent to %(person)s.") % {"person": obj})
         else:
             Outcome(unreachable=(str(obj),)).report(request)

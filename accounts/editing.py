@@ -15,8 +15,9 @@ from accounts.access import follow_roles
 from accounts.invitations import tell_appointed
 from accounts.models import User
 from accounts.proof import note_new_addresses, proved_addresses, settle_addresses
-from accounts.services import ROLE_TAKEN
+from accounts.services import ROLE_TAKEN, vouch_for
 from filing.services import record_change
+from post.channels import can_send_messages
 
 FLAGS = {
     "is_staff": ("desk opened", "desk closed"),
@@ -51,7 +52,11 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
             record_change(user, by=by, old=off if after[name] else on, new=on if after[name] else off)
     new = note_new_addresses(user, before)
     settle_addresses(user, before.get("proved", ()))
+    if before.get("proved") and not can_send_messages() and new:
+        vouch_for(user)  # no code can verify the new address, and signing in would ask for one
+        record_change(user, by=by, old="", new="contact confirmed by staff")
     tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
+    tell_of_reversals(user, taken, is_reopened=not before["is_active"])
 
 
 @contextmanager
@@ -83,6 +88,22 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
         tell_appointed(user, lambda: role_words(given), "admin:index" if user.is_staff else "accounts:home")
     elif new and not proved_addresses(user):
         tell_appointed(user, account_words)
+
+
+def tell_of_reversals(user: User, taken: list[str], *, is_reopened: bool) -> None:
+    """Whoever was told of a new role or a closed account also hears that this no longer holds."""
+    if user.is_sample or not user.is_active:
+        return
+    with translation.override(user.language):
+        if is_reopened:
+            letters.notify(user, _("Your account was reopened."))
+        if taken:
+            names = get_text_list([str(roles.word(role)) for role in taken], _("and"))
+            text = _("You no longer have this role in the portal: %(roles)s.") % {"roles": names}
+            if proved_addresses(user):
+                letters.notify(user, text)
+            elif user.invited_at:
+                letters.write("notice", user.get_username(), text=text)
 
 
 def account_words() -> str:

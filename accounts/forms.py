@@ -8,12 +8,14 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext
 
 from accounts import roles
+from accounts.access import is_last_administrator
 from accounts.letters import notify
 from accounts.models import User
 from accounts.sessions import end_sessions
 from core.governance import gettext_lazy as _
 from persian.forms import NormalisedCharField
 from persian.text import search_key
+from post.channels import can_send_messages
 
 VERBS = {"add": _("add"), "change": _("change"), "delete": _("delete"), "view": _("view")}
 
@@ -51,6 +53,21 @@ class UserForm(forms.ModelForm):
         others = self.instance.groups.exclude(pk__in=offered) if self.instance.pk else []
         return [*self.cleaned_data["groups"], *others]
 
+    def clean(self):
+        cleaned, user = super().clean(), self.instance
+        has_role = user.is_superuser or any(group.name == roles.ADMINISTRATOR for group in cleaned.get("groups", ()))
+        if (
+            user.pk
+            and not self.errors
+            and not (has_role and cleaned.get("is_active", True))
+            and is_last_administrator(user)
+        ):
+            raise ValidationError(
+                _("This is the only administrator. Add another one, and let them sign in first."),
+                code="last_administrator",
+            )
+        return cleaned
+
 
 class UserAddForm(UserForm):
     """The new user has no password: their invitation signs them in."""
@@ -83,6 +100,13 @@ class GroupForm(forms.ModelForm):
         fields = ["name", "permissions"]
         field_classes = {"permissions": PermissionField}
 
+    def clean_permissions(self):
+        """Without this permission, administrators could not take the change back."""
+        chosen = self.cleaned_data["permissions"]
+        if self.instance.name == roles.ADMINISTRATOR and not chosen.filter(codename="change_group").exists():
+            raise ValidationError(_("Administrators must keep the permission to change roles."), code="locked_out")
+        return chosen
+
 
 class PasswordByAdministratorForm(AdminPasswordChangeForm):
     """A password that somebody else set ends all sessions, and the owner is told."""
@@ -90,6 +114,11 @@ class PasswordByAdministratorForm(AdminPasswordChangeForm):
     usable_password_help_text = _(
         "Without a password, they will sign in with a code. Their current password will be deleted."
     )
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if not can_send_messages():  # nobody can sign in with a code
+            self.fields.pop("usable_password", None)
 
     def save(self, commit=True):
         user = super().save(commit)

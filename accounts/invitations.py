@@ -18,6 +18,8 @@ from accounts.links import Claim, LinkRefusedError, PersonalLink, read_legacy
 from accounts.message_kinds import APPOINTMENT, INVITATION
 from accounts.models import User
 from accounts.proof import proved_addresses, take_over
+from filing.services import record_change
+from post.channels import can_send_messages
 from post.models import Message
 from post.services import send_letter
 
@@ -58,7 +60,7 @@ def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:ho
             "person": user,
             "what": what(),
             "url": settings.SITE_URL + reverse(page),
-            "link": settings.SITE_URL + reverse("accounts:invitation", args=[token_of(user, to)]) if is_invited else "",
+            "link": invitation_url(user, to) if is_invited else "",
             "site": settings.SITE_URL.rpartition("/")[2],
         }
         return send_letter(
@@ -74,6 +76,34 @@ def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:ho
             owner=user,
             secret_until=timezone.now() + OPEN_FOR if is_invited else None,
         )
+
+
+def copy_obstacle(user: User) -> str:
+    """Why staff may not see this person's invitation link; empty if they may."""
+    if can_send_messages():
+        return _("The portal sends invitations itself. Resend this one from the list of users.")
+    if not user.is_active:
+        return _("This account is closed.")
+    if user.last_login or proved_addresses(user):
+        return _("This account is already activated. If its password is lost, set a new one.")
+    if not (user.invited_at or user.groups.exists()):
+        return _("Give this person a role first.")
+    return ""
+
+
+@transaction.atomic
+def copy_invitation(*, user: User, by: User) -> str:
+    """The link, for an administrator to pass on. Raises ValidationError."""
+    if obstacle := copy_obstacle(user):
+        raise ValidationError(obstacle)
+    user.invited_at = timezone.now()
+    user.save(update_fields=["invited_at"])
+    record_change(user, by=by, old="", new="invitation link copied")
+    return invitation_url(user, user.get_username())
+
+
+def invitation_url(user: User, address: str) -> str:
+    return f"{settings.SITE_URL}{reverse('accounts:invitation', args=[token_of(user, address)])}"
 
 
 def token_of(user: User, address: str) -> str:

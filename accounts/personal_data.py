@@ -76,7 +76,9 @@ def pseudonymise_user(*, user, by):
     """
     user = get_user_model().objects.select_for_update().get(pk=user.pk)
     if user == by:
-        raise ValidationError(_("You cannot remove your own data. Ask another administrator."))
+        raise ValidationError(
+            _("You cannot remove your own data. Give a colleague the administrator role under Users, so that they can.")
+        )
     if user.is_pseudonym:
         raise ValidationError(_("This person’s data has already been removed."))
     claimed = set() if proved_addresses(user) else {user.email, user.mobile}  # beside a verified one it may be a typo

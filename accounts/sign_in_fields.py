@@ -8,7 +8,8 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import canonical, canonical_address, canonical_mobile, check_mobile
 from persian.digits import to_latin
 from persian.text import normalise
-from post.channels import can_send_sms
+from post.channels import can_send_messages, can_send_sms
+from post.outcome import if_sent_lazy
 
 EITHER, MAIL_ONLY = _("Email address or mobile number"), _("Email address")
 
@@ -18,14 +19,19 @@ def latin_input(**attrs):
     return forms.TextInput(attrs={"dir": "ltr"} | attrs)
 
 
+def takes_mobile():
+    """Where nothing is sent at all, a number is as good as an email address."""
+    return can_send_sms() or not can_send_messages()
+
+
 def by_gateway(with_sms, without):
     """The one text or the other, chosen when it is read: a mobile number is of no use while no SMS can leave."""
-    return lazy(lambda: str(with_sms if can_send_sms() else without), str)()
+    return lazy(lambda: str(with_sms if takes_mobile() else without), str)()
 
 
 def refuse_unreachable(address):
     """Raise ValidationError for a mobile number to which nothing could be sent."""
-    if address and "@" not in address and not can_send_sms():
+    if address and "@" not in address and not takes_mobile():
         raise ValidationError(
             _("Enter an email address. The portal cannot send SMS messages at the moment."), code="no_sms"
         )
@@ -65,7 +71,7 @@ class AddressField(IdentifierField):
     """Either address, and it must be one that can be written to. ``mail_help``: the help text while no SMS leaves."""
 
     def __init__(self, *, help_text="", mail_help="", **kwargs):
-        super().__init__(help_text=by_gateway(help_text, mail_help), **kwargs)
+        super().__init__(help_text=if_sent_lazy(by_gateway(help_text, mail_help)), **kwargs)
 
     def clean(self, value):
         value = super().clean(value)

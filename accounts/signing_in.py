@@ -11,6 +11,7 @@ from django.http import HttpRequest, HttpResponse
 
 from accounts.demo_roles import switch_role
 from accounts.demo_sign_in import offered_accounts
+from post.channels import can_send_messages
 
 
 class SignInView(LoginView):
@@ -32,7 +33,7 @@ class SignInView(LoginView):
         context: dict[str, Any] = super().get_context_data(sample_accounts=offered_accounts(self.request), **kwargs)
         if context["sample_accounts"]:  # the focus would scroll the page past them
             context["form"].fields["login"].widget.attrs.pop("autofocus", None)
-        elif settings.DEBUG:  # runserver has no worker to send a code
+        elif settings.DEBUG or not can_send_messages():  # runserver has no worker to send a code
             context["by_password"] = True
         return context
 

@@ -8,6 +8,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
@@ -22,6 +23,7 @@ from accounts.start import groups_for
 from accounts.waiting import landing_for
 from core.admin.pages import read_or_write
 from post import printed
+from post.channels import can_send_messages
 
 
 def second_factors(user):
@@ -66,7 +68,8 @@ def account_invitation(request, token):
     user = invitations.accept(token) if request.method == "POST" else None
     if user is not None:
         begin_session(request, user)
-        response = redirect("admin:index" if can_open_admin(user) else "accounts:home")
+        home = reverse("admin:index" if can_open_admin(user) else "accounts:home")
+        response = redirect(home if can_send_messages() else reverse("account_set_password", query={"next": home}))
         known_browsers.remember(request, response, user)
         return response
     person, address = invitations.find_invited(token) or (None, "")

@@ -1,7 +1,7 @@
 """What every page's frame needs. Lazy: a page that does not draw the frame asks nothing."""
 
 from contextlib import suppress
-from functools import cache, reduce
+from functools import lru_cache, reduce
 from operator import or_
 
 from django.conf import settings
@@ -18,6 +18,7 @@ from accounts.demo_roles import role_choices
 from accounts.demo_sign_in import is_demo_request
 from actionplans.models import ActionPlan
 from cluster_portal import navigation
+from cluster_portal.site_content import SiteContent, content_annotations
 from core import modules
 from core.cache.view_cache import cached_rows, pin_data_version
 from core.db.failover import is_reading_only
@@ -134,12 +135,16 @@ class Portal:
         return module if module and modules.matches(view.view_name, module.published) else None
 
     @cached_property
+    def has(self):
+        return SiteContent(self.cluster)
+
+    @cached_property
     def menu(self):
-        return navigation.links(navigation.MENU, getattr(self.cluster, "current_year", None))
+        return navigation.links(navigation.MENU, getattr(self.cluster, "current_year", None), self.has)
 
     @property
     def footer(self):
-        return navigation.links(navigation.FOOTER)
+        return navigation.links(navigation.FOOTER, content=self.has)
 
     @property
     def sample(self):
@@ -153,17 +158,17 @@ def cluster_of(request):
     if frozen := getattr(request, "frozen_cluster", None):
         return frozen
     if not hasattr(request, "cached_cluster"):
-        rows = cached_rows(pin_data_version(request), "cluster", lambda: list(clusters().all()))
+        rows = cached_rows(pin_data_version(request), f"cluster {today()}", lambda: list(clusters(today()).all()))
         request.cached_cluster = next(iter(rows), None)
     return request.cached_cluster
 
 
-@cache
-def clusters():
-    """The one query of the frame. Built once, because it never varies; callers evaluate a copy."""
+@lru_cache(maxsize=1)
+def clusters(day):
+    """The one query of the frame. Built once a day; callers evaluate a copy."""
     current = ProgramYear.objects.in_turn().values("year")[:1]
     rows = Cluster.objects.select_related("host_institution")
-    rows = rows.annotate(current_year=Subquery(current))
+    rows = rows.annotate(current_year=Subquery(current), **content_annotations(day))
     return rows.order_by()
 
 

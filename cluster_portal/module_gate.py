@@ -1,4 +1,4 @@
-"""Middleware that closes the pages of modules that are switched off."""
+"""Middleware that closes the pages of modules that are switched off, and those that need email or SMS."""
 
 from collections.abc import Callable
 from typing import Any
@@ -9,6 +9,7 @@ from django.shortcuts import render
 from django.utils.cache import add_never_cache_headers
 
 from cluster_portal.context import cluster_of
+from cluster_portal.message_gate import needs_messages_page
 from core import cluster_settings, governance, modules
 
 SAFE_METHODS = ("GET", "HEAD")
@@ -30,7 +31,7 @@ class ModuleMiddleware:
             stays_open = module.always_open + (module.published if request.method in SAFE_METHODS else ())
             if not modules.matches(name, stays_open) and not modules.is_on(module.key):
                 return switched_off(request, module)
-        return None
+        return needs_messages_page(request, name)
 
     def process_exception(self, request: Any, error: Exception) -> HttpResponse | None:
         return switched_off(request, error.module) if isinstance(error, modules.SwitchedOffError) else None

@@ -9,7 +9,8 @@ from django.db.models import Exists, OuterRef, Q
 from accounts.models import User
 from members.models import Firm, Representative
 from members.topics import Topic
-from post.channels import can_send_sms
+from members.unverified import unverified_ids
+from post.channels import can_send_messages, can_send_sms
 from post.models import Message
 
 __all__ = [
@@ -92,6 +93,7 @@ def audience_of(
         firm.pk: _recipients(firm, people[firm.pk], topic, {_id(user) for user in (acted or {}).get(firm.pk, ())})
         for firm in included
     }
+    recipients |= {pk: [] for pk in unverified_ids(firm for firm in included if not people[firm.pk])}
     return Audience(
         recipients=recipients,
         reached=[firm for firm in included if recipients[firm.pk]],
@@ -133,7 +135,7 @@ def is_still_with_firm(message: Message) -> bool:
 
 def recipient_for(user: User) -> Recipient:
     """One person with their usable addresses; ``address`` is empty if they have none."""
-    return Recipient(user, user.full_name, user.email or "", _usable(user.mobile), user.language)
+    return Recipient(user, user.full_name, _usable(user.email), _usable(user.mobile), user.language)
 
 
 def _id(user: UserOrId) -> int | None:
@@ -154,12 +156,13 @@ def _contact_person(firm: Firm, people: list[User]) -> list[Recipient]:
     """A sample firm's contact is invented, and the address of somebody who left is no longer the firm's."""
     personal = {address for user in people for address in (user.email, user.mobile)}
     email, mobile = (
-        "" if address in personal else address for address in (firm.contact_email, _usable(firm.contact_mobile))
+        "" if address in personal else address
+        for address in (_usable(firm.contact_email), _usable(firm.contact_mobile))
     )
     if firm.is_sample or firm.state == Firm.State.MERGED or not (email or mobile):
         return []
     return [Recipient(None, firm.contact_person or firm.name, email, mobile, firm.language)]
 
 
-def _usable(mobile: str | None) -> str:
-    return mobile if mobile and can_send_sms() else ""
+def _usable(address: str | None) -> str:
+    return address if address and (can_send_messages() if "@" in address else can_send_sms()) else ""

@@ -1,12 +1,13 @@
 """The outbox for staff: the delivery state of every message, and the content only of kinds declared readable."""
 
 import re
+import secrets
 
 from django.apps import apps
 from django.contrib import admin, messages
-from django.contrib.admin.models import CHANGE, LogEntry
 from django.db import transaction
-from django.urls import reverse
+from django.shortcuts import redirect
+from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.text import capfirst
@@ -20,11 +21,14 @@ from persian.direction import contact
 from persian.jalali import format_day, format_moment
 from persian.numbers import DASH
 from post import kinds, related
+from post.channels import can_send_messages
 from post.delivery import close, try_again
 from post.models import Message, SetAside
+from post.outcome import Outcome
 from post.privacy import error_for_staff
 from post.queue_stats import undelivered
 from post.redaction import hide_links
+from post.restoring import SELECTION, log_step, restore_page
 from post.stored_texts import display_text
 
 
@@ -63,7 +67,8 @@ class MessageAdmin(ListedAdmin):
     list_filter = [UndeliveredFilter, ("state", ChoiceTabs), "channel", KindFilter]
     search_fields = ["to", "subject", "key"]
     search_help_text = _("Private messages are excluded from search.")
-    actions = ["send_again", "close", "cancel"]
+    actions = ["send_again", "close", "cancel", "restore"]
+    own_pages = [path("restore/", restore_page, name="post_message_restore")]
     never = ("add", "delete")
 
     shown_kind = column(_("type"), "label", order=None)
@@ -147,9 +152,12 @@ class MessageAdmin(ListedAdmin):
             queryset = queryset.filter(kind_name__in=kinds.readable_names())
         return super().get_search_results(request, queryset, search_term)
 
-    @admin.action(description=_("Resend selected messages"), permissions=["change"])
+    @admin.action(description=_("Resend selected messages (cannot be recalled)"), permissions=["change"])
     def send_again(self, request, queryset):
         """Only what was given up goes back into the queue: a sent message is never sent twice."""
+        if not can_send_messages():
+            Outcome().report(request)
+            return
         count = sum(try_again(message) for message in queryset)
         done = ngettext(
             "%(count)d message is queued to be resent.", "%(count)d messages are queued to be resent.", count
@@ -159,6 +167,8 @@ class MessageAdmin(ListedAdmin):
     @admin.action(description=_("Mark selected messages as resolved"))
     def close(self, request, queryset):
         """Whoever reads the outbox may say that a letter was seen to: the person was rung up, the address corrected."""
+        failed = queryset.filter(state=Message.State.FAILED)
+        log_step(failed, user_id=request.user.pk, text=str(Message.State.CLOSED.label))
         count = sum(close(message) for message in queryset)
         done = ngettext("%(count)d message was closed.", "%(count)d messages were closed.", count)
         messages.success(request, done % {"count": count})
@@ -169,9 +179,7 @@ class MessageAdmin(ListedAdmin):
         """Record who cancelled each message. Codes stay, and so do warnings about changes to an account."""
         waiting = queryset.filter(state=Message.State.WAITING, secret_until=None).exclude(kind_name="accounts.notice")
         reason = Message.DropReason.CANCELLED
-        # Logged without their subjects, which can name a person whose data is erased later.
-        unnamed = [Message(**fields) for fields in waiting.values("pk", "kind_name")]
-        LogEntry.objects.log_actions(request.user.pk, unnamed, CHANGE, str(reason.label))
+        log_step(waiting, user_id=request.user.pk, text=str(reason.label))
         count = waiting.drop(reason)
         if not count:
             messages.warning(
@@ -180,6 +188,12 @@ class MessageAdmin(ListedAdmin):
             return
         done = ngettext("%(count)s message was cancelled.", "%(count)s messages were cancelled.", count)
         messages.success(request, done % {"count": localised(count)})
+
+    @admin.action(description=_("Restore selected cancelled or resolved messages"))
+    def restore(self, request, queryset):
+        key = secrets.token_hex(4)
+        request.session[SELECTION] = {key: list(queryset.values_list("pk", flat=True))}
+        return redirect(reverse("admin:post_message_restore", query={"selection": key}))
 
 
 @admin.register(SetAside)

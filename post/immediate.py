@@ -7,7 +7,7 @@ from django.db import DatabaseError
 from django.utils import timezone
 
 from core import maintenance
-from post.channels import one_mail_line, send_mail
+from post.channels import can_send_messages, one_mail_line, send_mail
 from post.delivery import LEASE, after_failure, claim, note_sent
 from post.failures import is_of_channel
 from post.models import Message
@@ -24,7 +24,7 @@ def send_at_once(letters: list[Message], lines: list[Any]) -> int:
     rows = [row for letter in letters if (row := write(letter))]
     left = [row for row in rows if row.state == Message.State.SENT]
     waiting = [row for row in rows if row.state == Message.State.WAITING]
-    for line in lines:
+    for line in lines if can_send_messages() else filter(None, lines):
         with one_mail_line(line):
             left += send_over(waiting)
         waiting = [row for row in waiting if row not in left]

@@ -28,8 +28,9 @@ class MessageQuerySet(models.QuerySet):
         return self.filter(about=reference_to(subject))
 
     def drop(self, reason):
-        """Never send those of these messages that are waiting or failed. Returns how many there were."""
-        unsent = self.filter(state__in=[Message.State.WAITING, Message.State.FAILED])
+        """Never send those of these messages that are waiting, failed or restorable. Returns how many there were."""
+        restorable = models.Q(drop_reason=Message.DropReason.CANCELLED)
+        unsent = self.filter(models.Q(state__in=[Message.State.WAITING, Message.State.FAILED]) | restorable)
         fields = {"state": Message.State.DROPPED, "drop_reason": reason}
         secrets = unsent.filter(secret_until__isnull=False).update(**fields, body="", variables=None)
         return secrets + unsent.update(**fields)
@@ -74,6 +75,7 @@ class Message(models.Model):
         ADDRESS_CHANGED = "address_changed", _("The email or mobile number no longer belongs to the recipient.")
         ERASED = "erased", _("The personal data in this message was erased.")
         CANCELLED = "cancelled", _("Staff cancelled this message.")
+        NO_CHANNEL = "no_channel", _("No email or SMS is set up.")
 
     key = models.CharField(_("message ID"), max_length=120, unique=True)
     channel = models.CharField(_("channel"), max_length=4, choices=Channel.choices)

@@ -5,12 +5,13 @@ from dataclasses import dataclass
 
 from django.contrib import messages
 from django.http import HttpRequest
+from django.utils.functional import lazy
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from persian.digits import localised
-from post.channels import can_send_sms
+from post.channels import can_send_messages, can_send_sms
 from post.models import Message
 from post.services import send_missing, written
 
@@ -35,6 +36,8 @@ class Outcome:
 
     @property
     def queued_text(self) -> str:
+        if not can_send_messages():
+            return _("No email or SMS is set up, so tell the people concerned yourself.")
         if not self.queued:
             return _("No new message was queued.") if self.repeated else _("No message was sent.")
         text = ngettext("%(count)s message was queued.", "%(count)s messages were queued.", self.queued)
@@ -51,16 +54,26 @@ class Outcome:
 
     def report(self, request: HttpRequest) -> None:
         """Show both sentences on the next page."""
-        messages.add_message(request, messages.SUCCESS if self.reached else messages.WARNING, self.queued_text)
-        if self.unreachable:
+        messages.add_message(
+            request, messages.SUCCESS if self.reached and can_send_messages() else messages.WARNING, self.queued_text
+        )
+        if self.unreachable and can_send_messages():
             messages.warning(request, self.unreachable_text)
 
 
 def can_reach(address: str | None) -> bool:
     """Whether a message to this address can leave: a mobile number needs an SMS gateway."""
-    if not address or address.endswith(".invalid"):
+    if not address or address.endswith(".invalid") or not can_send_messages():
         return False
     return "@" in address or can_send_sms()
+
+
+def if_sent(promise: object, otherwise: object = "") -> str:
+    """A sentence that promises a message, or ``otherwise`` in a portal without email and SMS."""
+    return str(promise if can_send_messages() else otherwise)
+
+
+if_sent_lazy = lazy(if_sent, str)
 
 
 def queue(made: Iterable[Message | None], *, unreachable: Iterable[object] = ()) -> Outcome:

@@ -13,6 +13,7 @@ from accounts.contact_forms import CodeForm, StartForm
 from accounts.links import codes
 from accounts.links.personal import LinkRefusedError, PersonalLink, Refusal
 from accounts.throttle import STRANGERS, Throttle, too_many
+from post.channels import can_send_messages
 
 View = Callable[..., HttpResponse]
 STEP, PREFIX = "identify_step", "identify"
@@ -45,7 +46,7 @@ def refusal_page(request: HttpRequest, refused: LinkRefusedError) -> HttpRespons
     """Says why, offers sign-in, and shows what was typed. A link that names nobody also offers a code."""
     context: dict[str, Any] = {"reason": refused.text, "is_identifying": STEP in request.POST}
     context["leads_back"] = refused.reason not in (Refusal.INVALID, Refusal.GONE)
-    if refused.reason == Refusal.UNNAMED:
+    if refused.reason == Refusal.UNNAMED and can_send_messages():
         step = request.POST.get(STEP)
         address_form = StartForm(request.POST if step == "address" else None, prefix=PREFIX)
         address_form.fields["contact"].help_text = _("The email or mobile number where you received the message.")

@@ -9,6 +9,7 @@ from accounts import roles
 from accounts.models import User
 from council.message_kinds import CONTACT
 from council.models import Cluster
+from post.channels import can_send_messages
 from post.services import send_letter
 
 
@@ -17,6 +18,8 @@ def readers() -> list[tuple[str, str]]:
 
     Sample addresses are skipped, because nobody reads them.
     """
+    if not can_send_messages():
+        return []
     own = Cluster.objects.filter(has_sample_office=False).exclude(office_email="")
     office = own.values_list("office_email", flat=True).first()
     if office:

@@ -15,6 +15,7 @@ from persian.digits import localised
 from persian.forms import EmailField, NormalisedCharField, PhoneField, WebsiteField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
 from persian.text import normalise
+from post.channels import can_send_messages
 
 # The words of persian.identifiers, said by the browser before the page is sent.
 NOT_AN_ENTITY = _("This is not a valid company national ID. It must have 11 digits, and the last is a check digit.")
@@ -244,6 +245,14 @@ class ContactsForm(StepForm):
         required=False,
         widget=forms.RadioSelect,
     )
+
+    def __init__(self, *args, **kwargs):
+        """Without email and SMS, staff phone the applicant, who gets no account and no alerts."""
+        super().__init__(*args, **kwargs)
+        if not can_send_messages():
+            self.fields["contact_phone"].required = True
+            self.fields["contact_person"].help_text = ""
+            del self.fields["wants_requests"]
 
     @property
     def hides_optional(self):

@@ -15,6 +15,8 @@ from members.registration import throttle
 from members.registration.forms import TrackForm
 from members.registration.steps import BY_KEY, payload_of, step_address
 from members.services.registration import reopen_application
+from members.unverified import has_unverified_contact
+from post.channels import can_send_messages
 
 State, Act = Firm.State, FirmReview.Act
 LETTERS = [Act.ASKED, Act.REJECTED, Act.APPROVED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED]
@@ -63,6 +65,7 @@ def track(request, typed, form):
         "is_own": is_own,
         "letter": firm.reviews.filter(act__in=LETTERS).last() if is_own else None,
         "may_send": is_own and firm.state in OPEN,
+        "is_by_phone": not is_own and (not can_send_messages() or has_unverified_contact(firm)),
         "is_new": "sent" in request.GET,
         "code": code,
         "is_merged": code != firm.tracking_code,

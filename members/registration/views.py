@@ -22,6 +22,7 @@ from council.panels import fee_panels
 from members.models import Firm, FirmDocument, RegistrationDraft
 from members.recipients import represents
 from members.registration import sample, throttle
+from members.registration.contact import contact_form, lacks_code
 from members.registration.forms import DocumentForm
 from members.registration.steps import (
     BY_KEY,
@@ -57,6 +58,7 @@ from members.services.drafts import (
 )
 from members.services.registration import send_draft
 from persian.direction import contact
+from post.channels import can_send_messages
 
 CONFLICT = 409
 
@@ -74,6 +76,8 @@ def has_left(draft):
 
 
 def may_open(request, draft, *, by_link):
+    if draft.sent_at and not draft.confirmed_at:  # sent without a code: its tracking page shows only the status
+        return True
     return not has_left(draft) and door.may_open(request, draft, by_link=by_link)
 
 
@@ -149,7 +153,7 @@ LONGEST_QUERY = 80
 def register_start(request):
     """An address is all that it takes. The answer is the same whether the portal knows it or not."""
     data, is_sample = request.POST if request.method == "POST" else None, sample.is_asked(request)
-    form = door.StartForm({"contact": data.get("contact") or sample.unused_email()} if is_sample else data)
+    form = contact_form({"contact": data.get("contact") or sample.unused_email()} if is_sample else data)
     if request.method == "POST" and form.is_valid():
         if not throttle.may(request, "begin", key=form.cleaned_data["contact"]):
             return throttle.too_many(request)
@@ -181,7 +185,7 @@ def register_open(request, token):
 @with_draft
 def register_contact(request, token):
     """A mistyped address is mended here, and nothing that was filled in is lost."""
-    form = door.StartForm(request.POST if request.method == "POST" else None)
+    form = contact_form(request.POST if request.method == "POST" else None)
     if request.draft.firm_id is not None:
         raise Http404
     if request.method == "POST" and form.is_valid():
@@ -299,6 +303,8 @@ def documents_page(request, token, step, form, **context):
 
 
 def check_step(request, token, step):
+    if lacks_code(request.draft) and not request.is_proved:
+        return redirect("members:register_contact", token)
     if request.method != "POST":
         return check_page(request, token, step)
     go = request.POST.get("go", "send")
@@ -325,7 +331,7 @@ def try_to_send(request, token, step):
     if problems_of([*forms, (step, message)], token):
         typed = code if request.POST.get("code") else None
         return check_page(request, token, step, forms=forms, code=typed, status=REFUSED)
-    if not is_proved(request, code):
+    if can_send_messages() and not is_proved(request, code):
         return check_page(request, token, step, forms=forms, code=code, status=REFUSED)
     try:
         firm = send_draft(draft=request.draft, values=values_of(forms), message=message.cleaned_data["message"])
@@ -368,7 +374,7 @@ def check_page(request, token, step, *, forms=None, code=None, typed=None, store
         documents=draft.documents.select_related("file"),
         code=code or door.CodeForm(),
         needs_code=not (draft.confirmed_at or request.is_proved),
-        sent=request.GET.get("sent", ""),
+        sent=request.GET.get("sent", "") if can_send_messages() else "",
         message=message,
         **context,
     )

@@ -26,7 +26,9 @@ from council.models import Cluster
 from filing.uploads import store_file
 from members import message_kinds as kinds
 from members.models import FirmDocument, RegistrationDraft
+from persian.contacts import read_email, read_phone, tidy
 from persian.digits import localised
+from post.channels import can_send_messages
 from post.services import send_letter
 
 __all__ = ["AT_ONCE", "KEPT_FOR", "AlreadySent"]  # callers of an earlier release find them here
@@ -56,7 +58,7 @@ def send_code(*, draft):
 
     What the same contact began before and did not send is in the letter too.
     """
-    code = new_code(draft, sent_at=None)
+    code = new_code(draft, sent_at=None) if can_send_messages() else None
     if code is None:
         return False
     earlier = earlier_draft(draft)
@@ -106,11 +108,29 @@ def earlier_draft(draft):
 @transaction.atomic
 def change_contact(*, draft, contact):
     """Another address for this draft: not proved yet, whatever was proved before; a new link and code go there."""
+    fresh = hold_draft(draft)
     rows = RegistrationDraft.objects.filter(pk=draft.pk, sent_at=None, firm=None)
     if not rows.update(contact=contact, confirmed_at=None, code_hash="", code_sent_at=None, code_tries=0):
         raise AlreadySent(RegistrationDraft.objects.get(pk=draft.pk))
+    replace_contact(fresh.payload, old=fresh.contact, new=contact)
+    rows.update(payload=fresh.payload, row_version=F("row_version") + 1)
     draft.refresh_from_db()
     send_code(draft=draft)
+
+
+def replace_contact(payload, *, old, new):
+    """The form offered the old address as the firm's contact, so a typo would stay there. Another value is kept."""
+
+    def field_for(address):
+        return "contact_email" if "@" in address else "contact_phone"
+
+    def canonical(address):
+        return tidy(read_email if "@" in address else read_phone, address).lower()
+
+    typed = payload.get("contacts", {})
+    if [canonical(value) for value in typed.get(field_for(old), [])] == [canonical(old)]:
+        del typed[field_for(old)]
+        typed.setdefault(field_for(new), [canonical(new)])
 
 
 def mark_of(typed):

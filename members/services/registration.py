@@ -15,12 +15,14 @@ from accounts.services import open_account
 from council.documents.addresses import absolute
 from council.models import Cluster
 from members import message_kinds as kinds
+from members import unverified
 from members.codes import new_code
 from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft
 from members.recipients import represents
 from members.services.drafts import StepChanged
 from members.services.people import represent
 from members.services.states import lock_firm, move_firm
+from post.channels import can_send_messages
 from post.services import send_letter
 
 __all__ = ["FIRM_REPRESENTATIVE", "represent"]  # callers of an earlier release find them here
@@ -47,6 +49,8 @@ def submit_registration(*, draft, values):
     """The first application. The contact's account, there or new, represents the firm. Raises as ``send_draft()``."""
     is_sample = draft.has_sample_details(values)
     claim_draft(draft)
+    if draft.confirmed_at is None:
+        return submit_unverified(draft, values)
     user = account_of(draft.contact, full_name=values["contact_person"], language=draft.language)
     if is_sample and draft.contact.endswith(f"@{DOMAIN}"):
         user.is_sample = True
@@ -59,6 +63,16 @@ def submit_registration(*, draft, values):
     firm.applied_at = timezone.now()
     move_firm(firm, state=State.APPLIED, act=Act.APPLIED, by=user)
     send_tracking_code(firm, draft.contact)
+    return firm
+
+
+def submit_unverified(draft, values):
+    """Without a code nobody is known to have applied: no account, no representative and no message."""
+    draft.firm = firm = new_firm(values, language=draft.language)
+    draft.save(update_fields=["firm"])
+    take_documents(draft, firm, by=None)
+    firm.applied_at = timezone.now()
+    move_firm(firm, state=State.APPLIED, act=Act.APPLIED, by=None, reasons=[unverified.REASON])
     return firm
 
 
@@ -150,7 +164,9 @@ def claim_draft(draft):
 
     What was typed now stands in the firm: the draft forgets it. Raises AlreadySent, StepChanged.
     """
-    rows = RegistrationDraft.objects.filter(pk=draft.pk, sent_at=None, confirmed_at__isnull=False)
+    rows = RegistrationDraft.objects.filter(pk=draft.pk, sent_at=None)
+    if draft.firm_id or can_send_messages():  # otherwise no code could have been sent
+        rows = rows.filter(confirmed_at__isnull=False)
     if not rows.filter(row_version=draft.row_version).update(sent_at=timezone.now(), payload={}, code_hash=""):
         fresh = RegistrationDraft.objects.select_related("firm").get(pk=draft.pk)
         raise AlreadySent(fresh) if fresh.sent_at else StepChanged()
