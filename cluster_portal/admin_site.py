@@ -62,7 +62,6 @@ class PortalAdminSite(admin.AdminSite):
 
     def admin_view(self, view, cacheable=False):
         from accounts.demo_sign_in import is_demo_request  # noqa: PLC0415  (needs the models)
-        from cluster_portal.dashboard.checklist import return_to_checklist  # noqa: PLC0415  (needs the models)
 
         inner = super().admin_view(view, cacheable)
 
@@ -70,9 +69,7 @@ class PortalAdminSite(admin.AdminSite):
         def answer(request, *args, **kwargs):
             request.GET = without_nul(request.GET)
             request.hides_sample_marks = is_demo_request(request)
-            response = inner(request, *args, **kwargs)
-            return_to_checklist(request, response)
-            return response
+            return inner(request, *args, **kwargs)
 
         return answer
 

@@ -21,6 +21,7 @@ from core.version import portal_version
 
 SERVERS = {
     "demo": ("Run the portal with its sample data on this machine until you press Ctrl-C."),
+    "start": ("Run your portal until you press Ctrl-C: its pages, the worker and a daily backup."),
     "serve": ("Serve the portal's pages. `cluster-portal worker` sends its messages."),
 }
 HELP = (["help"], ["--help"], ["-h"])
@@ -94,7 +95,7 @@ def show_help(words: list[str]) -> None:
     """The commands that work without settings, and then all others once there are settings."""
     commands = SERVERS | {"setup": ("Ask for the initial settings, test them and create the administrator.")}
     commands |= {"restore": ("Restore a backup, even on a machine with no settings.")}
-    lines = [f"    {name:8} {commands[name]}" for name in ("demo", "setup", "serve", "restore")]
+    lines = [f"    {name:8} {commands[name]}" for name in ("demo", "setup", "start", "serve", "restore")]
     sys.stdout.write("\n".join(["Usage: cluster-portal [--folder FOLDER] COMMAND", "", *lines, ""]))
     if has_settings():
         manage(words)
@@ -115,7 +116,7 @@ def no_settings() -> str:
 
 
 def serve(words: list[str]) -> None:
-    """Run the whole demo, or only the web server."""
+    """Run the demo, the whole portal, or only the web server."""
     parser = ArgumentParser(prog=f"cluster-portal {words[0]}", description=SERVERS[words[0]])
     parser.add_argument("--port", help="the port on this machine (default: PORT, a local SITE_URL's, or 8000)")
     if words[0] == "demo":
@@ -130,6 +131,11 @@ def serve(words: list[str]) -> None:
     if words[0] == "demo":
         sys.argv = ["cluster-portal"]
         runpy.run_path(str(PROGRAM / "deploy" / "demo.py"), run_name="__main__")
+    elif words[0] == "start":
+        from cluster_portal.launcher import run_portal  # noqa: PLC0415  (other commands do not need it)
+
+        use_real_port(port)
+        run_portal()
     else:
         use_real_port(port)
         serve_pages()

@@ -1,11 +1,10 @@
 """Which public pages have anything to show, so that no menu entry or button leads to an empty one."""
 
 import datetime as dt
-from functools import reduce
-from operator import or_
 from typing import Any
 
-from django.db.models import Exists, Q, QuerySet
+from django.db.models import BooleanField, Q, QuerySet
+from django.db.models.expressions import RawSQL
 from django.utils import timezone
 
 from accounts import roles
@@ -49,7 +48,15 @@ def content_annotations(day: dt.date) -> dict[str, Any]:
         "dues": [FeeSchedule.objects.all()],
         "facilitator": [User.objects.filter(is_active=True, groups__name=roles.FACILITATOR, email__isnull=False)],
     }
-    return {PREFIX + key: reduce(or_, map(Exists, querysets)) for key, querysets in rows.items()}
+    return {PREFIX + key: any_exists(querysets) for key, querysets in rows.items()}
+
+
+def any_exists(querysets: list[QuerySet[Any]]) -> RawSQL:
+    """Like ``Exists``, but compiled only once: compiling all of these again would add 10 ms to a request."""
+    parts = [rows.order_by().values("pk").query.sql_with_params() for rows in querysets]
+    sql = " OR ".join(f"EXISTS({text})" for text, _params in parts)
+    params = [param for _text, own in parts for param in own]
+    return RawSQL(sql, params, output_field=BooleanField())  # noqa: S611  (the ORM wrote it)
 
 
 class SiteContent:

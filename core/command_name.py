@@ -4,16 +4,18 @@ Import it only after ``cluster_portal.command`` has chosen the folder.
 """
 
 import os
+import sys
 from pathlib import Path
 from shlex import quote
 
-from core.paths import IS_INSTALLED, data_folder
+from core.paths import IS_INSTALLED, PROGRAM, data_folder
 
 
 def command() -> str:
     """The command to show the operator, with ``--folder`` only if ``PWD`` is not the data folder."""
     if not IS_INSTALLED:
-        return ".venv/bin/python manage.py"
+        python = ".venv/bin/python" if (PROGRAM / ".venv").exists() else quote(sys.executable)
+        return f"{python} manage.py"
     folder = data_folder()
     return "cluster-portal" + (
         "" if Path(os.environ.get("PWD", "")).resolve() == folder else f" --folder {quote(str(folder))}"

@@ -86,6 +86,11 @@ def current_choices() -> Choices:
     return getattr(cluster_settings.cluster(), "modules", None) or {}
 
 
+def all_off() -> dict[str, bool]:
+    """The choices of a cluster that somebody creates by hand."""
+    return dict.fromkeys(registered(), False)
+
+
 def switched_off() -> list[Module]:
     choices = current_choices()
     return [module for module in registered().values() if not is_on(module.key, choices)]

@@ -1,8 +1,5 @@
 """The portal with its sample year on this machine, from nothing to a page, until Ctrl-C: ``make run``, and
 ``cluster-portal demo`` where it is installed as a package.
-
-Everything that is started stands in a process group of its own and is told to a guard process through a pipe. When this
-process ends, in whatever way, the pipe closes and the guard ends the groups: nothing outlives the demo.
 """
 
 import http.client
@@ -11,7 +8,6 @@ import os
 import secrets
 import signal
 import socket
-import subprocess
 import sys
 import time
 from contextlib import closing
@@ -22,6 +18,7 @@ sys.path.insert(0, str(ROOT))  # this file is called by its path
 
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from core.paths import IS_INSTALLED, data_folder, printed_messages_path, settings_path  # noqa: E402  (as above)
+from core.processes import ProcessGroup  # noqa: E402  (as above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
 MESSAGES = FOLDER / ".run" / "sample-messages.txt"
@@ -29,58 +26,11 @@ SAMPLE = ROOT / "samples" / "khuzestan" / "reported.toml"
 SAMPLES = {"khuzestan": SAMPLE, "handicraft": ROOT / "samples" / "handicraft" / "cluster.toml"}
 ON_ANOTHER_PORT = "cluster-portal demo --port 8001" if IS_INSTALLED else "PORT=8001 make run"
 ACCOUNTS = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]
-END_WITHIN = 12
 THREADS = 8
-GUARD = f"""
-import os, signal, sys, time
-groups = [int(line) for line in sys.stdin]
-for number in (signal.SIGTERM, signal.SIGKILL):
-    for group in list(groups):
-        try:
-            os.killpg(group, number)
-        except (ProcessLookupError, PermissionError):
-            groups.remove(group)
-    end = time.monotonic() + {END_WITHIN}
-    while groups and number == signal.SIGTERM and time.monotonic() < end:
-        time.sleep(0.1)
-        for group in list(groups):
-            try:
-                os.killpg(group, 0)
-            except (ProcessLookupError, PermissionError):
-                groups.remove(group)
-"""
 
 
 class DemoError(Exception):
     """What keeps the demo from running, in one sentence."""
-
-
-class Household:
-    """The processes of the demo."""
-
-    def __init__(self, environment):
-        self.environment, self.children = environment, []
-        self.guard = subprocess.Popen([sys.executable, "-c", GUARD], stdin=subprocess.PIPE, start_new_session=True)
-
-    def start(self, *command, **otherwise):
-        """``otherwise``: what ``Popen`` is to be told in place of our folder, our environment and the console."""
-        usual = {"cwd": FOLDER, "env": self.environment, "start_new_session": True}
-        child = subprocess.Popen(command, **usual | otherwise)
-        self.guard.stdin.write(f"{child.pid}\n".encode())
-        self.guard.stdin.flush()
-        self.children.append(child)
-        return child
-
-    def dead(self):
-        """The first process that ended although it should serve on."""
-        return next((child for child in self.children if child.poll() is not None), None)
-
-    def end(self):
-        """End every group: politely, then for good. The guard does it, as it would if we were killed."""
-        self.guard.stdin.close()
-        for child in self.children:
-            child.wait()
-        self.guard.wait()
 
 
 def main():
@@ -93,7 +43,7 @@ def main():
     secret = remembered_secrets()
     address = f"http://localhost:{port}"
     defaults = {"SITE_URL": address, "DEMO": "1", "DEBUG": "0", "PORT": str(port), "BIND": f"127.0.0.1:{port}"}
-    household = Household({"PYTHONUNBUFFERED": "1"} | os.environ | secret | defaults)
+    household = ProcessGroup({"PYTHONUNBUFFERED": "1"} | os.environ | secret | defaults)
     try:
         server = household.start(sys.executable, __file__, "serve")
         print("Starting the demo. The first start takes about a minute; Ctrl-C stops it.", flush=True)

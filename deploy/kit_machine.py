@@ -1,7 +1,7 @@
 """The kit in a folder of its own: nginx, PostgreSQL, web and worker, started from the files that a machine gets.
 
 ``manage.py write_server_files --root FOLDER`` writes them; the lines of the units are followed here without systemd.
-Everything listens on 127.0.0.1 at free ports and ends with this process, however it ends (``demo.Household``).
+Everything listens on 127.0.0.1 at free ports and ends with this process, however it ends (``ProcessGroup``).
 """
 
 import os
@@ -17,7 +17,7 @@ from contextlib import suppress
 from pathlib import Path
 from urllib.parse import quote
 
-from demo import Household
+from demo import ProcessGroup
 from nginx_main import write_main_config
 from with_postgres import QUICK, server_user
 
@@ -49,7 +49,7 @@ class Machine:
             "ENV_FILE": str(folder / "env"),
             "BIND": f"127.0.0.1:{self.web_port}",
         }
-        self.household = Household(self.environment)
+        self.household = ProcessGroup(self.environment)
         self.media = folder / "media"
         self.has_small_disk = False
 

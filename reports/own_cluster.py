@@ -6,6 +6,7 @@ from pathlib import Path
 
 from django.utils.translation import get_language
 
+from core import modules
 from core.command_name import COMMAND
 from persian import jalali
 
@@ -22,7 +23,9 @@ def template_text(language: str | None = None) -> str:
     return re.sub(r"^(# handover_due_year = )\d+", rf"\g<1>{year + 2}", text, flags=re.MULTILINE)
 
 
-def empty_cluster_text(*, name: str, province: str, stage: str = "new", first_year: int | None = None) -> str:
+def empty_cluster_text(
+    *, name: str, province: str, stage: str = "new", first_year: int | None = None, without_modules: bool = False
+) -> str:
     """A cluster file with only name and region. Sectors are named later in the admin."""
     values = {
         "name": name,
@@ -33,6 +36,8 @@ def empty_cluster_text(*, name: str, province: str, stage: str = "new", first_ye
         "section_count": SECTIONS,
     }
     lines = [f"{key} = {json.dumps(value, ensure_ascii=False)}" for key, value in values.items()]
+    if without_modules:
+        lines += ["", "[modules]", *(f"{key} = false" for key in modules.all_off())]
     return "\n".join(["[cluster]", *lines, ""])
 
 

@@ -32,7 +32,7 @@ STUBBORN = "import signal; signal.signal(signal.SIGTERM, signal.SIG_IGN); " + SL
 DEMO = """
 import demo, os, signal, sys, time
 demo.listen_for_the_end()
-household = demo.Household(dict(os.environ))
+household = demo.ProcessGroup(dict(os.environ))
 try:
     household.start(sys.executable, "-c", {0!r})
     household.start(sys.executable, "-c", {1!r})
@@ -73,7 +73,7 @@ def test_children_and_grandchildren_end_with_the_demo(how):
 
 def test_a_child_that_will_not_end_is_ended_for_good():
     program = DEMO.format(STUBBORN, SLEEPER).replace(
-        "import demo,", "import demo\ndemo.GUARD = demo.GUARD.replace('+ 12', '+ 1')\nimport"
+        "import demo,", "import demo\nfrom core import processes as p\np.GUARD = p.GUARD.replace('+ 12', '+ 1')\nimport"
     )
     with subprocess.Popen([sys.executable, "-c", program], cwd=DEPLOY, stdout=subprocess.PIPE, text=True) as process:
         for _ in range(4):

@@ -13,15 +13,16 @@ from accounts import waiting
 from accounts.current_user import signed_in_user
 from accounts.waiting import Kind
 from actionplans.models import ActionPlan
-from cluster_portal.dashboard.checklist import ACTIVE, HIDDEN, Checklist, checklist_for, has_open_step, steps
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.recent import recent_actions
+from cluster_portal.dashboard.start import Start
 from cluster_portal.dashboard.years import budget_of, year_summaries
 from cluster_portal.menu.items import view
 from cluster_portal.menu.sidebar import Menu
 from core.admin.pages import read_or_write
 from core.cache.view_cache import pin_data_version
 
+HIDDEN = "setup_hidden"  # a session key
 ADD_MEMBER = view(_("Add member"), "admin:members_firm_add", "members.add_firm")
 DAILY_WORK = [
     view(_("Record progress"), "admin:actionplans_progress_desk", "actionplans.record_progress"),
@@ -33,15 +34,15 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
     """``waiting`` holds every queue; the page shows those that are not empty."""
     user, menu = signed_in_user(request), Menu(request)
     items = waiting.items_for(user, pin_data_version(request))
-    request.session.pop(ACTIVE, None)
-    years, checklist = year_summaries(user), _checklist(request, menu) if has_open_step(request) else None
+    years, start = year_summaries(user), Start(request)
     pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
-    is_unfinished = checklist is not None and checklist.next is not None
+    shows_start = start.is_pending and not request.session.get(HIDDEN)
     return {
         "menu": menu,
         "badges": menu.badges(items),
-        "checklist": checklist if is_unfinished else None,
-        "is_setup": is_unfinished and not years and not request.session.get(HIDDEN),
+        "start": start if shows_start else None,
+        "has_hidden_start": start.is_pending and not shows_start,
+        "is_setup": shows_start and not years and not (start.facts and start.facts.has_started),
         "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
         "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
         "own_pages": waiting.desks_for(user),
@@ -60,24 +61,12 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
 
 @read_or_write
 def setup(request: HttpRequest) -> HttpResponse:
-    """The checklist on a page of its own. POST starts a step, or hides the checklist until the next sign-in."""
-    if "step" in request.POST:
-        return _start_step(request)
+    """The first steps on a page of their own. POST hides them from the dashboard until the next sign-in."""
     if request.method == "POST":
         request.session[HIDDEN] = True
         return redirect("admin:index")
-    context = admin.site.each_context(request)
-    context |= {"title": gettext("Set up your cluster"), "checklist": _checklist(request, context["menu"])}
+    context = admin.site.each_context(request) | {"title": gettext("First steps"), "start": Start(request)}
     return render(request, "admin/dashboard/setup.html", context)
-
-
-def _start_step(request: HttpRequest) -> HttpResponse:
-    for step in steps():
-        for page in step.pages:
-            if step.key == request.POST["step"] and page.is_open_to(request):
-                request.session[ACTIVE] = step.key
-                return redirect(step.find_url() or page.view)
-    return redirect("admin:setup")
 
 
 def _approved_plans() -> Any:
@@ -85,8 +74,3 @@ def _approved_plans() -> Any:
     return (
         ActionPlan.objects.approved().values("year__year").annotate(count=Count("pk")).order_by("-year__year").first()
     )
-
-
-def _checklist(request: HttpRequest, menu: Menu) -> Checklist:
-    request.session.pop(ACTIVE, None)
-    return checklist_for(request, {place.tab.page.view for place in menu.places})

@@ -2,17 +2,19 @@
 
 from django import forms
 from django.contrib import admin
+from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
+from core import modules
 from core.admin.admin import column, jalali_year_filter
 from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.admin.governance_names import governance_names
 from council.models import Cluster, Meeting, ProgramYear, Section, Source, Statement
 from council.services.brand import record_brand
-from council.services.programme import align_years, has_council_decided, is_stage_final, surplus_years
+from council.services.programme import add_year, align_years, has_council_decided, is_stage_final, surplus_years
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.public_images import image_field, store_image
 from persian.digits import localised, to_latin
@@ -39,7 +41,10 @@ class ClusterForm(forms.ModelForm):
         widgets = {name: forms.Textarea({"rows": 3}) for name in ("purpose", "purpose_en")}
         labels = {"stage": _("How far along is the programme?")}
         help_texts = {
-            "stage": _("If it has already begun, enter its real first year below. Its past years are opened.")
+            "stage": _(
+                "If it has already begun, enter its real first year below. Its past years are opened. "
+                "This answer cannot be changed once the council decides something here or the handover is recorded."
+            )
         }
 
     @property
@@ -136,6 +141,9 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
     def has_add_permission(self, request):
         return super().has_add_permission(request) and not Cluster.objects.exists()
 
+    def response_post_save_add(self, request, obj):
+        return redirect("admin:index")
+
     def get_changeform_initial_data(self, request):
         return {"first_year": year_of(today()), "stage": Cluster.Stage.NEW} | super().get_changeform_initial_data(
             request
@@ -169,10 +177,14 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
             obj.picture = form.cleaned_data["picture_upload"] or None
         if form.cleaned_data["logo_upload"] or form.cleaned_data["remove_logo"]:
             obj.logo = form.cleaned_data["logo_upload"] or None
+        if not change:
+            obj.modules = modules.all_off()
         super().save_model(request, obj, form, change)
         record_brand(cluster=obj)
         if form.moves_years:
             align_years(cluster=obj, by=request.user)
+        if not change and not ProgramYear.objects.exists():
+            add_year(ProgramYear(year=obj.first_year, ordinal=1), by=request.user)
 
 
 @admin.register(Section)

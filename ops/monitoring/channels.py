@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from ops.monitoring.readings import Reading
 from persian.jalali import format_moment
-from post.channels import can_send_sms
+from post.channels import can_send_sms, has_mail_server
 from post.health import health_of
 from post.models import Message
 
@@ -30,8 +30,11 @@ def channels() -> list[Reading]:
 def reading_of(channel: str) -> Reading:
     health = health_of(channel)
     is_wrong = health.is_paused or health.is_failing
+    is_set_up = channel == SMS or has_mail_server()
 
     def say() -> str:
+        if not is_set_up:
+            return gettext("Not set up.")
         if not is_wrong or health.since is None:
             return gettext("No repeated failures.")
         if health.is_paused:
@@ -47,6 +50,7 @@ def reading_of(channel: str) -> Reading:
         TITLES[channel],
         say,
         is_wrong=is_wrong,
+        is_known=is_set_up,
         advice=ADVICE[channel],
         url=format_lazy("{}?channel__exact={}", reverse_lazy("admin:post_message_changelist"), channel),
         because=frozenset({"mail_server"} if channel == MAIL else ()),

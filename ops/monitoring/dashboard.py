@@ -5,25 +5,36 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
+from actionplans.models import ActionPlan
+from members.models import Firm
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
 from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
+from ops.monitoring.readings import Reading
 
 MAY_LOOK = "post.view_setaside"  # the permission to view failed jobs
 
 
 def waiting_items(user: User) -> list[WaitingItem]:
-    """Problems that no other dashboard queue shows. No query."""
+    """Problems that no other dashboard queue shows. One query while there is no backup."""
     if not user.has_perm(MAY_LOOK):
         return []
     readings = [*web_server(), site(), mail_server(), backup(), *nightly_results(), *disks(), errors(), slow_pages()]
-    wrong = [reading for reading in readings if reading.is_wrong]
+    wrong = [reading for reading in readings if reading.is_wrong and not can_wait(reading)]
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
         "Mail server, backup, disks, error pages."
     )
     title, url = _("System problems"), reverse("admin:watch")
     return [WaitingItem(len(wrong), title, url, hint, urgent=True, is_task=False, kind=Kind.LATE)]
+
+
+def can_wait(reading: Reading) -> bool:
+    """The first backup is not overdue until plans are approved or members added."""
+    if reading.name != "backup" or reading.is_known:
+        return False
+    plans, members = (rows.order_by().values("pk") for rows in (ActionPlan.objects.approved(), Firm.objects.active()))
+    return not plans.union(members, all=True).exists()
 
 
 def watch_the_watcher() -> None:

@@ -20,6 +20,7 @@ from ops.backups.retention import last_backup
 from ops.disk_space import DEBIAN_POSTGRES, database_folder
 from ops.monitoring import request_metrics
 from ops.monitoring.channels import channels
+from ops.monitoring.commands import START_WORKER, advised
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 from ops.monitoring.readings import HOUR, LOOKS, MINUTE, TWICE, Reading, Words, moment_of
@@ -29,6 +30,7 @@ from persian.digits import localised
 from persian.jalali import format_moment, today
 from persian.numbers import file_size
 from post import queue_stats
+from post.channels import can_send_messages, has_mail_server
 from post.models import Message
 from post.tasks.heartbeat import last_sign
 
@@ -37,7 +39,6 @@ LETTER_WAITS = dt.timedelta(minutes=30)  # bulk mailings take a while
 WATCHER_SILENT = 3 * MINUTE
 UPGRADE = f"{COMMAND} upgrade" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/setup.sh"
 MANY = {request_metrics.ERRORS: 10, request_metrics.SLOW_PAGES: 20}  # within an hour
-NO_MAIL_SERVER = tuple(f".{name}.EmailBackend" for name in ("console", "dummy", "filebased"))
 BACKUP_AGE = dt.timedelta(hours=26)  # one a day, and two hours for making it
 
 
@@ -89,7 +90,7 @@ def maintained() -> Reading:
             "that time; this command runs an upgrade. If neither was started, delete maintenance.json from the "
             "uploads folder."
         ),
-        command=UPGRADE,
+        command=advised(UPGRADE, f"{COMMAND} upgrade"),
         figures={"maintenance": int(bool(since))},
     )
 
@@ -103,7 +104,7 @@ def database(fault: DatabaseError | None) -> Reading:
             lambda: gettext("It is from an older release than the portal’s files."),
             is_wrong=True,
             advice=_("An upgrade was started but not finished. Resume it."),
-            command=UPGRADE,
+            command=advised(UPGRADE, f"{COMMAND} upgrade"),
             figures={"database_up": 1},
             patience=HOUR / 2,
         )
@@ -123,7 +124,7 @@ def database(fault: DatabaseError | None) -> Reading:
             "Visitors are being told that the portal is unavailable. Check that the database server is running and "
             "has free disk space, then restart it. The portal will reconnect automatically."
         ),
-        command=PROMOTE if has_several() else "systemctl status postgresql" if is_here else "",
+        command=PROMOTE if has_several() else advised("systemctl status postgresql") if is_here else "",
         figures={"database_up": int(fault is None)},
         patience=TWICE,
     )
@@ -147,7 +148,9 @@ def worker() -> Reading:
             "Codes, messages and reminders are not being sent. Restart the background worker; its last log entries "
             "show why it stopped."
         ),
-        command="systemctl restart cluster-portal-worker; journalctl --unit=cluster-portal-worker --lines=50",
+        command=advised(
+            "systemctl restart cluster-portal-worker; journalctl --unit=cluster-portal-worker --lines=50", START_WORKER
+        ),
         figures={"worker_last_sign_timestamp_seconds": sign.at.timestamp() if sign else 0},
         patience=2 * MINUTE if has_begun_within(2 * MINUTE) else 0,
     )
@@ -171,6 +174,7 @@ def messages() -> Reading:
         _("Messages"),
         say,
         is_wrong=waits.due_since is not None and now - waits.due_since > LETTER_WAITS,
+        is_known=can_send_messages(),
         advice=_(
             "Some messages are overdue and still queued. The outbox shows the mail server’s response for each one."
         ),
@@ -196,6 +200,7 @@ def codes() -> Reading:
         _("One-time codes"),
         say,
         is_wrong=waited > CODE_WAITS,
+        is_known=can_send_messages(),
         advice=_(
             "People cannot sign in. Check the outbox for the response from the mail server or SMS gateway. A common "
             "cause is a password in EMAIL_URL that is no longer valid."
@@ -221,7 +226,7 @@ def tasks() -> Reading:
         say,
         is_wrong=aside["again"] > 0,
         advice=_("A background job failed and will be retried. The list shows which one, and the log shows why."),
-        command="journalctl --unit=cluster-portal-worker --since=today",
+        command=advised("journalctl --unit=cluster-portal-worker --since=today"),
         figures={"tasks_set_aside": aside["rows"], "tasks_failed_today": failed},
         url=reverse_lazy("admin:post_setaside_changelist"),
         because=frozenset({"mail_server"}),
@@ -230,7 +235,7 @@ def tasks() -> Reading:
 
 def mail_server() -> Reading:
     """Report the monitor's last SMTP probe, so that a page never waits for the mail server."""
-    is_configured = not settings.EMAIL_BACKEND.endswith(NO_MAIL_SERVER)
+    is_configured = has_mail_server()
     met = LOOKS.read().get("mail", {}) if is_configured else {}
 
     def say() -> str:
@@ -280,7 +285,9 @@ def backup() -> Reading:
             "Any data lost now cannot be recovered. Make a backup now and read the output, then find out why the "
             "nightly backup is not running."
         ),
-        command="systemctl start cluster-portal-backup; journalctl --unit=cluster-portal-backup",
+        command=advised(
+            "systemctl start cluster-portal-backup; journalctl --unit=cluster-portal-backup", f"{COMMAND} nightly"
+        ),
         figures={"backup_timestamp_seconds": last.time.timestamp() if last else 0},
         patience=math.inf if has_begun_within(HOUR) else 0 if last else BACKUP_AGE.total_seconds(),
     )
@@ -295,7 +302,7 @@ def errors() -> Reading:
             "Visitors are seeing error pages. The log shows the cause. If this started with a new release, roll back "
             "to the previous one."
         ),
-        "journalctl --unit=cluster-portal-web --since=today",
+        advised("journalctl --unit=cluster-portal-web --since=today"),
     )
 
 
@@ -338,7 +345,7 @@ def watcher() -> Reading:
         advice=_(
             "No one will be alerted if something breaks. Restart the monitor, which runs its checks every minute."
         ),
-        command="systemctl enable --now cluster-portal-watch.timer",
+        command=advised("systemctl enable --now cluster-portal-watch.timer", f"{COMMAND} watch"),
         figures={"watcher_last_look_timestamp_seconds": at},
         patience=TWICE,  # when the machine starts, the worker may be the first
     )

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from core.paths import IS_INSTALLED
 from ops.disk_space import database_folder, existing
+from ops.monitoring.commands import START_WEB, advised
 from ops.monitoring.readings import LOOKS, TWICE, Reading, Words, moment_of
 from persian.digits import localised
 from persian.numbers import file_size
@@ -35,7 +36,7 @@ def web_server() -> list[Reading]:
             advice=_(
                 "No one can open the portal. Restart the web server; if it fails to start, it will show the reason."
             ),
-            command="nginx -t && systemctl restart nginx",
+            command=advised("nginx -t && systemctl restart nginx"),
             figures={"web_server_up": int(not met["fault"])},
             patience=TWICE,
         )
@@ -53,7 +54,7 @@ def web_server() -> list[Reading]:
                 "After that, browsers will block the site. Renew the certificate now and read the command’s output; a "
                 "common cause is that port 80 is no longer open. If you bought the certificate, buy a new one."
             ),
-            command="certbot renew" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/certificate.sh",
+            command=advised("certbot renew" if IS_INSTALLED else f"{settings.BASE_DIR}/deploy/certificate.sh"),
             figures={"certificate_end_timestamp_seconds": ends},
         ),
     ]
@@ -81,7 +82,9 @@ def site() -> Reading:
         advice=_(
             "Visitors only see cached pages and cannot submit anything. Restart the web process and check its log."
         ),
-        command="systemctl restart cluster-portal-web; journalctl --unit=cluster-portal-web --lines=50",
+        command=advised(
+            "systemctl restart cluster-portal-web; journalctl --unit=cluster-portal-web --lines=50", START_WEB
+        ),
         figures={"site_up": int(is_up)} if met else {},
         patience=TWICE,
         because=frozenset({"web_server", "database"}),
@@ -113,7 +116,9 @@ def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozen
         say,
         is_wrong=room.free < min(room.total * TENTH, ENOUGH),
         advice=_("Saving will soon fail. Delete old backups and logs from this disk, or increase its size."),
-        command=f"journalctl --vacuum-size=200M; ls -lh {settings.BACKUP_ROOT}",
+        command=advised(
+            f"journalctl --vacuum-size=200M; ls -lh {settings.BACKUP_ROOT}", f"ls -lh {settings.BACKUP_ROOT}"
+        ),
         figures={f'disk_free_bytes{{disk="{name}"}}': room.free, f'disk_size_bytes{{disk="{name}"}}': room.total},
         because=because,
     )

@@ -127,9 +127,18 @@ def ask_cluster(talk: Talk, folder: Path) -> tuple[str, str]:
     text = template_text()
     if kind == "empty":
         name, province = talk.ask("cluster_name"), talk.ask("cluster_province")
+        if talk.is_asking:
+            talk.say(
+                _(
+                    "The next answer cannot be changed once the council decides something here "
+                    "or the handover is recorded."
+                )
+            )
         stage = talk.ask("cluster_stage", "new")
         first_year = None if stage == "new" else int(talk.ask("cluster_first_year"))
-        text = empty_cluster_text(name=name, province=province, stage=stage, first_year=first_year)
+        text = empty_cluster_text(
+            name=name, province=province, stage=stage, first_year=first_year, without_modules=talk.is_asking
+        )
     path = free_name(folder, text)
     return (str(path), "") if kind == "empty" else ("", str(path))
 

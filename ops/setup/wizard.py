@@ -106,17 +106,19 @@ def what_next(values: dict[str, str], administrator: dict[str, str] | None, to_f
         sign_in = _(
             "2. Sign in at %(address)s as %(person)s and set up two-factor authentication, which is required for staff."
         )
-    last = _("3. Add the council, its seats and its voting rule there. The admin help explains how.")
+    last = _("3. Follow the first steps on the dashboard, starting with your plans.")
     if to_fill_in:
         words = _("3. Fill in %(file)s and load it: %(command)s")
         last = words % {"file": to_fill_in, "command": f"{COMMAND} load_cluster {quote(to_fill_in)}"}
+    start = _(
+        "1. Start the portal: %(serve)s   Then, in a second window, start the background worker that sends "
+        "messages: %(worker)s"
+    )
+    if IS_INSTALLED:
+        start = _("1. Start the portal: %(serve)s")
     return [
         "",
-        _(
-            "1. Start the portal: %(serve)s   Then, in a second window, start the background worker that sends "
-            "messages: %(worker)s"
-        )
-        % {"serve": serving(site), "worker": f"{COMMAND} worker"},
+        start % {"serve": serving(site), "worker": f"{COMMAND} worker"},
         sign_in % {"address": f"{site}/admin/", "person": who},
         last,
     ]
@@ -126,5 +128,5 @@ def serving(site: str) -> str:
     """The command that serves the site. A local one needs threads: without a proxy, browsers hold connections."""
     port = urlsplit(site).port if site.startswith("http://") else None
     if IS_INSTALLED:
-        return f"{COMMAND} serve" + (f" --port {port}" if port else "")
+        return f"{COMMAND} start" + (f" --port {port}" if port else "")
     return (f"BIND=127.0.0.1:{port} WEB_THREADS=8 " if port else "") + ".venv/bin/gunicorn -c gunicorn.conf.py"

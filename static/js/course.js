@@ -23,11 +23,3 @@ for (const pattern of document.querySelectorAll("[data-pattern]")) {
   }
   refresh();
 }
-
-for (const button of document.querySelectorAll("[data-copy]")) {
-  button.hidden = !navigator.clipboard;
-  button.addEventListener("click", async () => {
-    await navigator.clipboard.writeText(button.dataset.copy);
-    button.textContent = button.dataset.copied;
-  });
-}

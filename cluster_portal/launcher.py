@@ -1,0 +1,83 @@
+"""``cluster-portal start``: the web server, the worker and the nightly job under one command."""
+
+import datetime as dt
+import os
+import signal
+import sys
+import time
+from collections.abc import Sequence
+
+from django.utils import timezone
+
+from core import maintenance
+from core.paths import PROGRAM
+from core.processes import ProcessGroup
+from ops.backups.retention import last_backup
+
+SERVE = "import sys; sys.path[0] = sys.argv[1]; from cluster_portal.command import serve_pages; serve_pages()"
+MANAGE = (sys.executable, str(PROGRAM / "manage.py"))
+SERVICES = {"web server": (sys.executable, "-c", SERVE, str(PROGRAM)), "worker": (*MANAGE, "worker")}
+BACKUP_EVERY, RETRY_AFTER = dt.timedelta(days=1), dt.timedelta(hours=1)
+POLL_SECONDS = 0.5
+
+
+class Nightly:
+    """Runs the job in a process of its own, at most hourly, while no backup is under a day old."""
+
+    def __init__(self, environment: dict[str, str], command: Sequence[str] = (*MANAGE, "nightly")) -> None:
+        self.environment, self.command = environment, command
+        self.running: ProcessGroup | None = None
+        self.checked_at: dt.datetime | None = None
+
+    def tick(self, now: dt.datetime) -> None:
+        if self.running and (ended := self.running.dead()):
+            self.stop()
+            if ended.returncode:
+                sys.stderr.write("The nightly job failed. The portal keeps running; see System status in the admin.\n")
+        is_recent = self.checked_at is not None and abs(now - self.checked_at) < RETRY_AFTER
+        if self.running or is_recent or maintenance.is_resting():
+            return
+        self.checked_at, backup = now, last_backup()
+        if backup is None or now - backup.time >= BACKUP_EVERY:
+            self.start()
+
+    def start(self) -> None:
+        try:
+            self.running = ProcessGroup(self.environment)
+            self.running.start(*self.command)
+        except OSError as error:
+            self.stop()
+            sys.stderr.write(f"The nightly job could not start: {error}\n")
+
+    def stop(self) -> None:
+        if self.running:
+            self.running.end()
+            self.running = None
+
+
+def run_portal() -> None:
+    """Run until a signal arrives. Exits with an error if the web server or the worker ends by itself."""
+    environment = {"PYTHONUNBUFFERED": "1"} | dict(os.environ)
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
+    maintenance.read()  # loads the settings, so that a mistake in them is reported once
+    signals: list[int] = []
+    is_detached = signal.getsignal(signal.SIGHUP) == signal.SIG_IGN  # by nohup
+    for number in (signal.SIGINT, signal.SIGTERM, *(() if is_detached else (signal.SIGHUP,))):
+        signal.signal(number, lambda received, _frame: signals.append(received))
+    services, nightly = ProcessGroup(environment), Nightly(environment)
+    try:
+        names = {services.start(*command): name for name, command in SERVICES.items()}
+        while not signals:
+            if ended := services.dead():
+                sys.exit(stop_reason(names[ended]))
+            nightly.tick(timezone.now())
+            time.sleep(POLL_SECONDS)
+    finally:
+        services.end()
+        nightly.stop()
+
+
+def stop_reason(service: str) -> str:
+    if maintenance.is_outdated():
+        return "The portal was upgraded or restored. Start it again."
+    return f"The {service} stopped unexpectedly. See its output above."

@@ -1,0 +1,61 @@
+"""Child processes that never outlive their parent. Needs neither Django nor settings.
+
+Each child has a process group of its own, which a guard process learns through a pipe. However the parent ends, the
+pipe closes and the guard ends the groups.
+"""
+
+import subprocess
+import sys
+from collections.abc import Mapping
+from typing import IO, Any, cast
+
+from core.paths import data_folder
+
+END_WITHIN = 12  # seconds between SIGTERM and SIGKILL
+GUARD = f"""
+import os, signal, sys, time
+groups = [int(line) for line in sys.stdin]
+for number in (signal.SIGTERM, signal.SIGKILL):
+    for group in list(groups):
+        try:
+            os.killpg(group, number)
+        except (ProcessLookupError, PermissionError):
+            groups.remove(group)
+    end = time.monotonic() + {END_WITHIN}
+    while groups and number == signal.SIGTERM and time.monotonic() < end:
+        time.sleep(0.1)
+        for group in list(groups):
+            try:
+                os.killpg(group, 0)
+            except (ProcessLookupError, PermissionError):
+                groups.remove(group)
+"""
+
+
+class ProcessGroup:
+    def __init__(self, environment: Mapping[str, str]) -> None:
+        self.environment = environment
+        self.children: list[subprocess.Popen[Any]] = []
+        command = [sys.executable, "-c", GUARD]
+        self.guard = subprocess.Popen(command, stdin=subprocess.PIPE, start_new_session=True)  # noqa: S603
+        self.pipe = cast("IO[bytes]", self.guard.stdin)
+
+    def start(self, *command: Any, **options: Any) -> subprocess.Popen[Any]:
+        """``options`` go to ``Popen``, in place of the data folder, the group's environment and the console."""
+        usual: dict[str, Any] = {"cwd": data_folder(), "env": self.environment, "start_new_session": True}
+        child = subprocess.Popen(command, **usual | options)  # noqa: S603
+        self.pipe.write(f"{child.pid}\n".encode())
+        self.pipe.flush()
+        self.children.append(child)
+        return child
+
+    def dead(self) -> subprocess.Popen[Any] | None:
+        """The first child that has ended."""
+        return next((child for child in self.children if child.poll() is not None), None)
+
+    def end(self) -> None:
+        """Have the guard end every child, and wait for them."""
+        self.pipe.close()
+        for child in self.children:
+            child.wait()
+        self.guard.wait()
