@@ -77,3 +77,10 @@ def stopped_clock():
     """For comparing two signed links, which hold their expiry to the second."""
     with time_machine.travel(time.time(), tick=False):
         yield
+
+
+@pytest.fixture
+def no_messages(settings):
+    """Neither email nor SMS is configured."""
+    settings.EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
+    settings.SMS_GATEWAY = ""

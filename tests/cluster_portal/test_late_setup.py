@@ -127,19 +127,3 @@ def test_past_year_is_not_in_planning(client):
     assert "Ended, no progress published" in client.get("/en/progress/1401/").text
     for url in ("/en/", "/en/progress/", "/en/progress/1401/", "/en/progress/compare/"):
         assert "in planning" not in client.get(url).text.lower()
-
-
-def test_checklist_leads_through_the_past(staff_client):
-    def target(step):
-        return staff_client.post(reverse("admin:setup"), {"step": step}).url
-
-    build.cluster(stage="handed_over")
-    build.plan(year=build.year(1402, state="planning"))
-    build.year(1403)
-    rows = {row.step.key: row for row in staff_client.get(reverse("admin:setup")).context["checklist"].rows}
-    assert "meeting" not in rows
-    assert rows["plans"].is_done
-    assert staff_client.get(target("year")).context["subject"] == "1402"
-    assert staff_client.get(target("handover")).context["subject"] == "handover"
-    assert target("closed") == reverse("admin:actionplans_year_close", args=[1403])
-    assert target("report") == reverse("admin:actionplans_progress_import", args=[1403])

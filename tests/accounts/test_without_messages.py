@@ -1,0 +1,118 @@
+"""Accounts, forms and the outbox in a portal without email and SMS."""
+
+import pytest
+from django.contrib.auth.models import Group, Permission
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from accounts.models import User
+from cluster_portal.message_gate import FOR_EVERYBODY, FOR_VISITORS
+from council.models import Cluster
+from filing.models import StateChange
+from post.channels import can_send_messages
+from post.delivery import deliver_due
+from post.services import send_later
+from tests import build
+from tests.forms import submit_form
+
+pytestmark = pytest.mark.usefixtures("no_messages", "english", "cluster")
+PASSWORD = "a long phrase about carpets"
+
+
+@pytest.fixture
+def invitation_page(client, administrator):
+    client.force_login(administrator)
+    values = {"full_name": "Reza", "email": "reza@example.org", "groups": Group.objects.get(name="facilitator").pk}
+    return submit_form(client, reverse("admin:accounts_user_add"), values).url
+
+
+def can_sign_in(address, password):
+    client = Client()
+    submit_form(client, reverse("accounts:login"), {"login": address, "password": password})
+    return "_auth_user_id" in client.session
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("DEBUG", True),
+        ("DEMO", True),
+        ("EMAIL_BACKEND", "django.core.mail.backends.smtp.EmailBackend"),
+        ("SMS_GATEWAY", "tests.gateway.SilentSms"),
+    ],
+)
+def test_any_channel_ends_the_mode(settings, name, value):
+    assert not can_send_messages()
+    setattr(settings, name, value)
+    assert can_send_messages()
+
+
+def test_copied_link_sets_a_password(client, administrator, invitation_page):
+    assert "/accounts/invitation/" not in client.get(invitation_page).text
+    link = submit_form(client, invitation_page, button="Show the link").response.context["link"]
+    page = submit_form(Client(), link, button="Activate my account")
+    page = page.form("password1").submit({"password1": PASSWORD, "password2": PASSWORD})
+    assert page.url == "/en/admin/"
+    assert can_sign_in("reza@example.org", PASSWORD)
+    assert Client().post(link).status_code == 410
+    assert StateChange.objects.filter(new="invitation link copied", by=administrator).count() == 1
+
+
+def test_link_is_only_for_newcomers(client, invitation_page, case):
+    for fields in (
+        {"last_login": timezone.now()},
+        {"is_active": False},
+        {"mobile": "+989120000000", "is_mobile_verified": True},
+    ):
+        with case(fields=str(list(fields))):
+            User.objects.filter(full_name="Reza").update(**fields)
+            assert client.post(invitation_page).status_code == 422
+
+
+def test_no_link_where_mail_works(client, invitation_page, settings):
+    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+    assert client.post(invitation_page).status_code == 422
+
+
+def test_no_link_to_wider_access(client, invitation_page, supervisor):
+    supervisor.user_permissions.add(Permission.objects.get(codename="change_user"))
+    client.force_login(supervisor)
+    assert client.post(invitation_page).status_code == 403
+
+
+def test_corrected_address_still_signs_in(client, administrator):
+    administrator.set_password(build.PASSWORD)
+    administrator.save()
+    client.force_login(administrator)
+    submit_form(client, reverse("admin:accounts_user_change", args=[administrator.pk]), {"email": "new@example.org"})
+    assert can_sign_in("new@example.org", build.PASSWORD)
+
+
+def test_forms_name_the_office(client):
+    Cluster.objects.update(office_phone="06133330000")
+    with_argument = {"notices:follow", "trainings:job_apply", "trainings:enrol", "trainings:jobs_start"}
+    for name in FOR_EVERYBODY | FOR_VISITORS:
+        has_argument = name in with_argument or name.startswith(("members:", "market:"))
+        main = client.get(reverse(name, args=["1"] * has_argument)).text.partition("<main")[2].partition("</main>")[0]
+        assert "cannot send email or SMS" in main, name
+        assert "tel:06133330000" in main, name
+
+
+def test_posted_form_keeps_its_text(client):
+    response = client.post(reverse("account_signup"), {"full_name": "Sara Karimi"})
+    assert response.status_code == 409
+    assert "Sara Karimi" in response.text
+
+
+def test_outbox_does_not_say_sent():
+    message = send_later(key="one", channel="mail", to="a@example.org", subject="Hello", body="Hello")
+    assert deliver_due() == 0
+    message.refresh_from_db()
+    assert message.drop_reason == "no_channel"
+
+
+def test_email_is_not_green(client, administrator):
+    client.force_login(administrator)
+    unknown = {reading.name for reading in client.get(reverse("admin:watch")).context["unknown"]}
+    assert unknown >= {"mail_server", "mail_delivery", "messages", "codes"}

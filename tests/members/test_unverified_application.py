@@ -1,0 +1,129 @@
+"""A firm applies without a code where the portal can send none, and a corrected address replaces the typo."""
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.test import Client
+from django.urls import reverse
+
+from accounts.models import User
+from members.merging.details import merged_details
+from members.models import Firm, RegistrationDraft
+from members.recipients import Topic, recipients_of
+from members.services import drafts, review
+from members.services.registration import claim_draft
+from post.models import Message
+from tests import build
+from tests.forms import submit_form
+from tests.members import build_firms
+
+pytestmark = pytest.mark.usefixtures("cluster", "english")
+START, PHONE, EMAIL = "/en/members/register/", "09121234567", "sara@example.org"
+WORKING_MAIL = "django.core.mail.backends.locmem.EmailBackend"
+
+
+def fill_in(client, contact=PHONE, **details):
+    """Returns the last page, or the one that refuses the details."""
+    page = submit_form(client, START, {"contact": contact})
+    page = page.form("name").submit({"name": "Karun Data", "national_id": build_firms.entity_id(77)})
+    page = page.form("city").submit({"city": "Ahvaz", "size": "micro", "contact_person": "Sara"} | details)
+    return page if page.errors else page.form("kind").submit().form("listing").submit()
+
+
+@pytest.fixture
+def applicant(no_messages):
+    fill_in(Client(), contact_email=EMAIL).form("seen").submit().accepted()
+    return Firm.objects.get()
+
+
+@pytest.mark.parametrize("phone", [PHONE, "06133330000"])
+def test_phone_is_enough(client, no_messages, phone):
+    page = fill_in(client, phone).form("seen").submit(twice=True)
+    firm = Firm.objects.get()
+    assert firm.state == "applied"
+    assert firm.contact_phone == phone
+    assert firm.tracking_code in page.text
+    assert "sent" not in page.text
+    assert not User.objects.exists()
+    assert not Message.objects.exists()
+
+
+def test_existing_account_is_untouched(client, no_messages):
+    build.user(email=EMAIL, mobile="+989121234567")
+    before = list(User.objects.values())
+    fill_in(client, contact_email=EMAIL).form("seen").submit()
+    assert list(User.objects.values()) == before
+    assert not Firm.objects.get().representatives.exists()
+
+
+def test_phone_cannot_be_cleared(client, no_messages):
+    assert fill_in(client, contact_phone="", contact_email=EMAIL).status == 422
+
+
+def test_rate_limit_stays(client, no_messages):
+    assert [client.post(START, {"contact": PHONE}).status_code for _ in range(4)] == [302, 302, 302, 429]
+
+
+def test_tracking_code_grants_nothing(client, applicant):
+    client.force_login(build.user(email=EMAIL))
+    assert applicant.name not in client.get(reverse("members:register_track", args=[applicant.key])).text
+    assert client.post(reverse("members:register_reopen", args=[applicant.key])).status_code == 404
+
+
+def test_code_is_needed_once_mail_works(client, no_messages, settings):
+    form = fill_in(client).form("seen")
+    settings.EMAIL_BACKEND = WORKING_MAIL
+    assert form.submit().find_form("contact")
+    with pytest.raises(ValidationError):
+        claim_draft(RegistrationDraft.objects.get())
+
+
+def test_approval_confirms_the_contact(staff_client, applicant, settings):
+    settings.EMAIL_BACKEND = WORKING_MAIL
+    assert recipients_of(applicant, Topic.MEMBERSHIP) == []
+    submit_form(
+        staff_client, reverse("admin:members_review", args=[applicant.pk]), button="Confirm the details and approve"
+    )
+    assert Firm.objects.get().state == "active"
+    assert Message.objects.get().to == EMAIL
+
+
+def test_staff_see_the_warning(staff_client, applicant):
+    page = staff_client.get(reverse("admin:members_review", args=[applicant.pk])).text
+    assert "Contact not verified" in page
+    assert 'value="ask"' not in page
+    assert "Contact not verified" in staff_client.get(reverse("admin:members_review_queue")).text
+
+
+def test_asking_for_more_is_refused(staff, applicant, settings):
+    settings.EMAIL_BACKEND = WORKING_MAIL
+    with pytest.raises(ValidationError, match="Phone"):
+        review.ask_for_more(firm=applicant, by=staff, seen=applicant.row_version, message="Which city?")
+
+
+def test_merge_distrusts_the_application(applicant):
+    member = build_firms.firm(contact_email="", city="Dezful", is_listed=False)
+    values = merged_details(member, applicant).values
+    assert values["contact_email"] == ""
+    assert values["city"] == "Dezful"
+    assert not values["is_listed"]
+
+
+@pytest.mark.parametrize(
+    ("old", "typed", "new", "expected"),
+    [
+        ("sra@example.org", {"contact_email": ["Sra@example.org"]}, EMAIL, {"contact_email": [EMAIL]}),
+        ("+989120000000", {"contact_phone": ["۰۹۱۲۰۰۰۰۰۰۰"]}, "+989121234567", {"contact_phone": [PHONE]}),
+        ("sra@example.org", {"contact_email": ["sra@example.org"]}, "+989121234567", {"contact_phone": [PHONE]}),
+        ("sra@example.org", {"contact_email": ["info@example.org"]}, EMAIL, {"contact_email": ["info@example.org"]}),
+    ],
+)
+def test_correction_replaces_only_the_typo(old, typed, new, expected):
+    draft = RegistrationDraft.objects.create(contact=old, payload={"contacts": typed})
+    drafts.change_contact(draft=draft, contact=new)
+    assert draft.payload["contacts"] == expected
+
+
+def test_summary_shows_the_corrected_address(client):
+    page = fill_in(client, "sra@example.org")
+    change = page.tree.xpath("//*[@id='code']/a/@href")[0]
+    assert "sra@" not in submit_form(client, change, {"contact": EMAIL}).text
