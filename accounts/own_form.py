@@ -5,6 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
 from persian.forms import NormalisedCharField
+from post.outcome import if_sent_lazy
 
 
 class OwnNameForm(forms.Form):
@@ -13,9 +14,11 @@ class OwnNameForm(forms.Form):
     )
     language = forms.ChoiceField(
         label=_("Language for messages"),
-        help_text=_(
-            "Emails and SMS messages are sent in this language. To change the site language, use the switch at the "
-            "top of the page."
+        help_text=if_sent_lazy(
+            _(
+                "Emails and SMS messages are sent in this language. To change the site language, use the switch at the "
+                "top of the page."
+            )
         ),
         choices=User._meta.get_field("language").choices,
     )

@@ -13,7 +13,11 @@ FOR_EVERYBODY = {
     "account_email",
     "account_change_phone",
     "accounts:digest",
+    "market:firm_need_letters",
+    "members:desk_notifications",
+    "members:firm_write",
     "notices:follow",
+    "trainings:jobs_start",
     "trainings:job_apply",
 }
 FOR_VISITORS = {"trainings:enrol", "trainings:mine", "ideas:submit_start"}  # a signed-in user needs no code here

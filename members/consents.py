@@ -6,6 +6,7 @@ from typing import NamedTuple
 from django.utils import timezone
 
 from members.models import Firm, FirmReview
+from members.unverified import has_unverified_contact
 
 CONSENTS = ("is_listed", *Firm.CONSENTS)
 UNDATED = (dt.datetime.min.replace(tzinfo=dt.UTC), 0)  # an imported list may be older than any refusal
@@ -78,4 +79,5 @@ def merged_statements(firm: Firm, versions: list[int]) -> dict[int, dict[str, St
 def speaks_for(application: Firm, firm: Firm) -> bool:
     """Whether the firm itself sent this record: somebody registered it, and nobody else represents the firm."""
     others = firm.representatives.current().exclude(user__in=application.representatives.current().values("user"))
-    return application.reviews.filter(act=FirmReview.Act.APPLIED).exists() and not others.exists()
+    is_registered = application.reviews.filter(act=FirmReview.Act.APPLIED).exists()
+    return is_registered and not others.exists() and not has_unverified_contact(application)

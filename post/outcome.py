@@ -8,7 +8,7 @@ from django.http import HttpRequest
 from django.utils.functional import lazy
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext
 
 from persian.digits import localised
 from post.channels import can_send_messages, can_send_sms
@@ -16,6 +16,7 @@ from post.models import Message
 from post.services import send_missing, written
 
 MOST_NAMED = 10
+NOT_SENT = gettext_lazy("No email or SMS is set up, so tell the people concerned yourself.")
 
 
 @dataclass(frozen=True)
@@ -37,7 +38,7 @@ class Outcome:
     @property
     def queued_text(self) -> str:
         if not can_send_messages():
-            return _("No email or SMS is set up, so tell the people concerned yourself.")
+            return str(NOT_SENT)
         if not self.queued:
             return _("No new message was queued.") if self.repeated else _("No message was sent.")
         text = ngettext("%(count)s message was queued.", "%(count)s messages were queued.", self.queued)

@@ -3,6 +3,8 @@
 from django import template
 
 from accounts.browsers import browser_words
+from post.channels import can_send_messages
 
 register = template.Library()
 register.filter("browser_words", browser_words)
+register.simple_tag(can_send_messages)

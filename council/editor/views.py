@@ -33,6 +33,7 @@ from council.templatetags.council import meeting_name
 from persian.digits import localised
 from persian.direction import reference
 from persian.jalali import today
+from post.outcome import if_sent_lazy
 
 State = Meeting.State
 BACK = {  # what is taken back, and what that does
@@ -43,7 +44,12 @@ BACK = {  # what is taken back, and what that does
     ),
     State.CANCELLED: (
         gettext_lazy("Reinstate the meeting"),
-        gettext_lazy("The meeting will return to draft. Anyone notified of the cancellation will be invited again."),
+        if_sent_lazy(
+            gettext_lazy(
+                "The meeting will return to draft. Anyone notified of the cancellation will be invited again."
+            ),
+            gettext_lazy("The meeting will return to draft."),
+        ),
     ),
 }
 SENT_BACK = 422

@@ -58,7 +58,12 @@ def require_people(leaving, arriving, by):
     if leaving == arriving:
         raise ValidationError(_("Choose two different people."))
     if by == leaving:
-        raise ValidationError(_("You cannot transfer your own roles. Ask another administrator."))
+        raise ValidationError(
+            _(
+                "You cannot transfer your own roles. Give a colleague the administrator role under Users, "
+                "so that they can."
+            )
+        )
     if not arriving.is_active or arriving.is_pseudonym:
         raise ValidationError(
             _("%(person)s cannot sign in. First activate their account under Users.") % {"person": arriving}

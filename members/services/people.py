@@ -20,6 +20,7 @@ from members.models import Firm, Representative, RepresentativeInvitation
 from members.notices.representatives import send_invitation
 from members.services.states import lock_firm
 from persian.digits import localised
+from post.channels import can_send_messages
 
 OPEN_FOR = dt.timedelta(days=14)
 SALT = "members.representative"
@@ -82,6 +83,8 @@ def invite_representative(*, firm, contact, by, is_takeover=False):
         raise ValidationError(
             _("The firm’s status is “%(state)s”, so no one can be invited.") % {"state": firm.get_state_display()}
         )
+    if not can_send_messages():
+        raise ValidationError(_("No email or SMS is set up."), code="no_channel")
     contact = canonical_address(contact)
     refuse_unreachable(contact)
     waiting = open_invitations(firm)

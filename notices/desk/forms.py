@@ -15,6 +15,7 @@ from notices.senders import Sender
 from persian.digits import localised
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 from persian.jalali import today
+from post.outcome import if_sent_lazy
 
 ALL, MOST_OTHERS = "all", 5000
 CIRCLES = {"section": Section, "capability": Capability, "to_network": Network}
@@ -143,7 +144,7 @@ def said_of(reply: NoticeReply) -> str:
 class CancelForm(forms.Form):
     why = NormalisedCharField(
         label=gettext_lazy("Reason for cancelling"),
-        help_text=gettext_lazy("This reason will be sent to every firm that was notified."),
+        help_text=if_sent_lazy(gettext_lazy("This reason will be sent to every firm that was notified.")),
         max_length=500,
         widget=forms.Textarea({"rows": 3}),
     )

@@ -157,7 +157,7 @@ def test_the_page_says_why_it_refuses(client, administrator):
     refused = client.post(page, {"name": administrator.full_name})
 
     assert refused.context["form"].non_field_errors() == [
-        "نمی‌توانید اطلاعات خودتان را حذف کنید. از مدیر دیگری بخواهید این کار را انجام دهد."
+        "نمی‌توانید اطلاعات خودتان را حذف کنید. در بخش کاربران به یکی از همکاران نقش مدیر بدهید تا این کار را بکند."
     ]
 
 
