@@ -1,6 +1,6 @@
 """How a figure is made: weight × percent of each part, and the sum that the page shows."""
 
-from persian.numbers import largest_remainder, number, rounded_percent
+from persian.numbers import largest_remainder, rounded_percent
 from reports.pages.words import product
 
 KINDS = ("planned", "reported", "verified")
@@ -19,11 +19,6 @@ def sum_table(parts, totals, words):
         shares = largest_remainder(parts_of_kind, 1, rounded_percent(totals[kind]))
         for row, part, share in zip(rows, parts, shares, strict=True):
             row[kind] = cell(part["weight"], part[kind], share, words)
-    has_hundredths = any(part["weight"] * 10 % 1 for part in parts)  # one decimal would read “16.7 of 16.67”
-    for row, part in zip(rows, parts, strict=True):
-        row["earned"] = row["verified"]["share"]
-        if has_hundredths and part["verified"] is not None:
-            row["earned"] = number(product(part["weight"], part["verified"]), 2, words.language)
     weight = words.figure(sum(part["weight"] for part in parts))
     known = {kind: totals[kind] for kind in KINDS if any(part[kind] is not None for part in parts)}
     return {"rows": rows, "weight": weight, "totals": {kind: words.percent(known.get(kind)) for kind in KINDS}}

@@ -9,13 +9,14 @@ from itertools import pairwise
 
 import pytest
 
-from actionplans.arithmetic import plan_figures, series
+from actionplans.arithmetic import plan_figures, series, year_figures
 from actionplans.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing, YearFacts
+from actionplans.headline import headline_of
 from persian import jalali
 
 START, END = jalali.year_bounds(1403)
 ALLOWANCES = {1: 66, 2: 97, 3: 128}
-RANKS = {"update_overdue": 0, "behind": 1, "at_risk": 2, "not_started": 3, "unverified": 3, "on_track": 4, "done": 5}
+RANKS = {"update_overdue": 0, "behind": 1, "at_risk": 2, "not_started": 3, "no_report": 3, "on_track": 4, "done": 5}
 SEEDS = range(12)
 each_interval = pytest.mark.parametrize("interval", ALLOWANCES)
 
@@ -93,10 +94,23 @@ def test_punctual_plan_is_never_late(interval):
 
 
 @each_interval
-def test_seventy_percent_is_behind(interval):
+def test_slow_plan_is_rated_by_points(interval):
+    """At 70% of its schedule, a plan is flagged once a third is expected, and behind from two thirds."""
+    seen = set()
     for seed in SEEDS:
-        days = every_day(random_plan(seed, interval, pace="0.7"), interval)
-        assert {figures.display_status for _day, figures in days if figures.has_verification} == {"behind"}, seed
+        for today, figures in every_day(random_plan(seed, interval, pace="0.7"), interval):
+            if figures.has_verification:
+                thirds = min(int(figures.expected * 3 / 100), 2)
+                assert figures.display_status == ["on_track", "at_risk", "behind"][thirds], (seed, today)
+                seen.add(thirds)
+    assert seen == {0, 1, 2}
+
+
+@pytest.mark.parametrize(("delay", "worst"), [(7, "on_track"), (60, "at_risk"), (90, "behind")])
+def test_delay_decides_the_worst_status(delay, worst):
+    row = activity(last=366)
+    plan = plan_of(*(report(end, round(due(row, day(end - delay)), 2)) for end in range(30, 366, 30)), activities=[row])
+    assert min((on(plan, number).status for number in range(120, 366)), key=RANKS.get) == worst
 
 
 @each_interval
@@ -138,17 +152,16 @@ def test_published_example():
 
 def test_leaving_work_out_does_not_pay():
     rows = [activity("a", 50), activity("b", 50)]
-    figures = on(plan_of(report(20, 10, "b"), report(197, "98.5"), activities=rows), 197)
+    figures = on(plan_of(report(20, 10, "b"), report(197, "98.5"), activities=rows), 198)
     assert figures.display_status == "behind"
     assert figures.left_out == 1
-    assert figures.comparison_dates == (day(100), day(197))
+    assert headline_of(figures).covers == (1, 2)
 
 
 def test_finished_and_future_work_is_not_left_out():
     rows = [activity("a", 50), activity("b", 25, last=20), activity("c", 25, first=70)]
     figures = on(plan_of(report(20, 100, "b"), report(60, 30), activities=rows), 90)
     assert figures.left_out == 0
-    assert figures.comparison_dates == (day(60), day(60))
 
 
 def test_late_approval_leaves_time_to_verify():
@@ -177,11 +190,12 @@ def test_stopped_plan_owes_no_update():
     assert figures.expected == 90
 
 
-def test_closing_compares_with_all_work():
+def test_closing_asks_for_a_final_report():
     plan = plan_of(report(305, "83.33"), activities=[activity(last=366)])
     assert on(plan, 366, today=day(367)).display_status == "on_track"
     assert on(plan, 366, today=day(403)).display_status == "update_overdue"
-    assert on(plan, 366, is_closed=True).display_status == "at_risk"
+    assert on(plan, 366, is_closed=True).display_status == "no_final_report"
+    assert on(plan, 366, is_closed=True).status == "at_risk"
     assert on(plan, 365, is_closed=True, today=day(900)).display_status == "on_track"
 
 
@@ -194,3 +208,146 @@ def test_curve_has_only_months_with_reports():
     (point,) = (point for point in series(facts, END) if point.verified is not None)
     assert point.verified_up_to == day(45)
     assert point.expected == Fraction(45, 2)
+
+
+def waiting(number, percent, name="a"):
+    return EntryFacts(number, name, day(number), Decimal(percent))
+
+
+@pytest.mark.parametrize(
+    ("entries", "number", "sentence", "api", "is_overdue"),
+    [
+        ([report(100, 40)], 100, "On track: 40.0% done, 50.0% expected", "on_track", False),
+        ([report(100, "39.99")], 100, "At risk: 40.0% done, 50.0% expected", "at_risk", False),
+        ([report(100, 30)], 100, "At risk: 30.0% done, 50.0% expected", "at_risk", False),
+        ([report(100, "29.99")], 100, "Behind schedule: 30.0% done, 50.0% expected", "behind", False),
+        ([report(200, 99)], 200, "At risk: 99.0% done, 100% expected", "at_risk", False),
+        ([report(20, 0)], 20, "Not started: 0% done, 10.0% expected", "not_started", False),
+        ([report(21, 0)], 21, "At risk: 0% done, 10.5% expected", "at_risk", False),
+        ([report(20, 100)], 300, "Completed: 100% done", "done", False),
+        ([], 98, "No report yet: No progress has been reported", "not_started", False),
+        ([], 99, "Update overdue: No progress has been reported", "not_started", True),
+        ([waiting(103, 60)], 200, "60.0% reported by the secretariat, not verified", "not_started", False),
+        ([waiting(102, 60)], 200, "60.0% reported by the secretariat, not verified", "not_started", True),
+        ([waiting(102, 100)], 200, "100% reported by the secretariat, not verified", "not_started", False),
+        ([report(60, 5), waiting(103, 60)], 200, "Awaiting verification: 5.0% done", "behind", True),
+        ([report(60, 30), waiting(102, 60)], 200, "Update overdue: 30.0% done", "on_track", True),
+    ],
+)
+def test_running_plan(english, entries, number, sentence, api, is_overdue):
+    figures = on(plan_of(*entries), number)
+    assert headline_of(figures).sentence == sentence
+    assert figures.status == api
+    assert figures.update_overdue == is_overdue
+
+
+@pytest.mark.parametrize(
+    ("entries", "shown", "api"),
+    [
+        ([report(187, 90)], "almost_complete", "on_track"),  # the first day of the deadline's month
+        ([report(186, 90)], "no_final_report", "on_track"),
+        ([report(200, "89.99")], "mostly_done", "at_risk"),
+        ([report(200, 80)], "mostly_done", "at_risk"),
+        ([report(366, "79.99")], "partly_done", "behind"),
+        ([report(200, 0)], "not_done", "behind"),
+        ([report(20, 100)], "done", "done"),
+        ([waiting(20, 90)], "unverified", "behind"),
+        ([], "no_final_report", "behind"),
+    ],
+)
+def test_closed_plan(entries, shown, api):
+    figures = on(plan_of(*entries), 366, is_closed=True)
+    assert figures.display_status == shown
+    assert figures.status == api
+    assert not figures.update_overdue
+    assert headline_of(figures).expected is None
+    assert on(plan_of(*entries), 366).lacks_final_report == (shown in ("unverified", "no_final_report"))
+
+
+@pytest.mark.parametrize(
+    ("entries", "note"),
+    [
+        ([report(60, 30)], "Last verified 18 May 2024."),
+        ([report(60, 15)], "Last verified 18 May 2024. Last known status: At risk."),
+        ([report(60, 30), waiting(190, 80)], "Last verified 18 May 2024. 80.0% reported, not verified."),
+        ([waiting(60, 30)], "Last report 18 May 2024. Update overdue."),
+        ([report(180, 90), waiting(190, 95)], ""),
+    ],
+)
+def test_row_notes(english, entries, note):
+    assert headline_of(on(plan_of(*entries), 200)).row_note == note
+
+
+@pytest.mark.parametrize(
+    ("weight", "rows", "note"),
+    [
+        (20, [activity()], "Amended. The work done is 20% of the plan as first approved."),
+        (95, [activity()], "Amended. The work done is 95% of the plan as first approved."),
+        (96, [activity()], "Amended."),
+        (20, [activity("a", 90), activity("c", 10, first=150)], "Amended."),
+        (20, [activity("a", 20, title="Renamed"), activity("b", 80, first=150)], ""),
+    ],
+)
+def test_amendment_is_named(english, weight, rows, note):
+    first = [activity("a", weight), activity("b", 100 - weight, first=150)]
+    plan = amended(plan_of(report(100, 100), activities=first), 110, *rows)
+    assert headline_of(on(plan, 110)).note == note
+    assert headline_of(on(plan, 109)).note == ""
+
+
+def test_paper_correction_is_the_first_version():
+    plan = plan_of(report(50, 50), approved=60)
+    correction = BaselineFacts(2, day(60), Decimal(100), (activity(last=100),), is_paper=True)
+    plan = replace(plan, baselines=(*plan.baselines, correction))
+    assert on(plan, 50).planned == 50
+    assert on(plan, 70).expected == 50
+    assert not on(plan, 70).is_amended
+
+
+def year_headline(plans, number=180, **timing):
+    """``plans``: pairs of a weight and its reports."""
+    facts = tuple(
+        PlanFacts(index, (BaselineFacts(1, START, Decimal(weight), (activity(),)),), tuple(entries))
+        for index, (weight, entries) in enumerate(plans)
+    )
+    return headline_of(year_figures(YearFacts(START, END, START, facts, timing=Timing(end=END, **timing)), day(number)))
+
+
+PUNCTUAL, BEHIND, OVERDUE, UNVERIFIED = [report(180, 90)], [report(180, 69)], [report(80, 40)], [waiting(180, 90)]
+
+
+@pytest.mark.parametrize(
+    ("plans", "status"),
+    [
+        ([(75, PUNCTUAL), (25, BEHIND)], "on_track"),
+        ([(74, PUNCTUAL), (26, BEHIND)], "at_risk"),
+        ([(100, BEHIND)], "behind"),
+        ([(75, PUNCTUAL), (25, OVERDUE)], "on_track"),
+        ([(74, PUNCTUAL), (14, OVERDUE), (12, UNVERIFIED)], "update_overdue"),
+        ([(74, PUNCTUAL), (12, OVERDUE), (14, UNVERIFIED)], "unverified"),
+        ([(74, PUNCTUAL), (12, OVERDUE), (14, OVERDUE + UNVERIFIED)], "awaiting"),
+    ],
+)
+def test_year_status(plans, status):
+    assert year_headline(plans).status == status
+
+
+def test_year_may_be_on_track_when_all_is_due():
+    assert year_headline([(100, [report(200, 95)])], 200).status == "on_track"
+
+
+def test_year_counts_plans_without_reports(english):
+    headline = year_headline([(20, [waiting(30, 50)]), (40, []), (40, [])], 40)
+    assert headline.sentence == "10.0% reported by the secretariat, not verified"
+    assert headline.note == "Covers 1 of 3 plans."
+
+
+def test_unverified_year_becomes_overdue():
+    assert not year_headline([(100, UNVERIFIED)], 277).is_stale
+    assert year_headline([(100, UNVERIFIED)], 278).is_stale
+
+
+def test_closed_year_leads_with_its_figure(english):
+    headline = year_headline([(50, [report(200, 70)]), (50, PUNCTUAL)], 366, is_closed=True)
+    assert headline.sentence == "80.0% of the work done"
+    assert headline.note == "1 plan has no verified final report."

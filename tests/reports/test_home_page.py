@@ -18,7 +18,7 @@ from tests.reports.shown import bar_of, section, sections, shown, texts
 pytestmark = pytest.mark.django_db
 
 
-def test_the_home_page_shows_this_years_figure_plans_decisions_and_years(client):
+def test_the_home_page_shows_this_years_figure_plans_and_decisions(client):
     build.year(1402, state=ProgramYear.State.CLOSED)
     build.year(state="closed")
     small_year()
@@ -29,16 +29,8 @@ def test_the_home_page_shows_this_years_figure_plans_decisions_and_years(client)
     assert page.one("h1").text == "خوشه آزمایشی"
     assert sections(response) == ["plans", "join", "decisions"]
     assert texts(page.one(id="figures"), class_="figure") == ["۹٫۰٪"]
-    assert page.one(id="years").links() == [("۱۴۰۲", "/progress/1402/")]
     plans = page.one("section", id="plans")
-    assert (
-        plans.one(class_="summary").text
-        == "از دو برنامه عمل، یک برنامه دور از هدف و یک برنامه بدون گزارش تأییدشده است."
-    )
-    assert texts(plans, "li", class_="plan") == [
-        "برنامه یکم تأییدشده ۱۵٫۰٪ دور از هدف",
-        "برنامه دوم تأییدشده — بدون گزارش تأییدشده",
-    ]
+    assert texts(plans, class_="st") == ["بدون گزارش نهایی تأییدشده"] * 2
     assert bar_of(plans.one("ol").all(class_="meter")[0])["fill"] == "15%"
     assert ("مصوبه ۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/") in page.one("section", id="decisions").links()
 

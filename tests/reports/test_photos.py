@@ -39,7 +39,7 @@ def save(desk, evidence, **values):
 
 
 def photos(url):
-    return [figure.one("img").attributes for figure in shown(Client().get(url)).all(class_="photo")]
+    return [figure.one("img").attributes for figure in shown(Client().get(url)).all("figure")]
 
 
 @pytest.mark.engines

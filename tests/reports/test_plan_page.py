@@ -1,4 +1,4 @@
-"""The page of one plan: its story, its sum, its reports with the supervisor's view, its evidence."""
+"""A plan's page, and the reports and evidence in its history."""
 
 import datetime as dt
 from decimal import Decimal
@@ -14,67 +14,53 @@ from tests.reports.shown import bar_of, section, sections, shown, texts
 
 pytestmark = pytest.mark.django_db
 PAGE = "/progress/1403/plans/1/?as_of=1403-06-31"
+HISTORY = "/progress/1403/plans/1/history/?as_of=1403-06-31"
 
 
-def test_the_answer_is_the_verified_figure_and_who_verified_it(client, supervisor):
-    build.seat("مینا ناظری", Seat.Role.SUPERVISOR, user=supervisor, is_voting=False)
-    small_year(supervisor=supervisor)
-
-    answer = section(client.get(PAGE), "figures")
-
-    assert texts(answer, "p") == [
-        "به‌روز نشده", "آخرین وضعیت: عقب‌تر از برنامه، در ۵ خرداد ۱۴۰۳.",
-        "۱۵٫۰٪", "از کار برنامه انجام و تأیید شده است",
-        "به تأیید مینا ناظری، مشاور-ناظر فنی، تا ۵ خرداد ۱۴۰۳",
-    ]  # fmt: skip
-    assert texts(answer, "li") == ["گزارش‌شده ۴۰٫۰٪", "برنامه‌ای تا ۱۰ خرداد ۱۴۰۳: ۵۰٫۰٪"]
-    before = section(client.get("/progress/1403/plans/2/"), "figures")
-    assert (before.all(class_="figure"), texts(before, class_="verdict-words")) == ([], ["هنوز موردی تأیید نشده است"])
-
-
-def test_the_chart_is_in_view_below_its_finding(client):
+def test_headline_and_key_figures(client):
     small_year()
 
-    chart = section(client.get(PAGE), "curve")
+    strip = section(client.get("/en/progress/1403/plans/1/?as_of=1403-03-05"), "figures")
 
-    assert (chart.tag, chart.parent.parent.tag) == ("section", "main")
-    assert chart.one("h2").text == "برای بعد از ۵ خرداد ۱۴۰۳ پیشرفتی تأیید نشده است"
+    assert texts(strip, "li") == [
+        "On track 15.0% done, 25.0% expected Last verified 25 May 2024",
+        "0 of 2 activities finished 1 under way",
+    ]
+    assert bar_of(strip.all(class_="meter")[0]) == {"track": "100%", "fill": "15%", "target": "25%"}
 
 
-def test_what_is_late_comes_with_its_newest_reason_what_weighs_most_first(client):
+def test_only_a_late_plan_gives_its_reason(client):
     made = small_year()
+    assert shown(client.get(PAGE)).all(id="slipped") == []
     build.entry(made.milestone, 0, verified=0)
-
-    late = section(client.get(PAGE), "slipped")
-
-    assert [row.text for row in late.all("li")] == [
-        "۲. نقطه پایان دلیلی گزارش نشده است.",
-        "۱. کار پیوسته به‌روز نشده موعد: ۱۰ خرداد نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر گزارش ۳۱ تیر",
+    assert texts(section(client.get(PAGE), "slipped"), "p") == [
+        "علت تأخیر: نماینده معرفی نشد.",
+        "اقدام اصلاحی: دو نشست دیگر",
     ]
-    assert late.links()[-1] == ("گزارش ۳۱ تیر", f"#entry-{made.waiting.pk}")
-    assert shown(client.get("/progress/1403/plans/1/?as_of=1403-02-31")).all(id="slipped") == []
 
 
-def test_the_plans_figure_is_the_sum_of_its_activities(client):
+def test_closed_plan_gives_no_remedy(client):
+    build.year(state="closed")
+    small_year()
+    assert section(client.get("/progress/1403/plans/1/"), "slipped").text == "علت اعلام‌شده: نماینده معرفی نشد."
+
+
+def test_activity_shows_its_newest_verified_report(client):
     made = small_year()
+    public = evidence(made.verified, made.facilitator, caption="Minutes", is_public=True)
+    evidence(made.verified, made.facilitator, sha256="b" * 64)
+    evidence(made.waiting, made.facilitator, is_public=True, sha256="c" * 64)
+    build.entry(made.milestone, 20, day(6, 1), narrative="Begun")
 
-    part = section(client.get(PAGE), "activities")
+    works, milestone = activities(shown(client.get(f"/en{PAGE}")))
 
-    rows = [[cell.text for cell in row.one("summary").children if hasattr(cell, "tag")] for row in activities(part)]
-    assert rows == [
-        ["۱. کار پیوسته", "", "۳۰٫۰\u200f٪", "۱۵٫۰ از ۵۰", "به‌روز نشده"],
-        ["۲. نقطه پایان", "", "—", "— از ۵۰"],
+    assert "25 May 2024: دو جلسه برگزار شد." in works.text
+    assert works.links() == [
+        ("Minutes (PDF, 220 kB)", f"/en/files/{public.file_id}/"),
+        ("2 reports, 1 awaiting verification", f"/en{HISTORY}#activity-1"),
     ]
-    assert part.one(id="made").text == "همه فعالیت‌ها ۱۵٫۰ از ۱۰۰"
-    works = activities(part)[0]
-    assert works.one("caption").text == "وزن ۵۰ · از ۱ خرداد تا ۱۰ خرداد دارای تأخیر"
-    assert works.rows()[1:] == [
-        ["برنامه‌ای", "۱۰۰٫۰", "۵۰٫۰ ۵۰ × ۱۰۰٫۰"],
-        ["گزارش‌شده", "۸۰٫۰", "۴۰٫۰ ۵۰ × ۸۰٫۰"],
-        ["تأییدشده", "۳۰٫۰", "۱۵٫۰ ۵۰ × ۳۰٫۰"],
-    ]
-    assert works.links() == [("۸۰٫۰", f"#entry-{made.waiting.pk}"), ("۳۰٫۰", f"#entry-{made.verified.pk}")]
-    assert part.links()[-1] == ("سهم این برنامه در سال", "/progress/1403/?as_of=1403-06-31#made")
+    assert "20.0% reported by the secretariat, not verified 22 August 2024: Begun" in milestone.text
+    assert milestone.all(class_="meter") == []
 
 
 def activities(part):
@@ -85,7 +71,7 @@ def test_every_report_says_who_verified_or_returned_it_when_and_why(client, faci
     build.seat("مینا ناظری", Seat.Role.SUPERVISOR, user=supervisor, is_voting=False)
     made = small_year(facilitator=facilitator, supervisor=supervisor)
 
-    page = shown(client.get(PAGE))
+    page = shown(client.get(HISTORY))
 
     reports = {
         entry.pk: page.one("li", id=f"entry-{entry.pk}") for entry in (made.returned, made.waiting, made.verified)
@@ -102,7 +88,7 @@ def test_every_report_says_who_verified_or_returned_it_when_and_why(client, faci
         "۵ خرداد گزارش‌شده ۴۰٫۰ تأییدشده ۳۰٫۰ دو جلسه برگزار شد. تأییدشده با ۳۰٫۰ مینا ناظری، مشاور-ناظر فنی · "
         "۲۰ خرداد ۱۴۰۳ دلیل: یک صورت‌جلسه پیوست نیست. ثبت: عامل توسعه خوشه، ۵ خرداد ۱۴۰۳"
     )
-    assert [node.attributes["id"] for node in page.one("li", id="activity-1").all("li")] == [
+    assert [node.attributes["id"] for node in page.one(id="activity-1").all("li")] == [
         f"entry-{made.waiting.pk}", f"entry-{made.verified.pk}",
     ]  # fmt: skip
 
@@ -110,7 +96,7 @@ def test_every_report_says_who_verified_or_returned_it_when_and_why(client, faci
 def test_nobody_without_a_seat_is_named(client, supervisor, facilitator):
     small_year(facilitator=facilitator, supervisor=supervisor)
 
-    text = client.get(PAGE).content.decode()
+    text = client.get(HISTORY).content.decode()
 
     assert supervisor.full_name not in text
     assert facilitator.full_name not in text
@@ -120,7 +106,7 @@ def test_a_seat_names_its_holder_only_while_it_lasts(client, supervisor):
     build.seat("مینا ناظری", Seat.Role.SUPERVISOR, user=supervisor, valid_to=day(3, 31))
     small_year(supervisor=supervisor)
 
-    reports = [row.text for row in section(client.get(PAGE), "activities").all("li") if "دلیل:" in row.text]
+    reports = [row.text for row in section(client.get(HISTORY), "reports").all("li") if "دلیل:" in row.text]
 
     assert ["مینا ناظری" in text for text in reports if text.startswith(("۳۱ شهریور", "۵ خرداد"))] == [True, False]
 
@@ -137,7 +123,11 @@ def test_reports_on_an_activity_that_was_dropped_stay(client):
     part = section(client.get("/progress/1403/plans/1/"), "activities")
 
     assert [row.attributes["id"] for row in activities(part)] == ["activity-2"]
-    assert part.one("li", id=f"entry-{made.verified.pk}").text.startswith("کار پیوسته ۵ خرداد ۱۴۰۳"[:15])
+    dropped = section(client.get("/en/progress/1403/plans/1/history/"), "activity-1")
+    assert dropped.text.startswith("Not in this version of the plan")
+    assert dropped.one(id=f"entry-{made.verified.pk}")
+    headline = section(client.get("/en/progress/1403/plans/1/"), "headline")
+    assert headline.links() == [("Amended", "/en/progress/1403/plans/1/history/#story")]
 
 
 def test_evidence_shows_caption_and_hash_to_all_and_the_file_to_whom_it_is_released(client, facilitator):
@@ -145,9 +135,9 @@ def test_evidence_shows_caption_and_hash_to_all_and_the_file_to_whom_it_is_relea
     closed = evidence(made.verified, facilitator, caption="فهرست حضور", sha256="c" * 64)
     released = evidence(made.verified, facilitator, caption="صورت‌جلسه", is_public=True, sha256="d" * 64)
 
-    report = section(client.get(PAGE), f"entry-{made.verified.pk}")
+    report = section(client.get(HISTORY), f"entry-{made.verified.pk}")
     client.force_login(facilitator)
-    mine = section(client.get(PAGE), f"evidence-{closed.pk}")
+    mine = section(client.get(HISTORY), f"evidence-{closed.pk}")
 
     assert [report.one(id=f"evidence-{row.pk}").text for row in (closed, released)] == [
         f"مستندات: فهرست حضور (PDF · ۲۲۰ کیلوبایت · غیرعمومی) SHA-256 {'c' * 64}",
@@ -178,15 +168,11 @@ def test_indicators_show_start_target_and_readings(client, facilitator, supervis
     goal.target = 99  # the draft moves on, the baseline in force does not
     goal.save()
 
-    part = section(client.get(PAGE), "indicators")
+    part = section(client.get(HISTORY), "indicators")
 
-    row, *readings = part.one(class_="indicators").all("li")
-    assert texts(row, "p")[:3] == [
-        "امسال تاکنون ۲۸ از ۶۰ بنگاه",
-        "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲)",
-        "گزارش‌شده ۴۷ (۳۰ شهریور)",
-    ]
-    assert bar_of(row.one(class_="meter")) == {"track": "100%", "pending": "78.3%", "fill": "46.7%", "target": "100%"}
+    readings = part.all("li")
+    assert texts(part, "p")[0] == "برونداد، هرچه بیشتر، بهتر، مقدار پایه ۰ (۲۹ اسفند ۱۴۰۲) هدف: ۶۰ بنگاه"
+    assert texts(section(client.get(PAGE), "indicators"), "li") == ["بنگاه‌ها ۲۸ بنگاه (هدف: ۶۰)"]
     assert [reading.text for reading in readings] == [
         "۵۲ · ۱ آبان ۱۴۰۳ در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۱ آبان ۱۴۰۳",
         "۴۷ · ۳۰ شهریور ۱۴۰۳ در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۳۰ شهریور ۱۴۰۳",
@@ -204,37 +190,25 @@ def test_exceeding_a_target_meets_it_only_if_higher_is_better(client, facilitato
 
     part = section(client.get(f"/en{PAGE}"), "indicators")
 
-    assert (bar_of(part.one(class_="meter"))["target"], "Target met" in part.text) == ("75%", is_met)
+    assert (bar_of(part.one(class_="meter"))["target"], "Met" in part.text) == ("80%", is_met)
 
 
 def test_the_facts_lead_to_institutions_decision_and_minutes(client):
     made = small_year()
     made.one.partners.add(build.institution("tvto", "فنی و حرفه‌ای"))
 
-    facts = shown(client.get(PAGE)).one("dl", class_="kv")
+    facts, details = (section(client.get(url), "facts") for url in (PAGE, HISTORY))
 
-    assert facts.text == (
-        "مسئول شرکت میزبان همکاران فنی و حرفه‌ای مرجع تصویب مصوبه ۱۴۰۳/۰۱-۰۱، صورت‌جلسه شماره ۱ "
-        "برنامه مبنا نسخه ۱، لازم‌الاجرا از ۲۶ اردیبهشت ۱۴۰۳"
-    )
-    assert [address for _words, address in facts.links()] == [
-        "/council/institutions/host/", "/council/institutions/tvto/", "/council/decisions/1403-01-01/",
-        "/council/meetings/1403-01/",
-    ]  # fmt: skip
+    assert facts.links() == [("شرکت میزبان", "/council/institutions/host/"), ("۲۶ اردیبهشت ۱۴۰۳", f"{HISTORY}#story")]
+    assert details.text == "همکاران فنی و حرفه‌ای وزن ۶۰ از ۱۰۰"
+    assert details.links() == [("فنی و حرفه‌ای", "/council/institutions/tvto/")]
 
 
-def test_the_pages_of_a_year_are_linked_in_order_and_keep_the_day(client):
-    small_year()
-
-    rails = [
-        shown(client.get(f"/progress/1403/plans/{number}/?as_of=1403-06-31")).one("nav", class_="tail")
-        for number in (1, 2)
-    ]
-
-    assert [[address for _words, address in rail.links()] for rail in rails] == [
-        ["/progress/1403/plans/2/?as_of=1403-06-31", "/progress/1403/?as_of=1403-06-31"],
-        ["/progress/1403/plans/1/?as_of=1403-06-31", "/progress/1403/?as_of=1403-06-31"],
-    ]
+def test_history_of_a_draft_is_private(client, council_member):
+    build.indicator(build.plan(1))
+    assert client.get(HISTORY).status_code == 404
+    client.force_login(council_member)
+    assert 'content="noindex"' in client.get(HISTORY).text
 
 
 def test_a_plan_that_is_not_approved_is_there_for_who_may_read_drafts_only(client, council_member, firm_a):
@@ -248,7 +222,7 @@ def test_a_plan_that_is_not_approved_is_there_for_who_may_read_drafts_only(clien
     assert {name: answer.status_code for name, answer in answers.items()} == {
         "anonymous": 404, "firm": 404, "member": 200,
     }  # fmt: skip
-    assert sections(answers["member"]) == ["facts"]
+    assert sections(answers["member"]) == []
     assert 'content="noindex"' in answers["member"].content.decode()
     assert "این برنامه هنوز تصویب نشده است" in answers["member"].content.decode()
 
@@ -265,10 +239,10 @@ def test_a_long_list_of_reports_begins_with_the_newest_and_keeps_those_that_coun
     made = small_year()
     newest = f"entry-{build.entry(made.works, Decimal(85), day(7, 30)).pk}"
 
-    few, every = (client.get(address) for address in (PAGE, "/progress/1403/plans/1/?reports=all"))
+    few, every = (client.get(address) for address in (HISTORY, "/progress/1403/plans/1/?reports=all"))
 
     assert reports(few) == {f"entry-{entry.pk}" for entry in (made.returned, made.waiting, made.verified)} | {newest}
-    assert section(few, "entries").text.startswith("چهار گزارش.")
+    assert "نمایش" not in section(few, "reports").text
     assert len(reports(every)) == 4
 
 
@@ -281,12 +255,14 @@ def test_reports_that_are_left_out_can_be_asked_for(client, monkeypatch):
     made = small_year()
     build.entry(made.milestone, Decimal(10), day(2, 30), returned="نادرست")
 
-    page = client.get(PAGE)
+    page = client.get(HISTORY)
 
-    assert section(page, "entries").text.startswith(
-        "نمایش ۳ گزارش از ۴ گزارش: آخرین گزارش‌ها و گزارش‌هایی که در ارقام این صفحه منظور شده‌اند."
+    assert (
+        section(page, "reports")
+        .one(class_="sec__after")
+        .text.startswith("نمایش ۳ گزارش از ۴ گزارش: آخرین گزارش‌ها و گزارش‌هایی که در ارقام این صفحه منظور شده‌اند.")
     )
-    assert ("همه گزارش‌ها", "/progress/1403/plans/1/?reports=all#entries") in section(page, "activities").links()
+    assert ("همه گزارش‌ها", f"{HISTORY}&reports=all#reports") in section(page, "reports").links()
 
 
 def test_the_english_page_falls_back_to_persian_texts_and_says_so(client):
@@ -299,7 +275,7 @@ def test_the_english_page_falls_back_to_persian_texts_and_says_so(client):
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("کار پیوسته", "fa"), ("The end", None)]
     reasons = [
         node
-        for node in page.one("section", id="activities").all("bdi", lang="fa")
+        for node in section(client.get(f"/en{HISTORY}"), "reports").all("bdi", lang="fa")
         if node.parent.text.startswith("Reason:")
     ]
     assert [node.text for node in reasons] == ["یک صورت‌جلسه پیوست نیست.", "سندی پیوست نشده است."]
@@ -312,9 +288,9 @@ def test_a_plan_approved_in_the_year_before_links_to_that_years_minutes(client):
     build.activity(plan, weight=100)
     build.approve(plan, decision)
 
-    links = [address for _words, address in shown(client.get(PAGE)).links() if "/council/meetings/1" in address]
+    links = [address for _words, address in shown(client.get(HISTORY)).links() if "/council/meetings/1" in address]
 
-    assert links == ["/council/meetings/1402-05/"] * 2
+    assert links == ["/council/meetings/1402-05/"]
 
 
 def test_one_of_a_unit_is_singular_in_english(client):
@@ -327,4 +303,4 @@ def test_one_of_a_unit_is_singular_in_english(client):
     build.indicator(plan, unit_en="gaps", target=1)
     build.approve(plan, build.adopted_decision())
 
-    assert "Target: 1 gap " in section(client.get(f"/en{PAGE}"), "indicators").text
+    assert section(client.get(f"/en{HISTORY}"), "indicators").text.endswith("Target: 1 gap")

@@ -1,4 +1,4 @@
-"""The story of a plan on its page: what was said, decided, frozen, changed, verified and returned."""
+"""The story of a plan in its history: what was said, decided and changed."""
 
 from decimal import Decimal
 
@@ -8,10 +8,10 @@ from actionplans.models import ActionPlan, Baseline, BaselineActivity
 from council.models import Statement
 from tests import build
 from tests.reports.build_year import day, small_year
-from tests.reports.shown import section, shown
+from tests.reports.shown import section
 
 pytestmark = pytest.mark.django_db
-PAGE = "/progress/1403/plans/1/?as_of=1403-06-31"
+PAGE = "/progress/1403/plans/1/history/?as_of=1403-06-31"
 
 
 def story(response):
@@ -24,7 +24,7 @@ def story(response):
     return found
 
 
-def test_the_story_goes_from_the_source_to_the_result(client):
+def test_the_story_goes_from_the_source_to_the_decision(client):
     made = small_year()
     source = made.decision.source
     Statement.objects.create(
@@ -40,12 +40,6 @@ def test_the_story_goes_from_the_source_to_the_result(client):
         ("نقل‌قول", "۲۶ اردیبهشت ۱۴۰۳", "ایده‌های نو ارزیابی می‌شود.", ["مهدی چنانی"]),
         ("مصوبه", "۲۶ اردیبهشت ۱۴۰۳", "مصوبه ۱۴۰۳/۰۱-۰۱: نُه برنامه عمل تصویب شد.",
          ["صورت‌جلسه شماره ۱", "حاضران و تعداد آرا گزارش نشده است."]),
-        ("نسخه مصوب ۱", "۲۶ اردیبهشت ۱۴۰۳", "دو فعالیت با جمع وزن ۱۰۰ ثبت و قطعی شد.",
-         ["طبق مصوبه ۱۴۰۳/۰۱-۰۱"]),
-        ("سررسید گذشته", "۱۰ خرداد ۱۴۰۳", "پایان کار پیوسته تا سررسید تأیید نشد.", []),
-        ("تأیید ناظر", "۲۰ خرداد ۱۴۰۳", "یک گزارش تأیید شد.", ["یک عدد با گزارش تفاوت دارد."]),
-        ("گزارش برگشت‌خورده", "۲ مهر ۱۴۰۳", "نقطه پایان: ۹۰٫۰ درصد گزارش شد و پذیرفته نشد.",
-         ["دلیل: سندی پیوست نشده است."]),
     ]  # fmt: skip
     assert section(client.get(PAGE), "story").links()[:3] == [
         ("ایده‌های نو ارزیابی می‌شود.", "/council/meetings/1403-01/#source"),
@@ -90,7 +84,7 @@ def test_a_new_baseline_tells_what_it_changed_and_by_which_decision(client):
         row.save()
     build.approve(made.one, amend)
 
-    events = [event for event in story(client.get("/progress/1403/plans/1/")) if event[0] == "نسخه مصوب ۲"]
+    events = [event for event in story(client.get("/progress/1403/plans/1/history/")) if event[0] == "نسخه مصوب ۲"]
 
     assert events == [
         ("نسخه مصوب ۲", "۱ آبان ۱۴۰۳", "شورا نسخه جدید برنامه را تصویب کرد.", [
@@ -106,7 +100,7 @@ def test_a_new_baseline_tells_what_it_changed_and_by_which_decision(client):
     ]  # fmt: skip
     assert goal.target == 50
     assert weights(client.get(PAGE)) == ["۵۰", "۵۰"]
-    assert weights(client.get("/progress/1403/plans/1/?as_of=1403-08-01")) == ["۷۰", "۲۰", "۱۰"]
+    assert weights(client.get("/progress/1403/plans/1/history/?as_of=1403-08-01")) == ["۷۰", "۲۰", "۱۰"]
 
 
 def test_a_dropped_activity_and_target_are_told(client):
@@ -122,7 +116,7 @@ def test_a_dropped_activity_and_target_are_told(client):
         profile="milestone",
     )  # fmt: skip
 
-    lines = {kind: lines for kind, _day, _title, lines in story(client.get("/progress/1403/plans/2/"))}
+    lines = {kind: lines for kind, _day, _title, lines in story(client.get("/progress/1403/plans/2/history/"))}
 
     by = "طبق مصوبه ۱۴۰۳/۰۱-۰۱"
     assert [lines[f"نسخه مصوب {version}"] for version in "۲۳۴"] == [
@@ -145,10 +139,13 @@ def test_a_stopped_plan_tells_its_decision(client):
         ("متوقف", "۱۰ تیر ۱۴۰۳", "توقف طبق مصوبه ۱۴۰۳/۰۲-۰۱: توقف تا تأمین منبع",
          ["پیشرفت گزارش‌شده و تأییدشده از آن تاریخ ثابت می‌ماند. وزن و پیشرفت برنامه‌ای تغییر نمی‌کند."]),
     ]  # fmt: skip
-    assert shown(response).one("p", class_="verdict-status").one("span", class_="st").text == "متوقف"
+    assert (
+        section(client.get("/en/progress/1403/plans/1/"), "headline").text
+        == "Stopped 15.0% done By council decision of 30 June 2024"
+    )
 
 
 def weights(response):
     """Of the activities in force."""
-    shares = section(response, "activities").one("ol").all("span", class_="leaf__part")
-    return [share.text.split()[-1] for share in shares]
+    notes = [note.text.split() for note in section(response, "reports").all("p", class_="note")]
+    return [words[1] for words in notes if words[0] == "وزن"]

@@ -1,4 +1,4 @@
-"""A plan across years: the strip, the indicators' charts, the predecessor page and the API."""
+"""A plan across years: the strip, the indicators' tables, the predecessor page and the API."""
 
 import datetime as dt
 
@@ -35,7 +35,7 @@ def plan_of(number, earlier=None, *, value=None, percent=50, is_draft=False, **f
 
 
 def page(client, year, query=""):
-    return client.get(f"/en/progress/{year}/plans/1/{query}")
+    return client.get(f"/en/progress/{year}/plans/1/history/{query}")
 
 
 def table(response):
@@ -56,16 +56,15 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
 
     response = page(desk, 1404)
 
-    assert texts(section(response, "years"), "li")[:2] == [
-        "2024/25 1403 Completed 100% at the end of the year 0 of 1 target met · 400,000 rials paid",
-        "2025/26 1404 · this page Fell far short 50.0% at the end of the year 1 of 1 target met",
-    ]
-    assert texts(section(response, "years"), "li")[2].endswith("0 of 1 target met so far")
+    assert (
+        texts(section(response, "years"), "li")[0]
+        == "2024/25 1403 Completed 100% done 0 of 1 target met · 400,000 rials paid"
+    )
+    assert texts(section(response, "years"), "li")[1].endswith("0 of 1 target met so far")
     assert [url for _text, url in section(response, "years").links()] == [
         f"/en/progress/{year}/plans/1/" for year in (1403, 1405)
     ]
     assert table(response) == [["2024/25", "17", "20"], ["2025/26", "21", "20"], ["2026/27", "3", "20"]]
-    assert texts(section(response, "indicators"), "text")[3::4] == ["3 short", "1 over", "so far"]
     assert table(page(client, 1403)) == table(page(client, 1405)) == table(response)
     assert table(page(client, 1404, "?as_of=1404-02-01")) == [["2024/25", "17", "20"], ["2025/26", "—", "20"]]
 
@@ -81,16 +80,16 @@ def test_reused_facts_give_the_same_years(client, monkeypatch):
     assert len(kept.plans) == 3
 
 
-def test_unconfirmed_unit_starts_a_new_chart(client):
+def test_unconfirmed_unit_starts_a_new_table(client):
     second = plan_of(1404, plan_of(1403, value=17), value=2, unit="بنگاه")
     plan_of(1405, second, value=3, unit="بنگاه")
 
     assert table(page(client, 1403)) == [["2024/25", "17", "20"]]
     assert table(page(client, 1405)) == [["2025/26", "2", "20"], ["2026/27", "3", "20"]]
-    assert "Not measured" not in section(page(client, 1405), "indicators").text
+    assert "measured differently" in section(page(client, 1405), "indicators").text
 
 
-def test_chart_follows_a_confirmed_link(client, facilitator):
+def test_table_follows_a_confirmed_link(client, facilitator):
     plan = plan_of(1404, plan_of(1403, value=17), value=2, unit="کارآموز")
     client.force_login(facilitator)
     submit_form(client, reverse("admin:actionplans_predecessor", args=[plan.pk]), {"earlier": plan.copied_from_id})
@@ -114,10 +113,8 @@ def test_a_new_indicator_was_not_measured_before_and_lower_can_be_better(client)
     build.year(1404, state="closed")
     plan_of(1404, plan_of(1403, value=17), value=-2, copied_from=None, direction="down")
 
-    part = section(page(client, 1404), "indicators")
-
-    assert texts(part, "text")[::6] == ["Not measured", "target met"]
-    assert "against a target of at most 20 Target met" in part.text
+    assert table(page(client, 1404)) == [["2025/26", "−2", "20"]]
+    assert "(target at most 20) Met" in section(client.get("/en/progress/1404/plans/1/"), "indicators").text
 
 
 def test_a_draft_between_two_years_is_passed_over_and_never_named(client):
@@ -128,7 +125,7 @@ def test_a_draft_between_two_years_is_passed_over_and_never_named(client):
         assert [row["continues"] for row in client.get(f"/api/v1/{name}").json()["rows"]] == [None, None]
 
 
-def test_more_years_cost_no_more_queries_and_the_chart_shows_four(client):
+def test_more_years_cost_no_more_queries(client):
     plan, counts = plan_of(1401, value=1), set()
     for number in range(1402, 1406):
         plan = plan_of(number, plan, value=1)
@@ -137,7 +134,6 @@ def test_more_years_cost_no_more_queries_and_the_chart_shows_four(client):
         counts.add(len(queries))
 
     assert (len(counts), len(table(response))) == (1, 5)
-    assert len(section(response, "indicators").all("line", class_="goal")) == 4
 
 
 def test_staff_link_an_imported_plan_and_the_api_names_its_predecessor(desk):
@@ -173,7 +169,11 @@ def test_nothing_is_continued_twice_or_backwards(desk, facilitator):
 def test_english_timelines_label_months_by_their_last_day(client):
     plan_of(1403)
 
-    assert texts(section(page(client, 1403), "activities"), class_="s")[:3] == ["19 Apr", "20 May", "20 Jun"]
+    assert texts(section(client.get("/en/progress/1403/plans/"), "gantt"), class_="s")[:3] == [
+        "19 Apr",
+        "20 May",
+        "20 Jun",
+    ]
 
 
 @pytest.mark.engines

@@ -43,16 +43,13 @@ def texts(response):
 
 
 def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
-    hero = client.get("/en/progress/1403/").context["hero"]
-
     english = client.get("/en/progress/1403/badge.svg")
 
     assert english["Content-Type"] == "image/svg+xml; charset=utf-8"
     assert texts(english) == [
         "Year 1403 (March 2024 – March 2025)",
-        "25 May 2024",
-        f"Verified {hero['verified']}",
-        "Update overdue",
+        "Update overdue: 9.0% done",
+        "Last verified 25 May 2024",
     ]
     assert texts(client.get(BADGE))[0] == "پیشرفت سال ۱۴۰۳"
 
@@ -61,9 +58,9 @@ def test_the_bar_of_a_plan_is_as_long_as_what_was_verified(client, year):
     """332 pixels are 100 percent; in Persian it begins at the right edge, 346."""
     rects = list(svg(client.get(PLAN_BADGE)).iter(f"{SVG}rect"))
 
-    verified = float(rects[3].get("width"))
+    verified = float(rects[2].get("width"))
     assert verified == pytest.approx(332 * 15 / 100, abs=0.1)
-    assert float(rects[3].get("x")) == pytest.approx(346 - verified, abs=0.1)
+    assert float(rects[2].get("x")) == pytest.approx(346 - verified, abs=0.1)
 
 
 def test_only_a_badge_may_be_taken_by_other_origins(client, year, drawn):
@@ -122,7 +119,7 @@ def test_a_picture_is_drawn_once_for_the_same_figures(client, year, drawn):
 
     assert (first.content, first["Content-Type"], second["ETag"], len(drawn)) == (b"PNG", "image/png", first["ETag"], 1)
     assert client.get(PICTURE, headers={"if-none-match": first["ETag"]}).status_code == 304
-    assert drawn[0]["figures"]["verified"] == client.get("/progress/1403/").context["total"]
+    assert drawn[0]["headline"]["figures"] == "پیشرفت ۹٫۰\u200f٪"
 
     build.entry(build.ProgressEntry.objects.first().activity, Decimal(100), dt.date(2025, 3, 20), verified=Decimal(100))
 
@@ -138,7 +135,7 @@ def test_a_picture_is_1200_by_630(client, year):
 
 
 def test_pages_name_their_picture_their_language_and_their_badge(client, year):
-    page = client.get("/en/progress/1403/plans/1/").content.decode()
+    page = "".join(client.get(f"/en/progress/1403/plans/1/{path}").text for path in ("", "history/"))
 
     for line in (
         '<meta property="og:image" content="https://portal.example/en/progress/1403/plans/1/picture.png">',
@@ -155,7 +152,7 @@ def test_a_draft_offers_neither_picture_nor_badge(client, year, administrator):
     build.plan(7, year=ActionPlan.objects.first().year)
     client.force_login(administrator)
 
-    page = client.get("/progress/1403/plans/7/").content.decode()
+    page = "".join(client.get(f"/progress/1403/plans/7/{path}").text for path in ("", "history/"))
 
     assert "og:image" not in page
     assert 'id="badge"' not in page

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 import pytest
 import time_machine
+from django.utils import timezone
 from lxml import html
 
 from actionplans import facts_kept, figures
@@ -38,6 +39,10 @@ def text(client, url):
     return " ".join(html.fromstring(client.get(url).text).text_content().split())
 
 
+def verdict(client):
+    return client.get(PLAN).context["headline"].title
+
+
 def api_row(client):
     return client.get("/api/v1/progress").json()["rows"][1]
 
@@ -47,27 +52,27 @@ def test_punctual_plan_is_on_track(client):
     approved(verified=50)
     for url in ("/en/", YEAR, PLAN):
         page = text(client, url)
-        assert "Planned by 18 September 2024: 50.0%" in page
-        assert "up to 18 September 2024" in page
-    assert client.get(PLAN).context["status_word"] == "On track"
-    assert "verified 50.0%, planned 50.0%, 18 September 2024" in text(client, f"{PLAN}badge.svg")
+        assert "On track 50.0% done, 50.0% expected Last verified 18 September " in page
+        assert "Last verified 18 September 2024" not in page
+    assert verdict(client) == "On track"
+    assert "On track: 50.0% done, 50.0% expected Last verified 18 September 2024" in text(client, f"{PLAN}badge.svg")
     assert api_row(client)["planned"] == "70.22"
     assert api_row(client)["expected"] == "50.00"
 
 
 @time_machine.travel(OVERDUE)
 def test_old_report_is_overdue(client, english):
-    plan = approved(verified=50)
-    note = "Last known status: On track, on 18 September 2024."
-    for url in ("/en/", YEAR, f"{YEAR}plans/", PLAN):
+    plan = approved(verified=35)
+    note = "Last known status: At risk."
+    for url in ("/en/", YEAR, f"{YEAR}plans/"):
         assert note in text(client, url)
-    assert [row["word"] for row in client.get(f"{YEAR}plans/").context["slipped"]] == ["Update overdue"]
+    assert [row["headline"].label for row in client.get(f"{YEAR}plans/").context["slipped"]] == ["Update overdue"]
     assert "Update overdue" in text(client, f"{YEAR}badge.svg")
-    assert api_row(client)["status"] == "on_track"
+    assert api_row(client)["status"] == "at_risk"
     assert api_row(client)["update_overdue"] is True
     assert next(csv.DictReader(client.get(f"{YEAR}report.csv").text.splitlines()))["Update overdue"] == "yes"
     document = state_document(plan.year, dt.date.fromisoformat(OVERDUE))
-    assert f"is overdue for an update. {note}" in sentences(Reader(document, "en"))
+    assert note in sentences(Reader(document, "en"))
 
 
 @time_machine.travel(OVERDUE)
@@ -79,7 +84,7 @@ def test_interval_changes_cached_status(client, staff, monkeypatch):
     assert "Update overdue" in text(client, "/en/admin/")
     submit_form(client, f"/en/admin/council/programyear/{plan.year_id}/change/", {"verification_interval": "3"})
     assert "Update overdue" not in text(client, "/en/admin/")
-    assert "verified every three months" in text(client, YEAR)
+    assert "current for 128 days" in text(client, YEAR)
 
 
 def test_closed_year_keeps_its_interval(staff_client):
@@ -98,7 +103,7 @@ def test_status_counts_missing_activities(client):
     build.activity(plan, Decimal(50), verified=50)
     build.activity(plan, Decimal(50))
     build.approve(plan)
-    assert "leaves out 1 activity" in text(client, PLAN)
+    assert "Covers 1 of 2 activities" in text(client, PLAN)
     assert api_row(client)["activities_left_out"] == 1
 
 
@@ -106,33 +111,37 @@ def test_status_counts_missing_activities(client):
 def test_deadline_waits_for_its_report(client):
     approved(verified=90, finish=dt.date(2024, 10, 1))
     assert "Awaiting a verified report" in text(client, f"{YEAR}plans/")
-    assert "by its deadline" not in text(client, PLAN)
 
 
-def test_one_final_report(client):
+def test_one_report_draws_no_chart(client):
     approved(verified=90, as_of=build.year(state="closed").end)
-    curve = client.get(YEAR).context["curve"]
-    assert [row["verified"] for row in curve["rows"]] == ["—"] * 11 + ["90.0"]
-    assert curve["heading"] == "Work ended the year 10.0 points short"
+    assert "Month by month" not in text(client, YEAR)
+
+
+def test_reopened_year_keeps_its_words(client):
+    approved(verified=85, as_of=build.year(reopened_at=timezone.now()).end)
+    assert verdict(client) == "Mostly done"
+    assert "Reopened for corrections." in text(client, YEAR)
 
 
 def test_unverified_year_has_no_verdict(client, english):
     year = build.year(state="closed")
     approved(reported=90)
     (row,) = client.get(YEAR).context["plans"]
-    assert row["word"] == "Not verified"
-    assert row["status_note"] == "Reported 90.0%, not verified"
+    assert row["headline"].label == "Not verified"
+    assert row["headline"].sentence == "90.0% reported by the secretariat, not verified"
+    assert "activity finished" not in text(client, YEAR)
     assert "far short" not in text(client, "/en/progress/compare/")
-    assert "one was not verified" in sentences(Reader(state_document(year, year.end), "en"))
+    assert "90.0% reported by the secretariat, not verified" in sentences(Reader(state_document(year, year.end), "en"))
 
 
 @time_machine.travel(NEW_YEAR)
 def test_final_words_wait_for_closing(client, staff):
     approved(verified=92, as_of=dt.date(2025, 2, 18))
-    assert client.get(PLAN).context["status_word"] == "On track"
+    assert verdict(client) == "On track"
     assert read_results(staff).years[0].is_running
     ProgramYear.objects.update(state="closed")
-    assert client.get(PLAN).context["status_word"] == "Fell short"
+    assert verdict(client) == "No verified final report"
     assert not read_results(staff).years[0].is_running
 
 
@@ -178,24 +187,23 @@ def test_progress_page_asks_for_started_work(client, facilitator):
 
 
 @time_machine.travel(CURRENT)
-def test_home_lists_the_largest_plans(client):
-    for number, (weight, verified) in enumerate([(5, 50)] * 11 + [(45, 1)], start=1):
-        plan = build.plan(number, weight=weight)
+def test_more_than_twelve_plans_are_counted(client):
+    def add(weight, verified):
+        plan = build.plan(weight=weight)
         build.activity(plan, as_of=HALF_YEAR, verified=verified)
         build.approve(plan)
 
-    page = client.get("/en/")
+    for _plan in range(12):
+        add(8, 50)
+    assert len(client.get("/en/").context["current"]["plans"]) == 12
+    assert "Show the other" not in text(client, YEAR)
+    add(4, 1)
+    assert "13 action plans On track 12 plans Behind schedule 1 plan" in text(client, "/en/")
+    assert "Show the other four plans" in text(client, YEAR)
 
-    assert [int(row["number"]) for row in page.context["current"]["plans"]] == [*range(1, 10), 12]
-    assert "View all 12" in page.text
 
-
-@time_machine.travel(CURRENT)
-def test_points_have_the_decimals_of_their_weights(client):
-    plan = build.plan(weight=Decimal("2.63"))
-    for weight, verified in (("16.67", 100), ("83.33", 40)):
-        build.activity(plan, weight=Decimal(weight), as_of=HALF_YEAR, verified=verified)
-    build.approve(plan)
-
-    assert "16.67 of 16.67" in text(client, PLAN)
-    assert "1.32 of 2.63" in text(client, YEAR)
+@time_machine.travel("2025-05-01")
+def test_home_moves_on_without_a_supervisor(client):
+    approved(reported=50)
+    build.approve(build.activity(build.plan(year=build.year(1404)), reported=5, as_of=dt.date(2025, 4, 20)).plan)
+    assert client.get("/en/").context["current"]["url"] == "/en/progress/1404/"

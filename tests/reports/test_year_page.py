@@ -13,44 +13,36 @@ from tests.reports.shown import bar_of, plain, section, sections, shown, texts
 pytestmark = pytest.mark.django_db
 
 
-def test_the_answer_is_the_verified_figure_of_the_day_and_who_verified_it(client):
+def test_headline(client):
     small_year()
 
-    answer = section(client.get(SHAHRIVAR), "figures")
+    answer = section(client.get(SHAHRIVAR), "headline")
 
     assert texts(answer, "p") == [
-        "۹٫۰٪", "از کار سال انجام و تأیید شده است", "به تأیید مشاور-ناظر فنی، تا ۵ خرداد ۱۴۰۳",
+        "در انتظار تأیید", "پیشرفت ۹٫۰٪", "آخرین تأیید: ۵ خرداد ۱۴۰۳", "۲۴٫۰٪ گزارش شده و تأیید نشده است.",
     ]  # fmt: skip
-    assert texts(answer.one(class_="legend"), "li") == ["گزارش‌شده ۲۴٫۰٪", "برنامه‌ای تا ۱۰ خرداد ۱۴۰۳: ۳۰٫۰٪"]
-    assert [address for _words, address in answer.links()] == ["#method", f"{PLANS}#made"]
+    assert answer.links() == [("آخرین تأیید", "#method")]
+    assert bar_of(answer.one(class_="meter")) == {"track": "100%", "fill": "9%"}
 
 
-def test_the_plans_stand_once_the_furthest_behind_first_with_reason_and_share(client):
-    made = small_year()
+def test_late_row_gives_its_reason(client):
+    build.entry(small_year().milestone, 0, verified=0)
 
-    plans = section(client.get(SHAHRIVAR), "plans")
-
-    assert texts(plans, "li", class_="plan") == [
-        (
-            "۱. برنامه یکم تأییدشده ۱۵٫۰٪ به‌روز نشده نماینده معرفی نشد. گزارش ۳۱ تیر "
-            "آخرین وضعیت: عقب‌تر از برنامه، در ۵ خرداد ۱۴۰۳. سهم از کل ۹٫۰ از ۶۰"
-        ),
-        "۲. برنامه دوم تأییدشده — شروع‌نشده سهم از کل — از ۴۰",
+    assert texts(section(client.get(SHAHRIVAR), "plans"), "li", class_="plan") == [
+        "۱. برنامه یکم پیشرفت ۱۵٫۰٪ مورد انتظار ۱۰۰٪ عقب‌تر از برنامه شامل ۱ فعالیت از ۲ فعالیت. نماینده معرفی نشد.",
+        "۲. برنامه دوم شروع‌نشده",
     ]
-    assert plans.one(id="made").text == "همه برنامه‌ها ۹٫۰ از ۱۰۰"
-    assert ("گزارش ۳۱ تیر", f"/progress/1403/plans/1/?as_of=1403-06-31#entry-{made.waiting.pk}") in plans.links()
-    assert bar_of(plans.all(class_="meter")[0]) == {"track": "100%", "pending": "40%", "fill": "15%", "target": "50%"}
 
 
-def test_of_many_plans_a_telephone_shows_three_and_folds_the_others(client):
-    even_year(["20"] * 5, [10, 50, 30, 100, 20])
+def test_order_of_plans(client):
+    build.year(state="closed")
+    even_year(["20"] * 5, [45, 35, 30, 100, 20])
 
-    plans = section(client.get(SHAHRIVAR), "plans")
+    running, closed = (section(client.get(f"/en{url}"), "plans") for url in (SHAHRIVAR, "/progress/1403/"))
 
-    first, rest = plans.all("ol")
-    assert [node.text[0] for node in first.all("li")] == ["۱", "۵", "۳"]
-    assert [node.text[0] for node in rest.all("li")] == ["۲", "۴"]
-    assert plans.one("summary").text == "نمایش دو برنامه دیگر"
+    assert [row[0] for row in texts(running, "li", class_="plan")] == list("35214")
+    assert running.one(class_="status-counts").text == "1 completed 1 on track 1 at risk 2 behind schedule"
+    assert [row[0] for row in texts(closed, "li", class_="plan")] == list("41235")
 
 
 def test_a_list_shows_the_short_title_and_the_plans_own_page_the_full_one(client):
@@ -76,38 +68,8 @@ def test_english_months_are_labelled_by_their_true_last_day(client):
 
     chart = section(client.get(f"/en{SHAHRIVAR}"), "scurve")
 
-    assert texts(chart, "text", class_="month")[::4] == ["19 Apr", "21 Aug", "20 Dec"]
+    assert texts(chart, "text", class_="month") == ["20 Jun", "21 Sep", "20 Dec", "20 Mar"]
     assert chart.rows()[1][0] == "19 April 2024"
-
-
-@pytest.mark.parametrize(
-    ("percent", "query", "heading"),
-    [
-        (100, "", "All planned work is done and verified"),
-        (70, "?as_of=1403-06-31", "Work is 19.2 points ahead of schedule"),
-        ("50.82", "?as_of=1403-06-31", "Work is on schedule"),
-        (70, "", "Work was behind schedule from 20 December 2024 and ended the year 30.0 points short"),
-        (70, "?as_of=1403-09-30", "Work is 5.4 points behind schedule"),
-        (70, "?as_of=1403-10-30", "Work has been behind schedule since 20 December 2024 and is 13.6 points short"),
-        (70, "?as_of=1403-01-05", "No work has been verified yet"),
-    ],
-)
-def test_the_charts_heading_states_its_finding(client, percent, query, heading):
-    """One activity over all 366 days: 186, 276 and 306 of them are 50.8, 75.4 and 83.6 percent."""
-    build.year(state="closed")
-    even_year(["100"], [percent])
-    for month in (9, 10):
-        build.entry(Activity.objects.get(), percent, day(month, 30), verified=percent)
-
-    assert section(client.get(f"/en/progress/1403/{query}"), "scurve").one("h2").text == heading
-
-
-def test_the_chart_of_a_plan_that_is_on_track_does_not_call_it_late(client):
-    even_year(["100"], [49])
-
-    page = client.get("/en/progress/1403/plans/1/?as_of=1403-06-31").text
-
-    assert "Work is on track, within 1.8 points of the plan" in page
 
 
 @pytest.mark.parametrize(
@@ -117,10 +79,10 @@ def test_closed_year_has_final_words(client, path):
     build.year(state="closed")
     even_year(["50", "50"], [97, 85])
 
-    text = shown(client.get(f"/en{path}")).one("main").text.lower().replace("on day 110 it is still on track", "")
+    text = shown(client.get(f"/en{path}")).one("main").text.lower()
 
     assert [words for words in ("in progress", "on track", "at risk") if words in text] == []
-    assert "almost complete" in text or "closed" in text
+    assert "no verified final report" in text or "closed" in text
 
 
 def test_on_its_last_day_a_year_is_still_in_progress(client, monkeypatch):
@@ -131,9 +93,9 @@ def test_on_its_last_day_a_year_is_still_in_progress(client, monkeypatch):
     monkeypatch.setattr("persian.jalali.today", lambda: day(12, 30))
     during = shown(client.get("/en/progress/1403/"))
 
-    assert [(page.one(class_="lead").text, texts(page.one(id="plans"), class_="st")) for page in (during, after)] == [
-        ("Iranian year 1403. In progress.", ["At risk", "On track"]),
-        ("Iranian year 1403. Ended, not yet closed.", ["At risk", "On track"]),
+    assert [(page.one(class_="lead").text, texts(page.one(id="slipped"), class_="st")) for page in (during, after)] == [
+        ("Iranian year 1403. In progress.", ["At risk", "At risk"]),
+        ("Iranian year 1403. Ended, not yet closed.", ["At risk", "At risk"]),
     ]
 
 
@@ -167,8 +129,7 @@ def test_the_year_goes_back_in_time(client):
 
     answer = section(client.get(KHORDAD), "figures")
 
-    assert "تا ۵ خرداد ۱۴۰۳" in answer.text
-    assert plain(answer.one(class_="legend").text) == "گزارش‌شده ۱۲٫۰٪ برنامه‌ای تا ۵ خرداد ۱۴۰۳: ۱۵٫۰٪"
+    assert "طبق برنامه پیشرفت ۹٫۰٪، مورد انتظار ۱۵٫۰٪" in plain(answer.text)
 
 
 def test_the_page_says_how_much_of_it_was_not_known_on_its_day(client):
@@ -212,7 +173,7 @@ def test_a_plan_that_is_not_approved_is_hidden_from_the_public_and_marked_for_st
 def test_blocks_of_rooms_to_come_are_left_out(client):
     small_year()
 
-    assert sections(client.get(SHAHRIVAR)) == ["figures", "plans", "decisions", "scurve"]
+    assert sections(client.get(SHAHRIVAR)) == ["plans", "scurve", "decisions"]
     assert sections(client.get(PLANS)) == ["made", "slipped", "gantt", "scurve", "plans"]
 
 
@@ -227,8 +188,7 @@ def test_every_place_of_the_page_that_others_point_to_leads_on(client):
         "figures", "scurve", "plans", "gantt", "slipped", "decisions", "made", "badge", "downloads", "method", "known",
         "asof", "months",
     }  # fmt: skip
-    for name in ("gantt", "slipped"):
-        assert places[name].attributes["href"] == f"/progress/1403/plans/?as_of=1403-06-31#{name}"
+    assert places["gantt"].attributes["href"] == PLANS
 
 
 def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
@@ -238,7 +198,7 @@ def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
     response = client.get(SHAHRIVAR)
 
     assert sections(response) == ["plans", "decisions"]
-    assert section(response, "plans").all("p", class_="note")[0].text == (
+    assert section(response, "plans").all("p")[0].text == (
         "برنامه کلی سال هنوز تصویب نشده است؛ بنابراین برنامه‌ها جداگانه و بدون جمع کل نمایش داده می‌شوند."
     )
     assert sections(client.get(PLANS)) == ["slipped", "gantt", "plans"]
@@ -266,7 +226,7 @@ def test_a_year_without_anything_says_what_will_appear(client):
         "No action plans have been published for this year yet. "
         "Plans appear here as soon as the steering council approves them."
     )
-    assert sections(response) == ["decisions"]
+    assert sections(response) == []
 
 
 def test_an_unknown_year_is_not_found_in_the_language_of_the_address(client):
@@ -283,7 +243,7 @@ def test_a_running_year_counts_up_to_today(client, monkeypatch):
     small_year()
     monkeypatch.setattr("persian.jalali.today", lambda: day(3, 5))
 
-    assert "تا ۵ خرداد ۱۴۰۳" in section(client.get("/progress/1403/"), "figures").text
+    assert "مورد انتظار ۱۵٫۰" in section(client.get("/progress/1403/"), "figures").text
 
 
 def test_an_english_page_marks_what_exists_in_persian_only(client):
@@ -294,8 +254,7 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
     names = [name.one("bdi") for name in page.one("section", id="plans").all("p", class_="plan-name")]
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("Plan one", None), ("برنامه دوم", "fa")]
     assert shown(client.get(f"/en{PLANS}")).one("p", class_="lead").text == (
-        "By 25 May 2024, the technical supervisor had verified 9.0% of the year’s work, against 30.0% planned by "
-        "30 May 2024. Of two action plans, one is overdue for an update and one has not started."
+        "Awaiting verification: 9.0% done. Last verified 25 May 2024."
     )
 
 
@@ -330,9 +289,7 @@ def test_the_first_day_of_a_year_to_come_has_no_figures_behind_it(client, monkey
     response = client.get("/progress/1403/")
 
     assert response.status_code == 200
-    assert section(response, "months").one("table").links() == [
-        ("۱ فروردین ۱۴۰۳", "/progress/1403/?as_of=1403-01-01"),
-    ]
+    assert section(response, "headline").text == "شروع‌نشده گزارشی ثبت نشده است"
 
 
 def test_a_report_that_was_recorded_later_is_counted_in_the_note(client):

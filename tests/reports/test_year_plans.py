@@ -44,32 +44,36 @@ def test_the_curve_and_its_table_end_at_the_day(client):
     curve = section(client.get(PLANS), "scurve")
 
     assert curve.rows()[1:] == [
-        ["فروردین", "۰٫۰", "—", "—", "—"],
-        ["اردیبهشت", "۰٫۰", "—", "—", "—"],
-        ["خرداد", "۳۰٫۰", "۱۲٫۰", "۹٫۰", "−۶٫۰ نسبت به ۱۵٫۰"],
-        ["تیر", "۳۰٫۰", "۲۴٫۰", "—", "—"],
-        ["مرداد", "۳۰٫۰", "—", "—", "—"],
-        ["شهریور", "۶۰٫۰", "—", "—", "—"],
-        *[[month, "۱۰۰٫۰", "—", "—", "—"] for month in ["مهر", "آبان", "آذر", "دی", "بهمن", "اسفند"]],
+        ["فروردین", "۰٫۰", "—", "—"],
+        ["اردیبهشت", "۰٫۰", "—", "—"],
+        ["خرداد", "۳۰٫۰", "۱۲٫۰", "۹٫۰"],
+        ["تیر", "۳۰٫۰", "۲۴٫۰", "—"],
+        ["مرداد", "۳۰٫۰", "—", "—"],
+        ["شهریور", "۶۰٫۰", "—", "—"],
+        *[[month, "۱۰۰٫۰", "—", "—"] for month in ["مهر", "آبان", "آذر", "دی", "بهمن", "اسفند"]],
     ]
     lines = curve.all("polyline")
     assert [len(line.attributes["points"].split()) for line in lines] == [13, 2, 1]
-    labels = [text for text in texts(curve, "text", class_="wide-only") if "٪" in text]
-    assert labels == ["گزارش‌شده ۲۴٫۰٪", "برنامه‌ای ۱۵٫۰٪", "تأییدشده ۹٫۰٪"]
-    assert curve.one("svg", role="img").attributes["aria-label"] == (
-        "پیشرفت برنامه‌ای ۱۵٫۰ درصد، گزارش‌شده ۲۴٫۰ درصد و تأییدشده ۹٫۰ درصد است. همه ارقام در جدول زیر نمودار آمده است."
-    )
+    assert texts(curve, "li") == ["پیشرفت تأییدشده ۹٫۰٪", "گزارش‌شده ۲۴٫۰٪", "برنامه‌ای"]
+    assert "۹٫۰" in curve.one("svg", role="img").attributes["aria-label"]
+
+
+def test_equal_reported_line_is_not_drawn(client):
+    even_year(["100"], [50])
+    build.entry(ActionPlan.objects.get().activities.get(), 20, day(3, 31), verified=20)
+
+    assert texts(section(client.get(f"/en{PLANS}"), "scurve"), "li") == ["Done and verified 50.0%", "Planned"]
 
 
 def test_a_day_inside_a_month_has_its_own_point(client):
-    small_year()
+    build.entry(small_year().works, 0, day(1, 31))
 
     curve = section(client.get("/progress/1403/plans/?as_of=1403-03-05"), "scurve")
 
     assert curve.rows()[2:5] == [
-        ["اردیبهشت", "۰٫۰", "—", "—", "—"],
-        ["۵ خرداد ۱۴۰۳", "۱۵٫۰", "۱۲٫۰", "۹٫۰", "−۶٫۰"],
-        ["خرداد", "۳۰٫۰", "—", "—", "—"],
+        ["اردیبهشت", "۰٫۰", "—", "—"],
+        ["۵ خرداد ۱۴۰۳", "۱۵٫۰", "۱۲٫۰", "۹٫۰"],
+        ["خرداد", "۳۰٫۰", "—", "—"],
     ]
 
 
@@ -89,14 +93,11 @@ def test_a_card_says_status_lead_bar_and_what_is_due(client):
     part = section(client.get(PLANS), "plans")
 
     cards = part.all("li", class_="plan")
-    assert [card.one("span", class_="st").text for card in cards] == ["به‌روز نشده", "شروع‌نشده"]
-    assert [card.one("p", class_="plan-why").text for card in cards] == [
+    assert [card.one("span", class_="st").text for card in cards] == ["در انتظار تأیید", "شروع‌نشده"]
+    assert [card.all("p", class_="plan-why")[-1].text for card in cards] == [
         "شرکت میزبان سررسید گذشته (۱۱۴ روز): کار پیوسته",
         "سررسید بعدی: فعالیت آزمایشی 1، ۱۰ مهر",
     ]
-    assert part.one("p", class_="sec__note").text == (
-        "از دو برنامه عمل، یک برنامه بدون گزارش به‌روز و یک برنامه شروع‌نشده است."
-    )
 
 
 def test_the_calendar_shows_span_share_and_milestones(client):
@@ -119,13 +120,16 @@ def test_what_slipped_names_the_newest_obstacle_that_counts(client):
 
     assert slipped.rows()[1:] == [
         [
-            "۱. برنامه یکم به‌روز نشده آخرین وضعیت: عقب‌تر از برنامه، در ۵ خرداد ۱۴۰۳.",
+            "۱. برنامه یکم در انتظار تأیید آخرین تأیید: ۵ خرداد ۱۴۰۳. ۴۰٫۰\u200f٪ گزارش شده و تأیید نشده است.",
             "−۳۵٫۰",
             "نماینده معرفی نشد. گزارش ۳۱ تیر",
             "دو نشست دیگر",
         ]
     ]
-    assert ("گزارش ۳۱ تیر", f"/progress/1403/plans/1/?as_of=1403-06-31#entry-{made.waiting.pk}") in slipped.links()
+    assert (
+        "گزارش ۳۱ تیر",
+        f"/progress/1403/plans/1/history/?as_of=1403-06-31#entry-{made.waiting.pk}",
+    ) in slipped.links()
 
 
 def test_an_english_page_tells_the_reason_in_english_or_says_that_it_is_in_persian(client):
@@ -171,8 +175,6 @@ def test_a_stopped_plan_says_by_which_decision_and_keeps_its_values(client):
 
     card = page.one("section", id="plans").all("li", class_="plan")[0]
     assert card.one("span", class_="st").text == "متوقف"
-    assert card.one("p", class_="plan-why").text == (
-        "شرکت میزبان در ۱۰ تیر طبق مصوبه ۱۴۰۳/۰۲-۰۱ متوقف شد؛ ارقام از آن تاریخ ثابت است"
-    )
+    assert card.links()[1] == ("مصوبه شورا", "/council/decisions/1403-02-01/")
     assert page.one("section", id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
     assert page.one("section", id="slipped").rows()[1][3] == "دو نشست دیگر متوقف‌شده طبق مصوبه ۱۴۰۳/۰۲-۰۱"

@@ -138,7 +138,8 @@ class Amendments:
     def an_amendment_changes_no_page_of_an_earlier_day(self):
         proposal = self.pending_amendment()
         plan, day = proposal.plan, max(proposal.plan.year.start, self.day_in(-20, -1))
-        paths = [f"plans/{plan.number}/", self.pick(["", "plans/", "money/", "report.csv", "money.csv"])]
+        own = f"plans/{plan.number}/"
+        paths = [own, f"{own}history/", self.pick(["", "plans/", "money/", "report.csv", "money.csv"])]
 
         def read():
             pages = [self.browser().open(f"/en/progress/{plan.year.year}/{path}", {"as_of": day}) for path in paths]
@@ -180,7 +181,9 @@ class Amendments:
         public, own = (text_without(page, cards, ".//*[@class='note pending-money']") for page in pages)
         assert public == own, f"A visitor reads “{public}”, and {readers[1]} “{own}”"
         budget = budget_of(plan=plan) if "plans" in path else budget_of(plan__year=plan.year)
-        assert not budget or rial_in_words(budget) in public, f"The budget is {budget}, but the page says “{public}”"
+        amount = rial_in_words(budget)
+        is_shown = amount in public or f"of {amount.split()[0]} approved" in public  # the unit is named once
+        assert not budget or is_shown, f"The budget is {budget}, but the page says “{public}”"
 
 
 def row_fields(kind, place, **values):

@@ -22,9 +22,10 @@ class ContinuityInvariants:
             earlier = plan.copied_from
             url, earlier_url = (f"/en/progress/{one.year.year}/plans/{one.number}/" for one in (plan, earlier))
             if plan.approved_by_id is None:
-                assert url not in self.browser().open(earlier_url).links, "A draft year is public"
+                assert url not in self.browser().open(f"{earlier_url}history/").links, "A draft year is public"
                 continue
-            rows = self.browser().open(url).tree.xpath("//tr[th/a/@href=$url]", url=f"{earlier_url}#indicators")
+            history = self.browser().open(f"{url}history/")
+            rows = history.tree.xpath("//tr[th/a/@href=$url]", url=f"{earlier_url}#indicators")
             shown = {tuple(figure_in(cell) for cell in row.xpath("td")) for row in rows}
             assert shown <= self.results_of(earlier), f"Plan {plan.key} misreports {earlier.key}"
             if shown:

@@ -2,6 +2,7 @@
 
 import csv
 import datetime as dt
+import re
 from collections import Counter
 from decimal import Decimal
 from unittest.mock import patch
@@ -15,6 +16,7 @@ from council.models import Ballot, Decision, ProgramYear, Seat
 from filing import data_checks
 from tests.cluster_portal.test_dashboard_counts import ALARMS, LENGTHS, SINGLE_TASKS
 from tests.simulation.council.records import admin_url, are_close, baseline_on, counting, holds, progress_of, verdict_on
+from tests.simulation.council.status import allowed_statuses, cutoff_on, newest_date
 from tests.simulation.machine import invariant
 
 
@@ -56,11 +58,18 @@ class FigureInvariants:
             self.compare_freshness(plans[number], day, api[number])
         verified = sum(row[0] * row[3] for row in expected.values()) / 100
         assert are_close([api[None]["verified"]], [verified])
+        page = self.browser().open(f"/en/progress/{year.year}/", {"as_of": day}).tree
         if verified:
-            page = self.browser().open(f"/en/progress/{year.year}/", {"as_of": day}).text
-            words = "% of the work done" if year.state == "closed" and day == year.end else "% of the year"
-            shown = Decimal(page.partition(words)[0].split()[-1])
+            shown = re.search(r"([\d.]+)%", page.get_element_by_id("headline").text_content())[1]
             assert abs(float(shown) - verified) < 0.1, f"The page says {shown} for {float(verified)}"
+        for number in expected:
+            self.compare_status(plans[number], day, api[number], page)
+
+    def compare_status(self, plan, day, row, page):
+        (line,) = page.xpath("//*[@id='plans']//li[p/span=$number]", number=f"{plan.number}.")
+        words = "".join(line.xpath("span/text() | p[@class='plan-unverified note']/text()")).strip()
+        allowed = allowed_statuses(plan, day, self.today, row)
+        assert (words, row["status"]) in allowed, f"Plan {plan.key} on {day} says “{words}”, not {allowed}: {row}"
 
     def compare_freshness(self, plan, day, row):
         year, last = plan.year, min(day, plan.stopped_on or day)
@@ -68,10 +77,9 @@ class FigureInvariants:
         reports = {one: counting(one.activity.entries.all(), last, verified=True) for one in activities}
         newest = max((entry.as_of for entry, _verdict in reports.values() if entry), default=None)
         assert row["verified_up_to"] == (newest and str(newest))
-        assert row["is_final"] == (year.state == "closed" and day == year.end)
+        assert row["is_final"] == (year.was_closed and day == year.end)
         assert Decimal(row["expected"]) <= Decimal(row["planned"])
-        allowance = dt.timedelta(days=31 * year.verification_interval + 35)
-        cutoff = min((self.today if day == year.end else day) - allowance, year.end)
+        cutoff = cutoff_on(year, day, self.today)
         is_owed = any(
             (one.finish if one.profile == "milestone" else one.start) <= cutoff
             for one, (_entry, verdict) in reports.items()
@@ -79,7 +87,9 @@ class FigureInvariants:
         )
         is_open = not row["is_final"] and row["status"] not in ("stopped", "done")
         is_silent = is_open and is_owed and (newest is None or newest < cutoff)
-        if not is_silent or baseline_on(plan, day).in_force_on < cutoff:  # a newer schedule may owe nothing yet
+        if newest is None and (reported_on := newest_date(plan, day, verified=False)):
+            assert row["update_overdue"] == (is_open and reported_on < cutoff and progress_of(plan, day)[2] < 100)
+        elif not is_silent or baseline_on(plan, day).in_force_on < cutoff:  # a newer schedule may owe nothing yet
             assert row["update_overdue"] == is_silent, f"Plan {plan.key} on {day}: {row}"
 
     @invariant(every=5)

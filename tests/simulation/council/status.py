@@ -1,0 +1,59 @@
+"""The published table of statuses, applied to the stored rows apart from the code under test."""
+
+import datetime as dt
+from fractions import Fraction
+
+from persian.jalali import to_jalali
+from tests.simulation.council.records import baseline_on, counting, progress_of
+
+RATINGS = {"not_started": "Not started", "on_track": "On track", "at_risk": "At risk", "behind": "Behind schedule"}
+ROUNDING = Fraction(1, 200)  # of the API's expected figure
+
+
+def cutoff_on(year, day, today):
+    allowance = dt.timedelta(days=31 * year.verification_interval + 35)
+    return min((today if day == year.end else day) - allowance, year.end)
+
+
+def newest_date(plan, day, *, verified):
+    rows, last = baseline_on(plan, day).activities.all(), min(day, plan.stopped_on or day)
+    reports = [counting(row.activity.entries.all(), last, verified=verified)[0] for row in rows]
+    return max((report.as_of for report in reports if report), default=None)
+
+
+def rating(expected, verified):
+    if expected - verified > 20:
+        return "behind"
+    if expected - verified > 10 or expected >= 100:
+        return "at_risk"
+    return "on_track" if verified else "not_started"
+
+
+def allowed_statuses(plan, day, today, row):
+    """Pairs of the words on the page and the API's status. ``row`` is the API's, whose freshness is checked apart."""
+    _weight, planned, _reported, verified = progress_of(plan, day)
+    reported_on, verified_on = (newest_date(plan, day, verified=kind) for kind in (False, True))
+    is_stopped = plan.stopped_on and plan.stopped_on <= day
+    if is_stopped or verified == 100:
+        return {("Stopped", "stopped") if is_stopped else ("Completed", "done")}
+    if reported_on and not verified_on:
+        return {("reported by the secretariat, not verified", "behind" if row["is_final"] else "not_started")}
+    if row["is_final"]:
+        return {final_status(plan, verified, verified_on)}
+    if row["update_overdue"]:
+        waits = reported_on and reported_on >= cutoff_on(plan.year, day, today)
+        last_known = RATINGS if verified_on else ["not_started"]
+        return {("Awaiting verification" if waits else "Update overdue", status) for status in last_known}
+    if not reported_on:
+        return {("No report yet" if planned else "Not started", "not_started")}
+    statuses = {rating(Fraction(row["expected"]) + error, verified) for error in (-ROUNDING, ROUNDING)}
+    return {(RATINGS[status], status) for status in statuses}
+
+
+def final_status(plan, verified, verified_on):
+    status = "on_track" if verified >= 90 else "at_risk" if verified >= 80 else "behind"
+    finish = max(row.finish for row in baseline_on(plan, plan.year.end).activities.all())
+    if not verified_on or to_jalali(verified_on)[:2] < to_jalali(finish)[:2]:
+        return "No verified final report", status
+    words = {"on_track": "Almost complete", "at_risk": "Mostly done", "behind": "Partly done"}
+    return words[status] if verified else "Not done", status
