@@ -54,7 +54,7 @@ def employed(rows: HomeRows, words: Words) -> Iterator[Block]:
     """From the latest annual survey that has a published total."""
     for year in reversed(rows.years):
         tables = tables_of(year)
-        if tables and tables.total:
+        if tables and tables.total and tables.total.staff is not None:
             values = {"firms": firms_words(tables.total.firms, words), "year": words.year_name(year.year)}
             note, url = _("reported by %(firms)s for %(year)s") % values, Addresses(year, None).firms()
             if rate := response_rate(tables.total.firms, round_of(year).asked, words):

@@ -34,6 +34,7 @@ def year_budget(rows: YearRows, addresses: Addresses, words: Words) -> Block | N
     total, plans, funders = Sums.of(rows.money), by_plan(rows, addresses, words), by_funder(rows, words)
     scale = max(share.sums.approved for share in plans + funders)
     lines = [line(share, scale, words) for share in plans]
+    first = ON_PHONE if rows.progress.figures.is_final else 0  # a running year needs the room for its chart
     all_funders = ngettext("Show %(count)s funder", "Show the %(count)s funders", len(funders))
     return {
         **paid_of_budget(total, words),
@@ -42,9 +43,9 @@ def year_budget(rows: YearRows, addresses: Addresses, words: Words) -> Block | N
         "day": words.day(rows.money_day),
         "list_unit": unit_for(scale)[1],
         "plans_finding": finding(_("{share} went to {name}"), plans[0], total, words),
-        "plans": lines[:ON_PHONE],
-        "more_plans": lines[ON_PHONE:ON_WIDE_SCREEN],
-        "more_title": other_plans(lines, ON_PHONE, words),
+        "plans": lines[:first],
+        "more_plans": lines[first:ON_WIDE_SCREEN],
+        "more_title": other_plans(lines, first, words),
         "last_plans": lines[ON_WIDE_SCREEN:],
         "last_title": other_plans(lines, ON_WIDE_SCREEN, words),
         "funders_finding": finding(_("{share} came from {name}"), funders[0], total, words),
@@ -77,6 +78,8 @@ def largest_paid(share: Share) -> tuple[int, int]:
 
 def other_plans(plans: list[Block], shown: int, words: Words) -> str:
     """The title of the fold that holds all but the first ``shown`` plans."""
+    if not shown:
+        return _("Show the plans")
     count = len(plans[shown:])
     text = ngettext("Show %(count)s more plan", "Show the other %(count)s plans", count)
     return text % {"count": words.count(count)}

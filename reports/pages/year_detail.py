@@ -117,7 +117,7 @@ def purchases_fact(counts: PurchaseCounts, words: Words) -> Block:
 def firm_facts(firms: Block | None) -> Iterator[Block]:
     if firms and firms["total"]:
         title = _("people employed in %(filed)s") % {"filed": firms["total"]["filed"]}
-        note = firms["total"]["changes"].get("staff", "")
+        note = firms["total"]["changes"].get("staff", "") if firms["has_jobs"] else _("These figures were withdrawn")
         yield fact("firms", firms["total"]["staff"], title, note, firms["url"], sample=firms["sample"])
     elif firms and modules.is_on("surveys"):
         yield fact("firms", "—", _("people employed in member firms"), firms["too_few"], firms["url"], sample=None)

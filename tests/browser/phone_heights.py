@@ -9,14 +9,14 @@ from playwright.sync_api import sync_playwright
 from tests.browser.starting import start
 
 PHONE = {"width": 360, "height": 800}
-LIMITS = {  # with an anchor: where that ends; the last decision is the last thing that two screens have to say
+LIMITS = {  # with an anchor: where that ends; the first plan is on the first two screens
     "/": 5_000,
     "/progress/1403/": 3_500,
-    "/progress/1403/#decisions li p": 1_600,
+    "/progress/1403/#plans li.plan": 1_600,
     "/en/progress/1403/": 3_500,
-    "/en/progress/1403/#decisions li p": 1_600,
-    "/progress/1403/plans/5/": 5_500,
-    "/progress/1403/plans/7/": 5_000,
+    "/en/progress/1403/#plans li.plan": 1_600,
+    "/progress/1403/plans/5/": 3_800,
+    "/progress/1403/plans/7/": 3_500,
     "/progress/compare/": 3_700,
     "/handover/": 3_800,
     "/trainings/": 2_700,

@@ -75,7 +75,7 @@ def test_a_newcomer_takes_a_change_from_the_plan_to_the_public(plan, visit, pers
     browser.context.clear_cookies()
     hand.press("View site", "#header")
 
-    assert "24.0% of the year’s work is done and verified" in " ".join(page.inner_text("main").split())
+    assert "24.0% done" in " ".join(page.inner_text("main").split())
     hand.press("Cooperation", "main")
     assert "14 January 2025" in page.text_content("main")
     assert (Evidence.objects.get().caption, IndicatorReading.objects.get().value) == ("interns.pdf", 16)

@@ -75,7 +75,7 @@ def follow_the_proof(page):
     """From the finding's own page to the reading in the plan, which names what it closed."""
     assert len(events(page)) == 6
     page.click("#proof a[href*='#reading-']")
-    page.wait_for_url(re.compile(r"/progress/1403/plans/4/#reading-\d+$"))
+    page.wait_for_url(re.compile(r"/progress/1403/plans/4/history/#reading-\d+$"))
     assert page.locator("#findings .st--done").count() == 1
 
 

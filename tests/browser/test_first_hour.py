@@ -188,6 +188,6 @@ def test_a_new_cluster_reaches_its_first_verified_figure(visit, record_property)
     count = owner.count + facilitator.count + supervisor.count
     record_property("interactions", count)
     home = " ".join(visitor.locator("main").inner_text().split())
-    assert "10.0% of the year’s work is done and verified" in home  # 40% of half of a plan that weighs 50
+    assert "10.0% done" in home  # 40% of half of a plan that weighs 50
     assert Invitation.objects.filter(message__channel="sms").count() == len(SEATS)
     assert count <= MOST

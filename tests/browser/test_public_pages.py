@@ -57,49 +57,46 @@ def year(facilitator, supervisor):
 
 def test_the_pages_are_right(look_over, year):
     look_over(*FIGURES, public=True, widths=(360, 768, 1280))
-    look_over(PLANS, MONEY, *COUNCIL, *FOUND, public=True)
+    look_over(PLANS, MONEY, "/progress/1403/plans/1/history/", *COUNCIL, *FOUND, public=True)
     look_over(*REFUSED, public=True, forgive="the server responded with a status of 4")
 
 
 def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, year):
     page = visit(script=False).page
     page.goto("/")
-    page.get_by_role("link", name="مشاهده جزئیات پیشرفت").click()
+    page.click("#all-plans")
     page.click("#months > summary")
     page.get_by_role("link", name="خرداد", exact=True).click()
     assert "as_of=1403-03-31" in page.url
-    assert "ناظر فنی، تا ۵ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()
+    assert "آخرین تأیید: ۵ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()
 
     page.click("#downloads > summary")
     page.click("#asof > summary")
     page.fill("#as_of", "۱۴۰۳/۰۳/۰۵")
     page.keyboard.press("Enter")
-    assert page.locator("#figures .figure").inner_text() == "۹٫۰\u200f٪"
-    page.get_by_role("link", name="این رقم چگونه محاسبه می‌شود؟").click()
-    page.locator("#made").get_by_role("link").first.click()
-    assert page.locator("#figures .figure").inner_text() == "۱۵٫۰\u200f٪"
-    activity = page.locator("#activity-1")
-    activity.locator("summary").click()
-    activity.get_by_role("link", name="۳۰٫۰").click()
+    assert "۹٫۰" in page.inner_text("#headline")
+    page.locator("#plans .title").first.click()
+    assert "۱۵٫۰" in page.inner_text("#headline")
+    page.click("#activity-1 a[href*='history']")
 
     entry = page.locator(f"#entry-{year.verified.pk}")
-    assert page.url.endswith(f"as_of=1403-03-05#entry-{year.verified.pk}")
+    entry.wait_for()
+    assert page.url.endswith("history/?as_of=1403-03-05#activity-1")
     assert "مینا ناظری، مشاور-ناظر فنی" in entry.inner_text()
-    page.locator("#facts").get_by_role("link", name="مصوبه").click()
+    page.locator("#story").get_by_role("link", name="مصوبه").first.click()
     assert page.locator("h1").inner_text().endswith("۱۴۰۳/۰۱-۰۱")
 
 
-def test_two_screens_of_a_telephone_say_how_far_why_what_it_cost_and_what_was_decided(visit, year):
+def test_two_screens_of_a_telephone_say_how_far_and_what_it_cost(visit, year):
     build.funding(year.one, approved=5, pledged=5, decision=year.decision, institution=year.one.lead)
     page = visit(width=360, height=800).page
     page.goto("/progress/1403/?as_of=1403-06-31")
 
     answers = {
-        "#figures .figure": "۷٫۲",
-        "#figures .verifier": "مشاور-ناظر فنی",
-        "#plans .plan-why": "نماینده معرفی نشد",
+        "#headline .answer-figures": "۷٫۲",
+        "#headline .note": "آخرین تأیید",
+        "#plans .plan-why": "گزارش شده و تأیید نشده است",
         "#paid .note": "۵ ریال مصوب",
-        "#decisions li p": "",
     }
     for place, words in answers.items():
         box = page.locator(place).first
@@ -130,7 +127,7 @@ def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, 
     page.click("#months > summary")
     khordad, tir = (page.locator("#scurve tbody tr").nth(month).locator("td").all_inner_texts() for month in (2, 3))
 
-    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == [khordad[3].split()[-1], tir[1], khordad[2]]
+    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == [khordad[2], tir[1]]
 
 
 @pytest.mark.parametrize(("prefix", "first_is_right"), [("", True), ("/en", False)])
@@ -141,7 +138,7 @@ def test_calendars_follow_the_text_and_the_curve_runs_left_to_right(visit, year,
     places = {
         "ruler": [page.locator(".ruler li").nth(at).bounding_box()["x"] for at in (0, 11)],
         "months": [page.locator(".gantt .months > span").nth(at).bounding_box()["x"] for at in (0, 11)],
-        "curve": [page.locator(".plot .month").nth(at).bounding_box()["x"] for at in (0, 11)],
+        "curve": [page.locator(".plot .month").nth(at).bounding_box()["x"] for at in (0, 3)],
     }
 
     assert {name: first > last for name, (first, last) in places.items()} == {
@@ -173,8 +170,10 @@ def test_the_year_is_printed_with_its_chart_and_without_buttons(visit, year):
         page.locator(".btn:visible, summary:visible, nav:visible").all_inner_texts()
         == page.locator(".banner summary").all_inner_texts()
     )
-    assert [page.locator(part).is_visible() for part in ("#scurve .plot", ".tally", "#made")] == [True] * 3
+    assert [page.locator(part).is_visible() for part in ("#scurve .plot", "#headline", ".plans")] == [True] * 3
     assert len(re.findall(rb"/Type /Page\b", page.pdf(format="A4"))) <= 2
+    page.goto("/progress/1403/plans/1/")
+    assert len(re.findall(rb"/Type /Page\b", page.pdf(format="A4"))) == 1
 
 
 def test_on_a_sheet_of_a4_no_column_of_money_is_cut_off_and_a_sum_stands_once(visit, year):
@@ -209,10 +208,11 @@ def fitting_on_a_tablet(page):
 
 
 def test_an_address_of_a_report_opens_the_fold_that_holds_it(visit, year):
-    """In browsers that know how, and by script in those that do not."""
+    """Released links name the plan's page, which passes them on to its history."""
     page = visit(width=360, height=800).page
     for place in (f"entry-{year.verified.pk}", "badge-html", "as_of"):
         page.goto("/")
-        page.goto(f"/progress/1403/plans/1/#{place}")
+        page.goto(f"/progress/1403/plans/1/#{place}", wait_until="commit")
+        page.wait_for_url(f"**/history/#{place}")
         page.wait_for_function("place => document.getElementById(place).checkVisibility()", arg=place)
         assert 0 <= page.locator(f"#{place}").bounding_box()["y"] < 800, place

@@ -141,13 +141,12 @@ def follow_the_figure(page):
     page.goto("/progress/1403/")
     headline = page.locator("#figures").inner_text()
     assert "۵٫۵" in headline
-    page.get_by_role("link", name="این رقم چگونه محاسبه می‌شود؟").click()
+    page.click("#gantt")
     page.locator("#made table tbody tr", has_text="واگذاری").get_by_role("link").first.click()
     page.wait_for_url(re.compile(r"/progress/1403/plans/9/"))
     activity = page.locator("#activities li", has_text="تدوین برنامه").first
-    activity.locator("summary").click()
-    activity.get_by_role("link").first.click()
-    page.wait_for_url(re.compile(r"#entry-\d+$"))
+    activity.locator("a[href*='#activity-']").click()
+    page.wait_for_url(re.compile(r"history/#activity-\d+$"))
     entry = page.locator(f"#{page.url.partition('#')[2]}").inner_text()
     assert "۵۵" in entry
     assert "مشاور-ناظر فنی" in entry
@@ -184,10 +183,12 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
 
     visitor = visit().page
     visitor.goto("/progress/1403/")
-    assert figures(visitor) == ["۵٫۵", "۱۰۰"]  # nothing is verified yet
+    assert figures(visitor) == ["۵٫۵"]
+    assert "تأیید نشده است" in visitor.inner_text("#headline")
     decide(supervisor, second, "v")
     visitor.goto("/progress/1403/")
-    assert figures(visitor) == ["۵٫۵", "۵٫۵", "۱۰۰"]
+    assert figures(visitor) == ["۵٫۵"]
+    assert "تأیید نشده است" not in visitor.inner_text("#headline")
     follow_the_figure(visitor)
 
     visitor.goto("/progress/1403/")
@@ -196,9 +197,9 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     visitor.fill("#as_of", "۱۴۰۳/۰۵/۳۱")
     visitor.locator("#asof button").click()
     visitor.wait_for_url(re.compile("as_of="))
-    assert figures(visitor) == ["۴۲٫۳"]
+    assert figures(visitor) == []
 
 
 def figures(page):
-    """What was verified, reported and planned of the year, as far as there is any."""
+    """The percentages in the year's headline."""
     return re.findall(r"([۰-۹٫]+)\u200f٪", page.locator("#figures").inner_text())

@@ -31,7 +31,7 @@ STEPS = {
     "Start at the year’s percentage.": "see_percentage",
     "Open the plan that is furthest behind.": "open_first_plan",
     "Open the plan ([A-Z].+).": "open_plan",
-    "Open an activity to see who reported it and who verified it.": "open_activity",
+    "Open an activity’s reports to see who reported it and who verified it.": "open_activity",
     "Download the evidence.": "download",
 }
 
@@ -140,21 +140,21 @@ class Tourist(Hand):
         expect(self.page.locator("#figures")).to_contain_text("%")
 
     def open_first_plan(self):
-        expect(self.page.locator("#h-plans")).to_contain_text("furthest behind first")
+        expect(self.page.locator("#plans li.plan").first).to_contain_text(re.compile("Behind schedule|At risk"))
         self.open_plan(self.page.locator("#plans .title").first.inner_text())
 
     def open_plan(self, name):
         self.press(name, "#plans")
 
     def open_activity(self):
-        self.tick("#activities summary >> nth=0")
-        reports = self.page.locator("#activities [open]")
+        self.tick("#activities a[href*='#activity-'] >> nth=0")
+        reports = self.page.locator("#reports [open]")
         expect(reports).to_contain_text(re.compile("recorded by .*facilitator"))
         expect(reports).to_contain_text("technical supervisor")
 
     def download(self):
         with self.page.expect_download() as download:
-            self.tick("#activities [open] .proof a:not(:has(img)) >> nth=-1")
+            self.tick("#reports [open] .proof a:not(:has(img)) >> nth=-1")
         assert download.value.path().stat().st_size > 0
 
 

@@ -136,12 +136,10 @@ def test_a_year_without_a_verification_says_so(client, facilitator):
     def said():
         dashboard, year = (client.get(url) for url in ("/en/admin/", "/en/progress/1403/"))
         badges = [client.get(f"/en/progress/1403/{path}badge.svg") for path in ("", f"plans/{plan.number}/")]
-        words = ["Nothing verified yet" in page.text for page in (dashboard, year, *badges)]
-        figures = [year.context["hero"], *year.context["curve"]["rows"]]
-        return {*words, "Nothing had been verified by" in year.text}, {
-            one["verified"].removesuffix("%") for one in figures
+        return {("not verified" in page.text, "0% done" in page.text) for page in (dashboard, *badges)} | {
+            (year.context["headline"].is_reported_only, "0% done" in year.text)
         }
 
-    assert said() == ({True}, {"—"})
+    assert said() == {(True, False)}
     build.verification(entry, percent=Decimal(0))
-    assert said() == ({False}, {"0.0", "—"})  # the months without a report stay unknown
+    assert said() == {(False, True)}

@@ -210,7 +210,7 @@ def test_year_lists_furthest_behind(seat):
         build.entry(activity, done, as_of=year.end, verified=done)
     ProgramYear.objects.update(state="running", approved_on=build.APPROVAL_DAY)
     page = page_of(seat.user)
-    assert "47.5% done and verified" in page.text
+    assert "47.5% done, 100% expected" in page.text
     assert "Plans on track or completed: 1 of 8" in page.text
     assert texts(page, "//*[@class='card year-summary']//b") == ["At 10", "At 20", "At 30", "At 40", "At 50"]
     assert "2 more late or at risk" in page.text

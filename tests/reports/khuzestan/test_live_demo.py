@@ -195,7 +195,7 @@ def test_finished_years_of_purchases_are_published(client):
 def test_plans_continue_with_their_findings_and_photos(client):
     page, addressed = client.get("/en/progress/1405/plans/3/"), Finding.objects.filter(state="addressed")
 
-    assert section(page, "h-years").text == "This plan over three years"
+    assert len(section(client.get("/en/progress/1405/plans/3/history/"), "years").all("li")) == 2
     assert len(section(page, "photos").all("img")) >= 2
     assert 0 < addressed.count() == addressed.with_live_plan().count()
 
