@@ -62,6 +62,7 @@ MENU = (
         content="courses",
     ),
     Entry(pgettext_lazy("menu", "Council"), "council:composition", "council", content="council"),
+    Entry(_("News"), "reports:news_list", "news", content="news"),
 )
 FOOTER = (
     Entry(_("About the cluster"), "council:about"),

@@ -20,6 +20,7 @@ from members.models import DirectoryEntry, Network, ReturnRound
 from persian.jalali import year_of
 from post.channels import can_send_messages
 from reach.sources import sources
+from reports.models import NewsItem
 from trainings.models import Course, Vacancy
 from trainings.models.vacancy import offered_on
 
@@ -45,6 +46,7 @@ def content_annotations(day: dt.date) -> dict[str, Any]:
         "decisions": [Decision.objects.filter(state=Decision.State.ADOPTED)],
         "ideas": [Idea.objects.filter(state__in=[Idea.State.ADOPTED, Idea.State.CONVERTED])],
         "handover": [Criterion.objects.all(), Duty.objects.all()],
+        "news": [NewsItem.objects.public()],
         "dues": [FeeSchedule.objects.all()],
         "facilitator": [User.objects.filter(is_active=True, groups__name=roles.FACILITATOR, email__isnull=False)],
     }
@@ -62,7 +64,7 @@ def any_exists(querysets: list[QuerySet[Any]]) -> RawSQL:
 class SiteContent:
     """``content["results"]`` says whether that page has anything to show. No query.
 
-    An annual report's page reads no live table, so its frozen cluster has no annotations and keeps every entry.
+    An annual report's page reads no live table, so its frozen cluster has no annotations and shows all but news.
     """
 
     def __init__(self, cluster: Any) -> None:
@@ -70,7 +72,7 @@ class SiteContent:
 
     def __getitem__(self, key: str) -> bool:
         if self._cluster is None or not hasattr(self._cluster, f"{PREFIX}progress"):
-            return self._cluster is not None
+            return self._cluster is not None and key != "news"
         return self._has_content(key)
 
     def _has_content(self, key: str) -> bool:

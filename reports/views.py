@@ -20,6 +20,8 @@ from reports.comparing import read_comparison
 from reports.days import DayRefusedError, asked_day
 from reports.exports import firms_csv_response, money_csv_response, year_csv_response
 from reports.home_reading import read_home
+from reports.news.models import NewsItem
+from reports.news.views import with_photos
 from reports.photos import plan_photos, year_photos
 from reports.plan_reading import read_plan
 from reports.plan_summary import read_summary
@@ -34,6 +36,7 @@ COURSES_ON_A_PAGE = 50
 @public_page
 def home(request):
     context = pages.home_context(read_home(user=request.user)) | {"run_by": run_by()}
+    context["news"] = with_photos(NewsItem.objects.public())[:3]  # lazy: read only if the site has news
     return render(request, "reports/home.html", context)
 
 
