@@ -35,6 +35,7 @@ LABELS = {
     "baseline_value": gettext_lazy("Starting value"),
     "baseline_on": gettext_lazy("Date of the starting value"),
 }
+BLANKS = {"start": gettext_lazy("On approval"), "weight": gettext_lazy("Equal share")}
 ROW_NAMES = {  # stored, added, removed
     ACTIVITIES: (gettext_lazy("Activity %(number)s"), gettext_lazy("New activity"), gettext_lazy("Removed activity")),
     INDICATORS: (
@@ -97,7 +98,7 @@ class Describer:
     def value(self, kind: str, name: str, value: Any) -> str:
         column = MODELS[kind]._meta.get_field(name)
         if value in (None, "", [], NOT_RECORDED):
-            return _("not recorded") if value else DASH
+            return _("not recorded") if value else str(BLANKS.get(name, DASH))
         if column.is_relation:
             names = self.sections if name == "sections" else self.institutions
             return _("; ").join(names.get(pk, DASH) for pk in (value if column.many_to_many else [value]))

@@ -110,9 +110,17 @@ def stranded() -> Iterator[Finding]:
         )
 
 
+def weightless() -> Iterator[Finding]:
+    rows = ActionPlan.objects.approved().filter(weight=0, stopped_by=None)
+    for plan in rows.exclude(year__state=ProgramYear.State.CLOSED).select_related("year"):
+        text = _("Its weight is 0, so it does not count towards the year’s progress. Edit the plan to give it one.")
+        yield plan_finding(plan.pk, plan, text)
+
+
 def register_checks() -> None:
     for name, title, find in (
         ("copied_twice", gettext_lazy("Plans that may have been copied twice"), copied_twice),
+        ("weightless", gettext_lazy("Approved plans with a weight of 0"), weightless),
         ("wrong_starts", gettext_lazy("Indicators with the wrong starting value"), wrong_starts),
         ("changed_during_ballots", gettext_lazy("Plans and budgets changed during a vote"), changed_during_ballots),
         ("lost_corrections", gettext_lazy("Corrections undone by a revocation"), lost_corrections),

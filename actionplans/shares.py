@@ -33,3 +33,21 @@ def scaled(weights: Sequence[Decimal], total: Decimal) -> list[Decimal]:
     parts = weights if any(weights) else [FULL] * len(weights)
     whole = sum_of(parts)
     return largest_remainder([part * total / whole for part in parts], 2, total=total) if parts else []
+
+
+def filled(weights: Sequence[Decimal | None]) -> list[Decimal]:
+    """Blanks share what the others leave of 100. If nothing is left, each gets 100 divided by the number of all."""
+    count, left = weights.count(None), FULL - sum_of(weights)
+    parts = iter(scaled([FULL] * count, left) if left * 100 >= count else equal(len(weights))[::-1])
+    return [next(parts) if weight is None else weight for weight in weights]
+
+
+def fitted(weights: Sequence[Decimal | None], fixed: Sequence[Decimal] = ()) -> list[Decimal]:
+    """``filled``, with the typed weights shrunk in proportion to make room for the blanks. ``fixed`` cannot shrink."""
+    shares = filled([*weights, *fixed])[: len(weights)]
+    typed = [weight for weight in weights if weight is not None]
+    excess = sum_of([*shares, *fixed]) - FULL
+    if None not in weights or not 0 < excess < sum_of(typed):
+        return shares
+    shrunk = iter(scaled(typed, sum_of(typed) - excess))
+    return [share if weight is None else next(shrunk) for weight, share in zip(weights, shares, strict=True)]

@@ -12,6 +12,7 @@ from typing import Any
 
 from django.db import models
 
+from actionplans.defaults import blanks_of
 from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator
 from actionplans.models.plan import right_word
 from council.subjects.values import exact
@@ -114,12 +115,21 @@ def values_of(kind: str, instance: Any) -> Row:
     return {field.name: plain(getattr(instance, field.attname)) for field in fields if hasattr(instance, field.attname)}
 
 
+def typed_values(kind: str, instance: Any) -> Row:
+    """``values_of``, with None in place of a default."""
+    return values_of(kind, instance) | blanks_of(instance)
+
+
 def snapshot_of(plan: ActionPlan) -> Snapshot:
-    """The plan's columns with its current activities and indicators. Two queries."""
+    """The plan's columns with its current activities and indicators. Two queries.
+
+    What a draft leaves blank is None.
+    """
+    read = typed_values if plan.is_draft else values_of
     activities = plan.activities.all() if plan.is_draft else plan.activities.in_newest_baseline()
-    found = {PLAN: values_of(PLAN, plan)}
+    found = {PLAN: read(PLAN, plan)}
     for kind, rows in ((ACTIVITIES, activities), (INDICATORS, plan.indicators.current())):
-        found |= {f"{kind}:{row.number}": values_of(kind, row) for row in rows.order_by("number")}
+        found |= {f"{kind}:{row.number}": read(kind, row) for row in rows.order_by("number")}
     return found
 
 

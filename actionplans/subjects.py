@@ -124,7 +124,9 @@ def stop_facts(proposal: PlanProposal) -> Iterator[Fact]:
 def activity_item(row: Activity) -> Item:
     facts = [
         subjects.percent("weight", _("weight"), row.weight),
-        subjects.day("start", _("start"), row.start),
+        subjects.choice("start", _("start"), "adoption", _("the date of the decision"))
+        if row.is_start_blank
+        else subjects.day("start", _("start"), row.start),
         subjects.day("finish", _("finish"), row.finish),
         subjects.choice("profile", _("profile"), row.profile, Activity.Profile(row.profile).label),
         subjects.text("done_when", _("done when"), row.done_when, row.done_when_en),

@@ -10,9 +10,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 
 from accounts.current_user import signed_in_user
+from accounts.models import User
+from actionplans.defaults import plan_weights
 from actionplans.models import Funding
+from actionplans.paper.scan_form import ScanForm
+from actionplans.planning.asking import zero_weights
 from actionplans.services import earlier_approval
-from actionplans.shares import FULL, sum_of
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in
 from core.governance import gettext as _
@@ -26,15 +29,32 @@ from persian.forms import JalaliDateField, NormalisedCharField
 HANDOVER = "handover"
 
 
-class PaperForm(forms.Form):
+class PaperForm(ScanForm):
     decided_on = JalaliDateField(label=gettext_lazy("Date of the decision"))
     number = NormalisedCharField(label=gettext_lazy("Number of the paper minutes"), max_length=40)
-    scan = forms.FileField(
-        label=gettext_lazy("Scan of the minutes"),
-        help_text=gettext_lazy("A PDF or a photo. Council members can always open it."),
-        widget=forms.FileInput({"accept": ".pdf,.jpg,.jpeg,.png"}),
-    )
     is_public = forms.BooleanField(label=gettext_lazy("Show the scan to the public"), required=False)
+
+    def __init__(self, *args: Any, year: ProgramYear | None, user: User) -> None:
+        super().__init__(*args)
+        hint = _("A PDF or a photo. Council members can always open it.")
+        self.add_scan_field(user, label=_("Scan of the minutes"), help_text=hint)
+        self.year = year if year and not earlier_approval.obstacle(year) else None
+        self.problems = earlier_approval.approval_problems(self.year) if self.year else []
+        if self.year and (zeros := zero_weights(list(self.year.plans.order_by("number")))):
+            label = _("The weights of 0 are intended")
+            self.fields["zero_weights"] = forms.BooleanField(label=label, help_text=" ".join(zeros))
+
+    def clean(self) -> dict[str, Any]:
+        if self.year and "decided_on" in self.cleaned_data:
+            with refusal_in(self, at_fields=True):
+                earlier_approval.check_paper_date(self.year, self.cleaned_data["decided_on"])
+        for problem in self.problems:
+            self.add_error(None, problem)
+        return self.cleaned_data
+
+    @property
+    def paper(self) -> Paper:
+        return Paper(*(self.cleaned_data[name] for name in ("decided_on", "number", "scan", "is_public")))
 
 
 def open_subjects(cluster: Cluster) -> dict[str, str]:
@@ -59,10 +79,11 @@ def earlier_decision(request: HttpRequest) -> HttpResponse:
     subjects = open_subjects(cluster)
     subject = request.GET.get("subject") or next(iter(subjects), "")
     year = None if subject in ("", HANDOVER) else get_object_or_404(ProgramYear, year=sent_number(subject[:5]))
-    form = PaperForm(request.POST, request.FILES) if request.method == "POST" else PaperForm()
+    sent = (request.POST, request.FILES) if request.method == "POST" else ()
+    form = PaperForm(*sent, year=year, user=signed_in_user(request))
     if form.is_valid():
         with refusal_in(form, at_fields=True):
-            return record(request, year, Paper(**form.cleaned_data))
+            return record(request, year, form.paper)
     context = framed(Decision)(
         request,
         title=_("Record an earlier decision"),
@@ -81,15 +102,16 @@ def year_summary(year: ProgramYear) -> dict[str, Any]:
     seen = earlier_approval.fingerprint(year)  # first, so that an edit during this request is noticed
     plans = list(year.plans.annotate(activity_count=Count("activities")).order_by("number"))
     lines = Funding.objects.pending().pledged_only().filter(plan__year=year)
-    weight = sum_of(plan.weight for plan in plans)
+    weights = plan_weights(year, [plan.pk for plan in plans])
+    for plan in plans:
+        plan.weight = weights.get(plan, plan.weight)
     return {
         "year": year,
         "seen": seen,
         "plans": plans,
-        "activity_count": sum(plan.activity_count for plan in plans),
+        "activity_count": sum(plan.activity_count or 1 for plan in plans),
         "budget": lines.aggregate(total=Sum("pledged"))["total"],
-        "weight": weight,
-        "is_ready": weight == FULL,
+        "is_ready": bool(plans),
     }
 
 

@@ -10,7 +10,7 @@ from django.apps import apps
 
 from accounts.models import User
 from actionplans.models import ActionPlan
-from actionplans.snapshots import BUDGET, MANY_TO_MANY, MODELS, PLAN, Change, Row, Snapshot, diff, values_of
+from actionplans.snapshots import BUDGET, MANY_TO_MANY, MODELS, PLAN, Change, Row, Snapshot, diff, typed_values
 
 SAME_SAVE = dt.timedelta(seconds=2)  # one save writes several records, which share nothing but user and time
 
@@ -53,7 +53,7 @@ def versions(plan: ActionPlan) -> Iterator[Version]:
     for kind, model in MODELS.items():
         records = model.history.filter(**{"id" if kind == PLAN else "plan_id": plan.pk})
         for record in records.select_related("history_user").order_by("history_id"):
-            values = values_of(kind, record)
+            values = typed_values(kind, record)
             if kind == PLAN:
                 yield Version(PLAN, record, values | {name: related[name][record.history_id] for name in related})
             else:

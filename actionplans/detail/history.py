@@ -79,6 +79,8 @@ def edit_events(plan: ActionPlan, recorded: list[Event]) -> Iterator[Event]:
     def is_told(change: Change) -> bool:
         if not change.field:
             return change.kind != BUDGET
+        if change.field in ("weight", "start"):
+            return True  # only a decision changes them, and a record holds None for a default
         same = [one for one in told if (one.key, one.field) == (change.key, change.field)]
         return any(one.after == change.after and one.before in (change.before, NOT_RECORDED) for one in same)
 

@@ -12,6 +12,7 @@ from actionplans.change_lines import label_of
 from actionplans.editing.forms import PlanForm, RowForm, columns_of, typed_total
 from actionplans.editing.workspace import APPROVED, PLEDGE_ONLY, STATUS, Mode, can_add_rows
 from actionplans.models import ActionPlan
+from actionplans.shares import FULL
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -34,6 +35,7 @@ SECTIONS = {
     INDICATORS: (_("Indicators"), _("Add an indicator")),
     BUDGET: (_("Budget"), _("Add a funder")),
 }
+DEFAULTS_HINT = _("Blank weights share what is left of 100. A plan without activities is tracked as a whole.")
 BUDGET_HINT = _("The council can raise an approved amount, or lower it as far as what has been paid.")
 
 
@@ -74,8 +76,15 @@ class Editor:
     """All forms of the page. ``values`` prefills an unbound editor with other values than those that were seen."""
 
     def __init__(
-        self, plan: ActionPlan, seen: Seen, data: QueryDict | None = None, values: Snapshot | None = None
+        self,
+        plan: ActionPlan,
+        seen: Seen,
+        data: QueryDict | None = None,
+        values: Snapshot | None = None,
+        *,
+        may_add_funder: bool = False,
     ) -> None:
+        self.may_add_funder = may_add_funder
         self.seen, self.data, self.start = seen, data, values or seen.snapshot
         self.token = seen.signed(plan)
         self.form = PlanForm(data, plan=plan, row=self.start[PLAN], mode=seen.mode)
@@ -105,6 +114,8 @@ class Editor:
         form = RowForm(
             data, prefix=f"{kind}-{place}", kind=kind, key=key, row=row, mode=self.seen.mode, year=self.form.year
         )
+        if self.may_add_funder:
+            form.offer_new_institution()
         form.name_row(number)
         return form
 
@@ -119,8 +130,9 @@ class Editor:
             has_approved = self.can_add and any(form.row.get(STATUS) == APPROVED for form in rows)
             headings = [label_of(kind, name) for name in columns_of(kind, self.seen.mode)]
             blank = self.blank_form(kind, "__prefix__") if can_add_rows(kind, self.seen.mode) else None
+            hint = DEFAULTS_HINT if kind == ACTIVITIES and self.seen.mode == Mode.DRAFT else ""
             if rows or blank:
-                yield Section(kind, *SECTIONS[kind], BUDGET_HINT if has_approved else "", headings, rows, blank)
+                yield Section(kind, *SECTIONS[kind], BUDGET_HINT if has_approved else hint, headings, rows, blank)
 
     @property
     def posted_rows(self) -> list[RowForm]:
@@ -141,4 +153,4 @@ class Editor:
     @property
     def total_weight(self) -> Decimal | None:
         rows = [form for form in self.rows.get(ACTIVITIES, []) if "weight" in form.fields and not form.is_removed]
-        return typed_total([form["weight"] for form in rows])
+        return typed_total([form["weight"] for form in rows]) if rows else FULL

@@ -16,7 +16,7 @@ from actionplans.editing.typos import is_typo
 from actionplans.editing.workspace import APPROVED, LOCKED, OPEN, PLEDGE_ONLY, PROPOSE, STATUS, Mode, can_add_rows
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan, Activity
-from actionplans.shares import sum_of
+from actionplans.shares import fitted, sum_of
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -26,11 +26,13 @@ from actionplans.snapshots import (
     PLAN,
     REMOVED,
     Row,
+    id_of,
     plain,
     typed,
 )
 from core.governance import gettext_lazy as _
 from council.forms import WholeNumberField
+from council.institution_field import InstitutionField
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.forms import JalaliDateField, RialField, RialOrZeroField
@@ -43,6 +45,7 @@ COLUMNS = {
 BELOW = ("done_when", "subject", PROPOSE, PLEDGE_ONLY)
 PLAN_MAIN = ("year", "number", "title", "title_en", "objective", "objective_en", "lead", "contact")
 DELETE = "DELETE"
+BLANK_HINTS = {"weight": _("Auto"), "start": _("On approval"), "finish": _("End of the year")}
 HELP = {
     "number": _("The next free number is filled in for you."),
     "weight": _("The plan’s share of the year, in percent. The plans of a year total 100."),
@@ -115,7 +118,7 @@ class RowForm(forms.Form):
         if "start" in self.fields:
             self.fields["start"].required = False
         if self.has_defaults:
-            self.fields["finish"].required = self.fields["weight"].required = False
+            self.allow_blanks()
         if kind != PLAN and can_add_rows(kind, mode) and row.get(STATUS) not in (APPROVED, LOCKED):
             self.fields[DELETE] = forms.BooleanField(label=_("Remove"), required=False, initial=row.get(REMOVED))
         if mode == Mode.AMEND and row.get(STATUS) == OPEN:
@@ -128,6 +131,15 @@ class RowForm(forms.Form):
         elif is_new_line and mode == Mode.DETAILS:
             self.row = row | {PLEDGE_ONLY: True}
 
+    def allow_blanks(self) -> None:
+        for name in BLANK_HINTS.keys() & self.fields.keys():
+            self.fields[name].required = False
+            self.fields[name].widget.attrs["placeholder"] = BLANK_HINTS[name]
+
+    def offer_new_institution(self) -> None:
+        if "institution" in self.fields:
+            self.fields["institution"] = InstitutionField(label=self.fields["institution"].label)
+
     def name_row(self, number: int | None) -> None:
         """Name the row in errors and for screen readers."""
         stored, new, _removed = ROW_NAMES[self.kind]
@@ -138,8 +150,8 @@ class RowForm(forms.Form):
 
     @property
     def has_defaults(self) -> bool:
-        """A draft's activity needs only a title: it runs all year, and scaling gives it a weight."""
-        return self.mode == Mode.DRAFT and "start" in self.fields
+        """A draft and a new activity need only a title: see ``actionplans.defaults``."""
+        return self.mode == Mode.DRAFT or (self.kind == ACTIVITIES and id_of(self.key) is None)
 
     @property
     def is_removed(self) -> bool:
@@ -180,11 +192,8 @@ class RowForm(forms.Form):
         if self.is_removed:
             self.errors.clear()
             return cleaned
-        if self.has_defaults:
-            defaults: dict[str, Any] = {"weight": Decimal(0), "finish": self.year.end}
-            if cleaned.get("profile") != Activity.Profile.MILESTONE:
-                defaults["start"] = self.year.start
-            cleaned |= {name: value for name, value in defaults.items() if cleaned.get(name, value) is None}
+        if "finish" in cleaned and cleaned["finish"] is None:
+            cleaned["finish"] = self.year.end
         if "start" in self.fields:
             self.check_dates(cleaned)
         if self.mode in (Mode.DETAILS, Mode.CORRECTIONS):
@@ -202,7 +211,7 @@ class RowForm(forms.Form):
         is_milestone = cleaned.get("profile") == Activity.Profile.MILESTONE
         if is_milestone and "start" in cleaned and (cleaned["start"] is None or was_one_day):
             cleaned["start"] = cleaned.get("finish")
-        elif "start" in cleaned and cleaned["start"] is None:
+        elif "start" in cleaned and cleaned["start"] is None and not self.has_defaults:
             self.add_error("start", _("Enter the start date."))
         for name in ("start", "finish"):
             if cleaned.get(name) and not self.year.start <= cleaned[name] <= self.year.end:
@@ -254,8 +263,10 @@ class PlanForm(RowForm):
 
 
 def typed_total(fields: list[Any]) -> Decimal | None:
-    """The total of the weights as entered; None if one cannot be read."""
+    """The total of the weights as entered, where blank optional ones take their share; None if one cannot be read."""
     try:
-        return sum_of(PercentField().to_python(str(field.value() or 0)) for field in fields)
+        weights = [PercentField().to_python(str("" if one.value() is None else one.value())) for one in fields]
+        kept = [weight for weight, one in zip(weights, fields, strict=True) if weight or not one.field.required]
+        return sum_of(fitted(kept))
     except ValidationError:
         return None

@@ -8,11 +8,12 @@ from decimal import Decimal
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from actionplans.defaults import BLANK_FLAGS
 from actionplans.editing.amounts import increases, is_outdated, reductions, require_paid_covered
 from actionplans.editing.typos import can_shorten, can_translate, is_typo
 from actionplans.editing.workspace import APPROVED, LOCKED, PLEDGE_ONLY, PROPOSE, STATUS, Mode, Workspace
 from actionplans.proposal_changes import amendment_changes
-from actionplans.shares import FULL, sum_of
+from actionplans.shares import FULL, fitted, sum_of
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -28,6 +29,8 @@ from actionplans.snapshots import (
     id_of,
     keys_of,
     payload_of,
+    plain,
+    typed,
 )
 from persian.numbers import number
 
@@ -101,6 +104,7 @@ def sort_changes(
         routes = Routes(at_once=diff(current, wanted), answers=answers)
         require_open_lines(current, routes.at_once)
         return routes
+    wanted = without_blanks(current, wanted)
     pending = [change for change in diff(current, workspace.shown) if change.kind != BUDGET]
     routes = sort_values(current, wanted, pending, changes_meaning=changes_meaning, replaced=replaced)
     routes.answers = answers
@@ -118,6 +122,19 @@ def sort_changes(
     routes.council = amendment_changes(workspace.plan.pk, current, routes.payload)
     routes.is_revised = pending_payload(workspace, pending) != routes.payload or any(map(is_outdated, current.values()))
     return routes
+
+
+def without_blanks(current: Snapshot, wanted: Snapshot) -> Snapshot:
+    """Give new activities their share, so that the review shows it. An approved value cannot become blank."""
+    rows = {
+        key: row | {name: current[key][name] for name in BLANK_FLAGS if key in current and row.get(name, "") is None}
+        for key, row in wanted.items()
+    }
+    activities = [rows[key] for key in keys_of(rows, ACTIVITIES) if not rows[key].get(REMOVED)]
+    weights = fitted([typed(ACTIVITIES, "weight", row["weight"]) for row in activities])
+    for row, weight in zip(activities, weights, strict=True):
+        row["weight"] = plain(weight)
+    return rows
 
 
 def pending_payload(workspace: Workspace, changes: list[Change]) -> Row:

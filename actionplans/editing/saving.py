@@ -14,6 +14,7 @@ from actionplans import services
 from actionplans.approval_texts import following_plans
 from actionplans.budget_lines import RAISED_FROM
 from actionplans.correcting import TRANSLATED, follow_title
+from actionplans.defaults import fill_blanks, share_activities, share_weights
 from actionplans.editing.agenda import locked_decision
 from actionplans.editing.review import ReviewForm
 from actionplans.editing.routes import AT_ONCE, Routes
@@ -22,7 +23,7 @@ from actionplans.indicator_links import cut_links, keeping_links
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.amendments import drop_empty_proposal, proposal_texts
 from actionplans.services.baselines import save_changed
-from actionplans.services.drafts import Draft, hold_open_year, write_draft
+from actionplans.services.drafts import Draft, write_drafts
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -51,7 +52,7 @@ def add_plan(*, year: ProgramYear, values: Row, changes: list[Change], by: User)
         del columns["number"]
     plan = ActionPlan(**columns)
     draft = Draft(plan, sections=values["sections"], partners=values["partners"])
-    write_draft(hold_open_year(year), draft, by)
+    write_drafts(year=year, drafts=[draft], by=by)
     write_changes(plan, [change for change in changes if change.key != PLAN], by)
     return plan
 
@@ -147,12 +148,17 @@ def write_changes(plan: ActionPlan, changes: list[Change], by: User) -> None:
             add_row(plan, change.kind, change.after)
         elif not plan.is_draft and change.field not in AT_ONCE and change.kind != BUDGET:
             note_translation(stored_row(plan, change.key), change, by)
+    if plan.is_draft:
+        share_activities(plan)
+        share_weights(plan.year)
 
 
 def add_row(plan: ActionPlan, kind: str, values: Row) -> Any:
     row = MODELS[kind](plan=plan, **attributes(kind, values))
     if kind != BUDGET:
         row.number = plan.next_number(MODELS[kind])
+    if kind == ACTIVITIES:
+        fill_blanks(row, plan.year)
     row.full_clean()
     row.save()
     return row

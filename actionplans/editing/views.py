@@ -71,7 +71,7 @@ def plan_add(request: HttpRequest) -> HttpResponse:
     seen = Seen.read(request.POST.get("seen", ""), workspace.plan)
     if seen is None:
         return outdated_form(request)
-    editor = Editor(workspace.plan, seen, request.POST)
+    editor = Editor(workspace.plan, seen, request.POST, may_add_funder=workspace.may_add_funder)
     if editor.is_valid() and "add" not in request.POST:
         with refusal_in(editor.form):
             key = add_once(request, editor)
@@ -121,7 +121,7 @@ def receive(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     seen = Seen.read(request.POST.get("seen", ""), plan)
     if seen is None:
         return outdated_form(request)
-    editor = Editor(plan, seen, request.POST)
+    editor = Editor(plan, seen, request.POST, may_add_funder=workspace.may_add_funder)
     if not editor.is_valid() or "add" in request.POST or request.POST.get("step") == "edit":
         return edit_page(request, workspace, editor)
     wanted, conflicts = merge(seen.snapshot, editor.values(), workspace.shown)
@@ -252,6 +252,8 @@ def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Deci
 
 
 def back_to_planning(request: HttpRequest, year: ProgramYear) -> HttpResponse | None:
+    if "_addanother" in request.POST:
+        return redirect(reverse("admin:actionplans_actionplan_add", query={"year": year.pk, "planning": ""}))
     return redirect("admin:actionplans_year", year.year) if "planning" in request.GET else None
 
 
@@ -265,7 +267,8 @@ def offer_pledges(request: HttpRequest, plan: ActionPlan, routes: Routes) -> Htt
 
 
 def fresh_editor(workspace: Workspace, values: Snapshot | None = None) -> Editor:
-    return Editor(workspace.plan, Seen(workspace.mode, workspace.kinds, workspace.shown), values=values)
+    seen = Seen(workspace.mode, workspace.kinds, workspace.shown)
+    return Editor(workspace.plan, seen, values=values, may_add_funder=workspace.may_add_funder)
 
 
 def earlier_values(request: HttpRequest, workspace: Workspace) -> Snapshot | None:

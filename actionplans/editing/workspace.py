@@ -2,7 +2,6 @@
 
 import datetime as dt
 from dataclasses import dataclass
-from decimal import Decimal
 from enum import StrEnum
 from typing import Any
 
@@ -13,7 +12,6 @@ from actionplans.budget_lines import LOWERED_FROM, RAISED_FROM, is_same_line
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided, undecided
 from actionplans.services.drafts import next_number
-from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -41,6 +39,7 @@ STATUS = "status"  # of a budget line
 PARTS = "parts"  # of an approved line: the id, amount and payments of each of its rows, oldest first
 ADDED = "added"  # of an approved line: the rows that the pending amendment adds to it
 APPROVED, LOCKED, ELSEWHERE, OPEN = "approved", "locked", "elsewhere", "open"
+MAY_ADD_FUNDER = "council.add_institution"
 MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.add_decision")
 
 
@@ -61,6 +60,7 @@ class Workspace:
     current: Snapshot
     shown: Snapshot
     pending: PlanProposal | None = None
+    may_add_funder: bool = False
 
     @property
     def version(self) -> tuple[Any, ...]:
@@ -134,15 +134,16 @@ def open_plan(plan: ActionPlan, user: User) -> Workspace:
     current[PLAN] |= {name: plain(getattr(plan, name).all()) for name in MANY_TO_MANY}
     current |= budget_lines(plan, pending)
     shown = with_proposal(current, pending.payload) if pending else current
-    return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending)
+    return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending, user.has_perm(MAY_ADD_FUNDER))
 
 
 def open_new_plan(year: ProgramYear, user: User) -> Workspace:
-    """An unsaved draft with the year's next number and the weight that is still free."""
-    free = max(FULL - sum_of(year.plans.values_list("weight", flat=True)), Decimal(0))
-    plan = ActionPlan(year=year, number=next_number(year), weight=free)
-    current = {PLAN: values_of(PLAN, plan) | {name: [] for name in MANY_TO_MANY}}
-    return Workspace(plan, Mode.DRAFT, editable_kinds(user, Mode.DRAFT), current, current)
+    """An unsaved draft with the year's next number."""
+    plan = ActionPlan(year=year, number=next_number(year))
+    current = {PLAN: values_of(PLAN, plan) | {"weight": None} | {name: [] for name in MANY_TO_MANY}}
+    return Workspace(
+        plan, Mode.DRAFT, editable_kinds(user, Mode.DRAFT), current, current, None, user.has_perm(MAY_ADD_FUNDER)
+    )
 
 
 def budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:

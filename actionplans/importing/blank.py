@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import IO, Any
 
+from actionplans.defaults import typed_weight
 from actionplans.importing.columns import ACTIVITY, INDICATOR, MONEY, PLAN
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
@@ -107,7 +108,7 @@ def labels(choices: Any) -> list[str]:
 def plan_row(plan: ActionPlan) -> list[Any]:
     return [
         plan.title,
-        plan.weight,
+        typed_weight(plan) if plan.is_draft else plan.weight,
         export_label(plan.get_pillar_display()),
         plan.lead.name if plan.lead else "",
         BETWEEN.join(one.name for one in plan.partners.all()),
@@ -119,8 +120,17 @@ def plan_row(plan: ActionPlan) -> list[Any]:
 
 def activity_row(plan: ActionPlan, row: Activity) -> list[Any]:
     days = [format_day(day, "numeric", "fa") for day in (row.start, row.finish)]
+    days[0] = "" if row.is_start_blank else days[0]
     profile = export_label(row.get_profile_display())
-    return [plan.title, row.title, row.weight, *days, profile, row.done_when, row.responsible]
+    return [
+        plan.title,
+        row.title,
+        typed_weight(row) if plan.is_draft else row.weight,
+        *days,
+        profile,
+        row.done_when,
+        row.responsible,
+    ]
 
 
 def indicator_row(plan: ActionPlan, row: Indicator) -> list[Any]:

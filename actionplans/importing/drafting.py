@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from accounts.models import User
+from actionplans.defaults import typed_weight
 from actionplans.importing.columns import KINDS
 from actionplans.importing.plans import PlansOfFile, ReadPlan
 from actionplans.importing.settling import settle_days, settle_weights
@@ -18,6 +19,7 @@ from actionplans.importing.showing import show
 from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
+from actionplans.shares import filled
 from council.models import ProgramYear
 from persian.digits import localised
 from spreadsheets.importing.rows import Line
@@ -56,6 +58,7 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     plans = settle_existing(plans, year, answers, checked)
     warn_of_new_numbers(plans, year)
     checked.content = [(plan, draft_of(plan)) for plan in plans]
+    preview_weights([draft for _plan, draft in checked.content], year)
     for plan, draft in checked.content:
         refuse_values(plan, draft)
         refuse_losses(plan)
@@ -150,7 +153,7 @@ def complete(plan: ReadPlan, by_number: dict[int, ActionPlan]) -> None:
         text = _("The year has no plan numbered %(number)s. Enter the titles, or import the list of plans first.")
         plan.line.refuse("plan_title", text % {"number": localised(plan.number or "—")})
         return
-    plan.title, plan.weight = plan.there.title, plan.there.weight
+    plan.title, plan.weight = plan.there.title, typed_weight(plan.there)
 
 
 def is_draft(plan: ActionPlan | None) -> bool:
@@ -170,6 +173,15 @@ def draft_of(plan: ReadPlan) -> Draft:
         [funding for _line, funding in plan.fundings],
         there=plan.there,
     )
+
+
+def preview_weights(drafts: list[Draft], year: ProgramYear) -> None:
+    """Give blank weights the share that they will have beside the year's other plans."""
+    others = year.plans.exclude(pk__in=[draft.there.pk for draft in drafts if draft.there]).order_by("number")
+    there = [typed_weight(plan) if plan.is_draft else plan.weight for plan in others]
+    shares = filled([*there, *(draft.plan.weight for draft in drafts)])[len(there) :]
+    for draft, share in zip(drafts, shares, strict=True):
+        draft.plan.is_weight_blank, draft.plan.weight = draft.plan.weight is None, share
 
 
 def refuse_values(plan: ReadPlan, draft: Draft) -> None:

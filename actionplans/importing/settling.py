@@ -7,8 +7,9 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from actionplans.defaults import fill_blanks
 from actionplans.importing.plans import ReadPlan
-from actionplans.shares import FULL, equal, of_whole, rounded, sum_of
+from actionplans.shares import FULL, filled, of_whole, rounded, sum_of
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, years_later
@@ -36,10 +37,12 @@ def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str
         alike += is_unsaid
         for line, activity in () if is_unsaid else plan.activities:
             if activity.weight is None:
-                line.warn(_("The activity has no weight, so its weight is set to 0."))
-        settled = equal(len(activities)) if is_unsaid else of_a_plan(weights, plan)
-        for activity, weight in zip(activities, settled, strict=True):
-            activity.weight = weight
+                line.warn(_("The activity has no weight, so it gets an equal share of what is left."))
+        typed: Sequence[Decimal | None] = (
+            [None] * len(weights) if is_unsaid else with_blanks(weights, of_a_plan(weights, plan))
+        )
+        for activity, weight, share in zip(activities, typed, filled(typed), strict=True):
+            activity.weight, activity.is_weight_blank = share, weight is None
     if alike:
         text = ngettext(
             "%(count)s plan has no activity weights, so its activities are weighted equally.",
@@ -64,19 +67,24 @@ def are_fractions(weights: list[Decimal | None], sums: list[Decimal], checked: C
 
 
 def settle_plans(plans: list[ReadPlan], checked: Checked) -> None:
-    """Without weights, plans get their activities' sums if those are shares of the year; otherwise equal weights."""
+    """Without weights, plans get their activities' sums if those are shares of the year; otherwise they stay blank."""
     sums = [sum_of([activity.weight for _line, activity in plan.activities]) for plan in plans]
     weights = [plan.weight for plan in plans]
     if not any(weights) and plans:
         are_parts = len(plans) > 1 and is_near(sum(sums, Decimal(0)), FULL)
-        weights = list(sums) if are_parts else list(equal(len(plans)))
+        weights = [total or None for total in sums] if are_parts else [None] * len(plans)
         if not are_parts:
             checked.notes.append(_("The file has no plan weights, so the plans are weighted equally."))
     for plan, weight in zip(plans, weights, strict=True):
-        if weight is None:
-            plan.line.warn(_("The plan has no weight, so its weight is set to 0."))
-    for plan, weight in zip(plans, whole([weight or Decimal(0) for weight in weights]), strict=True):
+        if weight is None and any(weights):
+            plan.line.warn(_("The plan has no weight, so it gets an equal share of what is left."))
+    settled = with_blanks(weights, whole([weight or Decimal(0) for weight in weights]))
+    for plan, weight in zip(plans, settled, strict=True):
         plan.weight = weight
+
+
+def with_blanks(given: Sequence[Decimal | None], settled: Sequence[Decimal]) -> list[Decimal | None]:
+    return [None if old is None else new for old, new in zip(given, settled, strict=True)]
 
 
 def of_a_plan(weights: Sequence[Decimal | None], plan: ReadPlan) -> list[Decimal]:
@@ -116,8 +124,9 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from
         if start and not finish:
             line.warn(_("The activity has no finish date, so it will run until the end of the year."))
         elif finish and not start:
-            line.warn(_("The activity has no start date, so it will start at the beginning of the year."))
-        activity.start, activity.finish = start or year.start, finish or year.end
+            line.warn(_("The activity has no start date, so it will start when the plan is approved."))
+        activity.start, activity.finish = start, finish
+        fill_blanks(activity, year)
         if activity.finish < activity.start:
             line.refuse("finish", _("The finish date must be on or after the start date."))
         elif cut(activity, year):
@@ -128,8 +137,8 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from
                 line.warn(_("The budget is imported in full, although part of the work is in another year."))
     if unsaid:
         text = ngettext(
-            "%(count)s activity has no dates, so it will run for the whole year.",
-            "%(count)s activities have no dates, so they will run for the whole year.",
+            "%(count)s activity has no dates, so it will run from its approval to the end of the year.",
+            "%(count)s activities have no dates, so they will run from their approval to the end of the year.",
             unsaid,
         )
         checked.notes.append(text % {"count": localised(unsaid)})

@@ -5,8 +5,9 @@ from decimal import Decimal
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from actionplans.defaults import typed_weight
 from actionplans.services.drafts import Draft
-from actionplans.shares import FULL, sum_of
+from actionplans.shares import FULL, fitted, sum_of
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number, rial
@@ -27,7 +28,7 @@ def show(checked: Checked, drafts: list[Draft]) -> None:
     checked.is_grouped = True
     checked.rows = [row for draft in drafts for row in shown_rows(draft)]
     for draft in drafts:
-        weights = sum_of([activity.weight for activity in draft.activities])
+        weights = sum_of(fitted([typed_weight(activity) for activity in draft.activities]))
         if draft.activities and weights != FULL:
             text = _("The activity weights for “%(plan)s” add up to %(sum)s. Correct them before proposing the plan.")
             checked.notes.append(text % {"plan": draft.plan.title, "sum": number(weights, 2)})
@@ -41,7 +42,10 @@ def shown_rows(draft: Draft) -> list[list[str]]:
     facts = [plan.lead, plan.get_pillar_display(), *draft.sections, *draft.partners, plan.contact, plan.objective]
     rows = [[plan.title, "", number(plan.weight, 2), "", "", _(", ").join(str(fact) for fact in facts if fact)]]
     for one in draft.activities:
-        days = [format_day(one.start, "numeric"), format_day(one.finish, "numeric")]
+        days = [
+            _("On approval") if one.is_start_blank else format_day(one.start, "numeric"),
+            format_day(one.finish, "numeric"),
+        ]
         more = [
             one.get_profile_display() if one.profile == one.Profile.MILESTONE else "",
             one.done_when,

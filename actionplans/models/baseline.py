@@ -118,6 +118,10 @@ class BaselineActivity(models.Model):
     def __str__(self):
         return in_language(self.title, self.title_en)
 
+    @property
+    def key(self):
+        return f"{self.baseline.key}/{self.activity.number}"
+
 
 class BaselineTarget(models.Model):
     """One indicator's target as it was approved."""

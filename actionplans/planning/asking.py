@@ -3,31 +3,22 @@
 from collections.abc import Sequence
 from decimal import Decimal
 
-from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from actionplans.models import ActionPlan, Indicator, PlanProposal
+from actionplans.defaults import plan_weights
+from actionplans.models import ActionPlan, Activity, Indicator, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.next_indicators import is_reached
-from actionplans.services.weights import check_activity_weights
+from actionplans.services.weights import activity_problems
 from actionplans.shares import FULL, sum_of
 from council.models import ProgramYear
 from persian.numbers import number
 
 
 def open_points(year: ProgramYear, plans: Sequence[ActionPlan], *, is_rebalanced: bool = False) -> list[str]:
-    """The obstacles to approving these drafts together; three queries and two for each plan."""
-    said = []
-    for plan in plans:
-        try:
-            check_activity_weights(plan, list(plan.activities.select_related("plan__year")))
-        except ValidationError as refusal:
-            said += refusal.messages
-        if not plan.weight:
-            said.append(
-                _("%(plan)s has no weight, so it would not count towards the year’s progress.") % {"plan": plan}
-            )
-    said += reached_targets(plans)
+    """The obstacles to approving these drafts together."""
+    said = [text for plan in plans for text in activity_problems(plan)]
+    said += zero_weights(plans) + reached_targets(plans)
     total = sum_with(year, plans)
     if total == FULL or is_rebalanced:
         return said
@@ -39,6 +30,17 @@ def open_points(year: ProgramYear, plans: Sequence[ActionPlan], *, is_rebalanced
             "to 100."
         )
     return [*said, text % {"sum": number(total, 2)}]
+
+
+def zero_weights(plans: Sequence[ActionPlan]) -> list[str]:
+    """One sentence for each of these drafts, and each of their activities, that was given the weight 0."""
+    of_plan = _("%(plan)s has no weight, so it would not count towards the year’s progress.")
+    of_activity = _("%(plan)s: “%(activity)s” has a weight of 0, so it would not count towards the plan’s progress.")
+    rows = Activity.objects.filter(plan__in=plans, weight=0, is_weight_blank=False).select_related("plan")
+    return [
+        *(of_plan % {"plan": plan} for plan in plans if not plan.weight and not plan.is_weight_blank),
+        *(of_activity % {"plan": row.plan, "activity": row} for row in rows),
+    ]
 
 
 def reached_targets(plans: Sequence[ActionPlan]) -> list[str]:
@@ -72,5 +74,6 @@ def sum_with(year: ProgramYear, plans: Sequence[ActionPlan]) -> Decimal:
     new = {
         plan: Decimal(said["weight"]) for plan, said in open_changes.values_list("plan", "payload") if "weight" in said
     }
+    new |= {plan.pk: weight for plan, weight in plan_weights(year, keys).items()} if keys else {}
     counting = [plan for plan in year.plans.all() if plan.pk in keys or plan.pk not in drafts]
     return sum_of([new.get(plan.pk, plan.weight) for plan in counting])

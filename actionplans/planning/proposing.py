@@ -1,6 +1,7 @@
 """Propose plans to the council, in an existing proposal, a new one or a new meeting."""
 
 from copy import copy
+from decimal import Decimal
 from typing import Any
 
 from django import forms
@@ -15,6 +16,7 @@ from accounts.models import User
 from actionplans import services
 from actionplans.approval_texts import approval_texts, following_plans, year_texts
 from actionplans.change_lines import share
+from actionplans.defaults import plan_weights
 from actionplans.editing.saving import reweigh
 from actionplans.editing.year_weights import YearWeightsForm
 from actionplans.forms import decision_label, funding_label, offered_decisions
@@ -70,8 +72,8 @@ class ProposalForm(YearWeightsForm):
         decisions.label_from_instance = decision_label
         self.offer_plans()
         approved = sum_of(year.plans.approved().values_list("weight", flat=True))
-        if approved >= FULL:
-            self.offer_weights()
+        if approved:
+            self.offer_weights(approved)
         if not may_table:
             decisions.required, decisions.empty_label = True, "---------"
             del self.fields["meeting"], self.fields["held_on"]
@@ -95,11 +97,12 @@ class ProposalForm(YearWeightsForm):
         lines.queryset = free.unproposed().select_related("plan", "institution")
         lines.label_from_instance = funding_label
 
-    def offer_weights(self) -> None:
+    def offer_weights(self, approved: Decimal) -> None:
         """Suggested for the chosen plans when the page opens, when “Rebalance” is pressed, and if none were sent."""
         ticked = set(map(str, self["plans"].value() or ()))
-        chosen = {plan.pk: plan.weight for plan in self.year.plans.proposable() if str(plan.pk) in ticked}
-        if not chosen:
+        keys = [plan.pk for plan in self.year.plans.proposable() if str(plan.pk) in ticked]
+        chosen = {plan.pk: weight for plan, weight in plan_weights(self.year, keys).items() if plan.pk in keys}
+        if not chosen or (approved < FULL and approved + sum_of(chosen.values()) <= FULL):
             return
         self.add_weight_fields(self.year, chosen, sent_number(str(self["decision"].value() or "")))
         suggested = self.balanced()

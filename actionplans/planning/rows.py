@@ -75,14 +75,15 @@ def plan_rows(weights: YearWeights) -> list[PlanRow]:
 
 def activity_totals(activities: Any) -> dict[int, dict[str, Any]]:
     totals = {"count": Count("pk"), "total": Sum("weight"), "first": Min("start"), "last": Max("finish")}
+    totals["blanks"] = Count("pk", filter=Q(is_weight_blank=True))
     return {row["plan"]: row for row in activities.order_by().values("plan").annotate(**totals)}
 
 
 def blockers(plan: ActionPlan, activities: dict[str, Any] | None) -> list[Badge]:
     if activities is None:
-        return [Badge(BLOCKING, _("No activities"))]
+        return []
     found = []
-    if (total := round(activities["total"], 2)) != FULL:
+    if (total := round(activities["total"], 2)) != FULL and not activities["blanks"]:
         found.append(Badge(BLOCKING, _("Activity weights total %(sum)s") % {"sum": number(total)}))
     if activities["first"] < plan.year.start or activities["last"] > plan.year.end:
         found.append(Badge(BLOCKING, _("Dates outside the year")))

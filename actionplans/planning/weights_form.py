@@ -7,11 +7,12 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.defaults import share_weights, typed_weight
 from actionplans.desks.forms import PercentField
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import hold_open_year
-from actionplans.shares import sum_of
+from actionplans.shares import fitted, sum_of
 from council.models import ProgramYear
 from filing.versions import RowChanged, VersionedModelForm
 from persian.digits import localised
@@ -27,12 +28,17 @@ class WeightForm(VersionedModelForm):
     def __init__(self, data: Any, plan: ActionPlan) -> None:
         super().__init__(data, instance=plan, prefix=f"p{plan.pk}")
         self.fields["weight"].label = _("Weight of plan %(number)s") % {"number": localised(plan.number)}
+        self.initial["weight"] = typed_weight(plan)
+        widget = self.fields["weight"].widget
+        widget.attrs["placeholder"] = widget.format_value(plan.weight) if plan.is_weight_blank else _("Auto")
 
     def clean_weight(self) -> Decimal:
         if not self.instance.is_draft:
             text = _("%(plan)s is %(state)s and is no longer a draft.")
             raise ValidationError(text % {"plan": self.instance, "state": self.instance.get_state_display()})
-        return self.cleaned_data["weight"] or Decimal(0)
+        weight: Decimal | None = self.cleaned_data["weight"]
+        self.instance.is_weight_blank = weight is None
+        return self.instance.weight if weight is None else weight
 
 
 class YearWeights:
@@ -67,7 +73,7 @@ class YearWeights:
             typed = [form.fields["weight"].to_python(form["weight"].value()) for form in self.forms.values()]
         except ValidationError:
             return None
-        return self.fixed + sum_of(typed)
+        return self.fixed + sum_of(fitted(typed, [plan.weight for plan in self.plans if plan.pk not in self.forms]))
 
     @property
     def errors(self) -> list[tuple[str, str]]:
@@ -86,3 +92,4 @@ class YearWeights:
             if ActionPlan.objects.filter(pk=form.instance.pk).exclude(state=form.instance.state).exists():
                 raise RowChanged(str(form.instance))
             form.save()
+        share_weights(self.year)

@@ -25,6 +25,7 @@ from django.db.models import Max
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 
+from actionplans.defaults import complete_activities, set_values, share_weights, start_blanks
 from actionplans.indicator_links import keeping_links
 from actionplans.models import (
     ActionPlan,
@@ -39,7 +40,7 @@ from actionplans.models import (
 from actionplans.proposal_changes import retired_by
 from actionplans.services.proposals import move_plan
 from actionplans.services.reductions import apply_reductions
-from actionplans.services.weights import check_activity_weights, check_plan_weights
+from actionplans.services.weights import activity_problems, check_activity_weights, check_plan_weights
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -74,9 +75,12 @@ def run_plan_proposals(decision, by):
         PlanProposal.Act.AMEND: amend_plan,
         PlanProposal.Act.STOP: stop_plan,
     }
+    if problems := [text for row in proposals if row.plan.is_draft for text in activity_problems(row.plan)]:
+        raise ValidationError(problems)
     for proposal in proposals:
         acts[proposal.act](proposal=proposal, by=by)
     for year in years:
+        share_weights(year)
         if year.state != ProgramYear.State.PLANNING:
             is_later = decision.adopted_on > year.approved_on  # else its new plans count from the year's first day
             since = decision.adopted_on if is_later else year.start
@@ -93,7 +97,7 @@ def approve_plan(*, proposal, by):
     plan, decision = held_plan(proposal), adopted(proposal)
     if plan.approved_by_id is not None:
         raise ValidationError(_("%(plan)s has already been approved by another decision.") % {"plan": plan})
-    activities = list(plan.activities.select_related("plan__year").order_by("number"))
+    activities = complete_activities(plan, decision.adopted_on)
     check_activity_weights(plan, activities)
     baseline = freeze(plan, decision, activities)
     move_plan(plan, State.APPROVED, by=by, why=decision.number, approved_by=decision)
@@ -135,7 +139,9 @@ def amend_plan(*, proposal, by):
     set_targets(plan, targets)
     activities = current_activities(plan)
     if "activities" in payload:
-        activities = amended_activities(plan, payload["activities"], {row.number: row for row in activities})
+        current = {row.number: row for row in activities}
+        activities = amended_activities(plan, payload["activities"], current)
+        start_blanks([row for row in activities if row.number not in current], plan.year, decision.adopted_on)
         check_activity_weights(plan, activities)
     return new_baseline(plan, decision, activities, by)
 
@@ -242,10 +248,11 @@ def check_parts(payload, parts):
 
 def set_weight(plan, payload):
     """The plan's own weight, from the payload if it names one."""
-    plan.weight = payload.get("weight", plan.weight)
+    if "weight" in payload:
+        set_values(plan, {"weight": payload["weight"]})
     plan.clean_fields(exclude=[field.name for field in plan._meta.fields if field.name != "weight"])
     plan.row_version += 1
-    plan.save(update_fields=["weight", "row_version"])
+    plan.save(update_fields=["weight", "is_weight_blank", "row_version"])
 
 
 def set_words(plan, payload):
@@ -324,8 +331,7 @@ def forget_slips(activity, values):
 
 def save_changed(row, values):
     """Set, check and save a draft row; whoever edits it meanwhile sees that it changed."""
-    for name, value in values.items():
-        setattr(row, name, value)
+    set_values(row, values)
     row.clean_fields()
     validate(row)
     row.row_version += 1

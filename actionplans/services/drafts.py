@@ -1,4 +1,4 @@
-"""Write whole plans as drafts of a year, from an import or a copy of another year."""
+"""Write whole plans as drafts of a year, with the defaults for whatever is None."""
 
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
 from accounts.models import User
+from actionplans.defaults import fill_blanks, share_activities, share_weights
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from core.db.validation import validate
 from council.models import Institution, ProgramYear, Section
@@ -42,7 +43,15 @@ class Draft:
 def write_drafts(*, year: ProgramYear, drafts: Sequence[Draft], by: User) -> list[ActionPlan]:
     """Save atomically and return the plans. Raises ValidationError if the year is closed."""
     year = hold_open_year(year)
-    return [replace_draft(draft.there, draft, by) if draft.there else write_draft(year, draft, by) for draft in drafts]
+    for draft in drafts:
+        for row in (draft.plan, *draft.activities):
+            fill_blanks(row, year)
+    plans = [replace_draft(draft.there, draft, by) if draft.there else write_draft(year, draft, by) for draft in drafts]
+    share_weights(year)
+    weights = dict(year.plans.values_list("pk", "weight"))
+    for plan in plans:
+        plan.weight = weights[plan.pk]
+    return plans
 
 
 def write_draft(year: ProgramYear, draft: Draft, by: User) -> ActionPlan:
@@ -73,6 +82,7 @@ def write_parts(plan: ActionPlan, draft: Draft, by: User) -> None:
             with named_errors(plan, row):
                 row.full_clean(exclude=["plan"], validate_unique=False)
         bulk_create_with_history(rows, model, default_user=by, default_date=clock.now())
+    share_activities(plan)
 
 
 @contextmanager

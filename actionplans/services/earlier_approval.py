@@ -1,5 +1,6 @@
 """Approve a year's plans and budget by a decision that was taken before the portal was set up."""
 
+import datetime as dt
 import hashlib
 
 from django.core.exceptions import ValidationError
@@ -8,12 +9,15 @@ from django.db.models import Max, Min, Q
 
 from accounts.models import User
 from actionplans import year_guards
+from actionplans.defaults import plan_weights
 from actionplans.models import ActionPlan, Activity, Funding, PlanProposal
 from actionplans.services.funding import propose_funding
 from actionplans.services.proposals import propose_plans
 from actionplans.services.taking_back import unapprove, unstart
+from actionplans.services.weights import activity_problems
 from actionplans.services.year_rows import held_year
 from actionplans.services.years import approve_year, start_year
+from actionplans.shares import FULL, sum_of
 from core import cluster_settings
 from core.governance import gettext as _
 from council.models import Cluster, Decision, Meeting, ProgramYear
@@ -23,9 +27,11 @@ from council.services.paper_decisions import (
     convened_meetings,
     reached_council,
     record_paper_decision,
+    require_before_setup,
 )
 from persian.digits import localised
 from persian.jalali import format_day, year_bounds
+from persian.numbers import number
 
 State = ProgramYear.State
 
@@ -75,6 +81,24 @@ def fingerprint(year: ProgramYear) -> str:
     return hashlib.sha256(repr([sorted(rows) for rows in tables]).encode()).hexdigest()[:24]
 
 
+def check_paper_date(year: ProgramYear, day: dt.date) -> None:
+    earliest = year_bounds(year.year - 1)[0]
+    if not earliest <= day <= year.end:
+        text = _("The date must be between %(first)s and %(last)s.")
+        raise ValidationError({"decided_on": text % {"first": format_day(earliest), "last": format_day(year.end)}})
+    require_before_setup(day)
+
+
+def approval_problems(year: ProgramYear) -> list[str]:
+    """Everything about the year's drafts that would refuse their approval together."""
+    weights = plan_weights(year, set(year.plans.values_list("pk", flat=True)))
+    problems = [text for plan in weights for text in activity_problems(plan)]
+    if weights and (total := sum_of(weights.values())) != FULL:
+        text = _("The plan weights add up to %(sum)s. Make them add up to 100 first.")
+        problems.append(text % {"sum": number(total, 2)})
+    return problems
+
+
 @transaction.atomic
 def record_earlier_approval(*, year: ProgramYear, paper: Paper, by: User, seen: str | None = None) -> Decision:
     """Approve all drafts and their budget lines, then approve and start the year. Raises ValidationError.
@@ -82,10 +106,7 @@ def record_earlier_approval(*, year: ProgramYear, paper: Paper, by: User, seen: 
     ``seen``: the ``fingerprint`` of what the form showed.
     """
     Cluster.objects.select_for_update().get()  # one earlier decision at a time
-    earliest = year_bounds(year.year - 1)[0]
-    if not earliest <= paper.decided_on <= year.end:
-        text = _("The date must be between %(first)s and %(last)s.")
-        raise ValidationError({"decided_on": text % {"first": format_day(earliest), "last": format_day(year.end)}})
+    check_paper_date(year, paper.decided_on)
     lines = Funding.objects.pending().pledged_only().filter(plan__year=year)
 
     def wording() -> str:

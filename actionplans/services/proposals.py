@@ -4,12 +4,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.defaults import fit_activities, share_weights
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.services.funding import propose_funding
-from actionplans.services.weights import check_activity_weights
+from actionplans.services.weights import activity_problems
+from actionplans.services.year_rows import held_year
 from actionplans.snapshots import snapshot_of
-from council.models import Decision
+from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import move_row
 from persian import clock
@@ -36,10 +38,18 @@ def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None, reason=
             % {"state": decision.get_state_display()}
         )
     keys = [plan.pk for plan in plans]
+    if act == Act.APPROVE:
+        years = ProgramYear.objects.filter(pk__in={plan.year_id for plan in plans})
+        for year in years.select_for_update().order_by("pk"):
+            share_weights(year, proposing=keys)
     held = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").filter(pk__in=keys)
     held = list(held.order_by("number"))
     if not held:
         raise ValidationError(_("Choose at least one plan."))
+    if act == Act.APPROVE and (
+        problems := [text for plan in held if plan.is_draft for text in activity_problems(plan)]
+    ):
+        raise ValidationError(problems)
     raise_version(meeting)
     return [propose_plan(decision, plan, act, payload or {}, by, reason) for plan in held]
 
@@ -60,7 +70,7 @@ def propose_plan(decision, plan, act, payload, by, reason=""):
     proposal.before = None if act == Act.APPROVE else snapshot_of(plan)
     proposal.full_clean()
     if act == Act.APPROVE:
-        check_activity_weights(plan, list(plan.activities.all()))
+        fit_activities(plan)
         if plan.state == State.DRAFT:
             move_plan(plan, State.PROPOSED, by=by)
     save_proposal(proposal, by)
@@ -106,6 +116,7 @@ def propose_weights(*, decision, weights, by):
 def withdraw_proposal(*, proposal, by):
     """Take a plan off a decision that was not adopted; a plan on no other open decision is a draft again."""
     meeting, decision = lock(proposal.decision)
+    year = held_year(proposal.plan.year)
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
     if decision.state == Decision.State.ADOPTED:
         raise ValidationError(_("The decision has been adopted and can be changed only by a later decision."))
@@ -113,6 +124,7 @@ def withdraw_proposal(*, proposal, by):
     proposal.delete()
     if plan.state == State.PROPOSED and not plan.proposals.filter(undecided()).exists():
         move_plan(plan, State.DRAFT, by=by)
+        share_weights(year)
     raise_version(meeting)
 
 

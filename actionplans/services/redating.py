@@ -10,8 +10,9 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.budget_lines import decisions_on
+from actionplans.defaults import default_start
 from actionplans.dependents import plans_of, sequence
-from actionplans.models import ActionPlan, Baseline, Funding, Payment, PlanProposal
+from actionplans.models import ActionPlan, Activity, Baseline, BaselineActivity, Funding, Payment, PlanProposal
 from actionplans.services.weights import check_plan_weights
 from council.models import Decision, ProgramYear
 from council.redating import DateChange
@@ -54,6 +55,22 @@ def move_baselines(change: DateChange) -> Iterator[str]:
         baseline.save(update_fields=["in_force_on"])
         words = {"plan": baseline.plan, "version": localised(baseline.version), "day": format_day(change.new)}
         yield _("Approved version %(version)s of %(plan)s is effective from %(day)s.") % words
+        yield from move_blank_starts(baseline, change)
+
+
+def move_blank_starts(baseline: Baseline, change: DateChange) -> Iterator[str]:
+    """An activity that this version introduced without a start begins with its decision, in later versions too."""
+    earlier = BaselineActivity.objects.filter(baseline__plan=baseline.plan, baseline__version__lt=baseline.version)
+    introduced = baseline.activities.filter(activity__is_start_blank=True)
+    for first in introduced.exclude(activity__in=earlier.values("activity")).select_related("activity"):
+        for row in first.activity.baseline_rows.order_by("baseline__version"):
+            start = default_start(baseline.plan.year, change.new, row.finish)
+            if start != row.start:
+                write(row, "start", start, change.reason, change.by)
+                row.start = start
+                row.save(update_fields=["start"])
+        if Activity.objects.filter(pk=first.activity_id).exclude(start=start).update(start=start):
+            yield _("“%(activity)s” starts on %(day)s.") % {"activity": first, "day": format_day(start)}
 
 
 def move_stops(change: DateChange) -> Iterator[str]:

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.budget_lines import previewing_amounts
+from actionplans.defaults import BLANK_FLAGS, share_activities, share_weights, start_blanks
 from actionplans.dependents import refuse_dependents, refuse_records
 from actionplans.models import (
     ActionPlan,
@@ -51,6 +52,7 @@ def undo_plans(decision: Decision, by: User, why: str) -> None:
         if REDUCTIONS in proposal.payload:
             undo_reductions(plan, proposal.payload[REDUCTIONS], by, why)
     for year in years:
+        share_weights(year)
         if year.state != ProgramYear.State.PLANNING:
             require_balance(year)
             restore_approval_day(year, decision, by, why)
@@ -87,7 +89,13 @@ def undo_approval(plan: ActionPlan, decision: Decision, by: User, why: str) -> N
     refuse_records(ProgressEntry.objects.not_undone().filter(activity__plan=plan), text)
     refuse_records(IndicatorReading.objects.not_undone().filter(indicator__plan=plan), text)
     refuse_records(plan.visits.all(), text)
+    return_to_draft(plan, by=by, why=why)
+
+
+def return_to_draft(plan: ActionPlan, *, by: User, why: str) -> None:
     move_row(plan, State.DRAFT, by=by, why=why, approved_by=None)
+    start_blanks(list(plan.activities.all()), plan.year, plan.year.start)
+    share_activities(plan)
 
 
 def undo_change(plan: ActionPlan, decision: Decision, by: User, why: str) -> None:
@@ -131,9 +139,9 @@ def restore_plan(plan: ActionPlan, decision: Decision, payload: dict[str, Any], 
     for short in [f"short_{name}" for name in names if name in TITLES]:
         setattr(plan, short, getattr(then, short, ""))
         names.append(short)
-    plan.weight = baseline.weight
+    plan.weight, plan.is_weight_blank = baseline.weight, getattr(then, "is_weight_blank", False)
     plan.row_version += 1
-    plan.save(update_fields=["weight", "row_version", *names])
+    plan.save(update_fields=["weight", "is_weight_blank", "row_version", *names])
 
 
 def refuse_new_readings(plan: ActionPlan, decision: Decision, numbers: set[int]) -> None:
@@ -174,6 +182,7 @@ def restore_activity(activity: Activity, decision: Decision, changed: Row, froze
     for name in ("done_when", "done_when_en"):
         if was and changed.get(name) == getattr(activity, name):  # earlier releases let staff edit these since
             values[name] = was[name]
+    values |= {flag: getattr(then, flag, False) for name, flag in BLANK_FLAGS.items() if name in values}
     if values:
         save_changed(activity, values)
 

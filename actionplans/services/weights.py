@@ -7,7 +7,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans import arithmetic, figures
-from actionplans.shares import FULL, of_whole, scaled, sum_of
+from actionplans.defaults import share_activities, share_weights, typed_weight
+from actionplans.shares import FULL, fitted, of_whole, scaled, sum_of
 from core.db.validation import validate
 from persian.jalali import format_day
 from persian.numbers import number
@@ -21,10 +22,25 @@ def check_activity_weights(plan, activities):
         validate(activity, exclude=["plan"])
     total = sum((activity.weight for activity in activities), Decimal(0))
     if total != FULL:
-        raise ValidationError(
-            _("The activity weights for %(plan)s add up to %(sum)s. They must add up to 100.")
-            % {"plan": plan, "sum": number(total, 2)}
-        )
+        raise ValidationError(wrong_total(plan, total))
+
+
+def activity_problems(plan):
+    """Everything about a draft's activities that would refuse its approval, once the defaults apply."""
+    rows = list(plan.activities.select_related("plan__year").order_by("number"))
+    problems = []
+    for row in rows:
+        try:
+            row.clean()
+        except ValidationError as refusal:
+            problems += [f"{plan} › {row}: {text}" for text in dict.fromkeys(refusal.messages)]
+    total = sum_of(fitted([typed_weight(row) for row in rows]))
+    return [*problems, wrong_total(plan, total)] if rows and total != FULL else problems
+
+
+def wrong_total(plan, total):
+    text = _("The activity weights for %(plan)s add up to %(sum)s. They must add up to 100.")
+    return text % {"plan": plan, "sum": number(total, 2)}
 
 
 def check_plan_weights(year, *, approved_on, since):
@@ -55,6 +71,8 @@ def spread_weights(*, year):
     for plan in drafts:
         activities = list(plan.activities.order_by("number"))
         changed += save_weights(activities, shares_of(activities))
+        share_activities(plan)
+    share_weights(year)
     return changed
 
 
@@ -65,7 +83,7 @@ def make_room(year, sources):
     stay, and each copy has the weight of its source.
     """
     plans = year.plans.select_for_update(of=("self",)).select_related("copied_from")
-    there = [plan for plan in plans if plan.weight or plan.copied_from]
+    there = [plan for plan in plans if typed_weight(plan) or plan.copied_from]
     copies = {plan.copied_from: plan for plan in there if plan.copied_from and plan.state == plan.State.DRAFT}
     is_untouched = len(copies) == len(there) and proportions(copies) == {old: new.weight for old, new in copies.items()}
     if not is_untouched:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import User
 from council.editor.acts import MAY_MOVE
 from council.editor.board import Board
-from council.models import Meeting
+from council.models import AgendaItem, Meeting
 from persian.jalali import today
 
 State = Meeting.State
@@ -40,6 +40,7 @@ class Step:
     label: Any
     effect: Any
     needs: str
+    warning: str = ""
 
     @property
     def reason(self) -> Any:
@@ -56,7 +57,23 @@ def may_take(meeting: Meeting, state: State, user: User) -> bool:
 
 def next_steps(board: Board, user: User) -> list[Step]:
     states = [state for state in LABELS if may_take(board.meeting, state, user)]
-    return [Step(state, LABELS[state], EFFECTS[state], missing_for(board, state)) for state in states]
+    return [
+        Step(state, LABELS[state], EFFECTS[state], missing_for(board, state), warning_for(board, state))
+        for state in states
+    ]
+
+
+def warning_for(board: Board, state: State) -> str:
+    """Name the items that were to be decided, but for which the minutes would show no decision."""
+    set_aside = (AgendaItem.State.POSTPONED, AgendaItem.State.WITHDRAWN)
+    titles = [
+        _("“%(title)s”") % {"title": line.item.shown_title}
+        for line in board.items
+        if line.item.kind == AgendaItem.Kind.DECISION and line.item.state not in set_aside and not line.decisions
+    ]
+    if state != State.CONFIRMED or not titles:
+        return ""
+    return _("No decision is recorded for: %(items)s") % {"items": str(_("; ")).join(titles)}
 
 
 def missing_for(board: Board, state: State) -> str:

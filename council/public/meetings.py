@@ -9,6 +9,7 @@ from django.shortcuts import get_object_or_404, render
 from django.utils.module_loading import import_string
 from django.views.decorators.http import require_safe
 
+from core import cluster_settings
 from core.cache.caching import public_page
 from council.documents.calendar import public_calendar, public_meetings
 from council.documents.pdf import minutes_pdf
@@ -46,6 +47,7 @@ def meeting_detail(request, slug):
         "shows_minutes": shows_minutes(meeting, request.user),
         "has_entry": meeting.state not in (Meeting.State.DRAFT, Meeting.State.CANCELLED),
         "may_open_papers": request.user.has_perm("council.view_invitation"),
+        "paper_decisions": paper_decisions(meeting, request.user),
     }
     if context["shows_minutes"]:
         reading = read_minutes(meeting, request.user)
@@ -59,6 +61,15 @@ def meeting_detail(request, slug):
             "statements": list(meeting.source.statements.all()) if meeting.source else [],
         }
     return render(request, "council/meeting_detail.html", context)
+
+
+def paper_decisions(meeting, user):
+    """Decisions of the meeting's date that were entered from paper. No query for a meeting since the setup."""
+    set_up_on = getattr(cluster_settings.cluster(), "set_up_on", None)
+    if set_up_on is None or meeting.held_on >= set_up_on or meeting.state == Meeting.State.CANCELLED:
+        return []
+    rows = Decision.objects.visible_to(user).adopted().filter(adopted_on=meeting.held_on, paper_minutes__isnull=False)
+    return list(rows.order_by("pk"))
 
 
 def kept_files(meeting, user):

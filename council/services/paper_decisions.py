@@ -36,7 +36,7 @@ PERMISSION = "council.add_paperminutes"
 class Paper:
     decided_on: dt.date
     number: str
-    scan: UploadedFile
+    scan: UploadedFile | StoredFile
     is_public: bool = False
 
 
@@ -95,9 +95,9 @@ def reached_council(decision_ids: Collection[int]) -> bool:
     return Decision.objects.filter(sent, pk__in=decision_ids).exists() or turned_down.exists()
 
 
-def store_scan(upload: UploadedFile, by: User) -> StoredFile:
+def store_scan(upload: UploadedFile | StoredFile, by: User) -> StoredFile:
     try:
-        scan: StoredFile = store_file(upload, by=by)
+        scan: StoredFile = upload if isinstance(upload, StoredFile) else store_file(upload, by=by)
     except ValidationError as error:
         raise ValidationError({"scan": error}) from error
     if not scan.content_type.startswith(("application/pdf", "image/")):

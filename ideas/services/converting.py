@@ -5,10 +5,10 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from actionplans.defaults import fill_blanks, share_activities
 from actionplans.models import ActionPlan, Activity
-from actionplans.services.drafts import next_number
+from actionplans.services.drafts import Draft, write_drafts
 from council.models import ProgramYear
-from filing.services import record_change
 from ideas.models import Idea
 from ideas.services.states import lock_idea, move_idea, require_step
 from persian.digits import localised
@@ -28,16 +28,12 @@ def convert_to_plan(*, idea, year, by):
     idea = lock_idea(idea)
     require_step(idea, CONVERTED)
     plan = ActionPlan(
-        year=year,
-        number=next_number(year),
+        is_weight_blank=True,
         title=idea.title,
         objective=f"{idea.solution}\n\n{idea.expected_effect}",
         is_sample=idea.is_sample,
     )
-    plan.full_clean()
-    plan.save()
-    plan.sections.set(idea.sections.all())
-    record_change(plan, by=by, old="", new=plan.state)
+    write_drafts(year=year, drafts=[Draft(plan, list(idea.sections.all()))], by=by)
     move_idea(idea, CONVERTED, by=by, why=plan.key, plan=plan, converted_at=timezone.now())
     return plan
 
@@ -51,7 +47,7 @@ def free_ideas(*, plan, by):
 
 @transaction.atomic
 def convert_to_activity(*, idea, plan, by):
-    """A new activity of a draft plan, over its whole year and without weight yet. Gives it. Raises ValidationError."""
+    """A new activity of a draft plan, with its weight and dates left blank. Gives it. Raises ValidationError."""
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
         text = _("%(plan)s is %(state)s. Activities can only be added to a draft plan.")
@@ -62,13 +58,13 @@ def convert_to_activity(*, idea, plan, by):
         plan=plan,
         number=plan.next_number(Activity),
         title=idea.title,
-        weight=0,
-        start=plan.year.start,
-        finish=plan.year.end,
         done_when=idea.expected_effect,
     )
+    fill_blanks(activity, plan.year)
     activity.full_clean()
     activity.save()
+    share_activities(plan)
+    activity.refresh_from_db(fields=["weight"])
     facts = {"plan": plan, "activity": activity, "converted_at": timezone.now()}
     move_idea(idea, CONVERTED, by=by, why=activity.key, **facts)
     return activity

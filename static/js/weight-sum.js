@@ -21,7 +21,20 @@ window.addEventListener("DOMContentLoaded", () => {
     for (const line of lines) {
       const boxes = [...document.querySelectorAll(line.dataset.boxes)];
       if (!boxes.length) continue;
-      const total = boxes.filter(counts).reduce((all, box) => all + hundredths(box.value), hundredths(line.dataset.fixed));
+      const counted = boxes.filter(counts);
+      const fixed = hundredths(line.dataset.fixed);
+      const typed = counted.reduce((all, box) => all + hundredths(box.value), fixed);
+      const blanks = counted.filter(box => box.placeholder && !box.value.trim());
+      const isEdited = counted.some(box => box.value !== box.defaultValue);
+      const plans = line.closest("form").querySelectorAll("tbody .weight").length;
+      const share = typed < 10000 ? (10000 - typed) / blanks.length : 10000 / (plans || counted.length);
+      for (const box of Number.isNaN(typed) || !plans ? [] : blanks) {
+        box.dataset.saved ??= box.placeholder;
+        box.placeholder = isEdited ? shown(share) : box.dataset.saved;
+      }
+      const shared = Math.round(share * blanks.length) || 0;
+      const fits = blanks.length && fixed + shared <= 10000 && !Number.isNaN(typed);
+      const total = fits ? 10000 : typed + shared;
       line.querySelector("output").textContent = Number.isNaN(total) ? "—" : shown(total);
       line.classList.toggle("off", total !== 10000);
       line.querySelector("span").textContent = total === 10000 ? line.dataset.right : line.dataset.off;
