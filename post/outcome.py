@@ -55,10 +55,11 @@ class Outcome:
 
     def report(self, request: HttpRequest) -> None:
         """Show both sentences on the next page."""
-        messages.add_message(
-            request, messages.SUCCESS if self.reached and can_send_messages() else messages.WARNING, self.queued_text
-        )
-        if self.unreachable and can_send_messages():
+        if not can_send_messages():
+            messages.info(request, self.queued_text)
+            return
+        messages.add_message(request, messages.SUCCESS if self.reached else messages.WARNING, self.queued_text)
+        if self.unreachable:
             messages.warning(request, self.unreachable_text)
 
 

@@ -252,6 +252,10 @@ def test_the_installed_command_sets_up_a_portal_of_ones_own(program, tmp_path):
     with begun(program, "serve", "--port", str(port), folder=folder, log=tmp_path / "log") as process:
         until(lambda: is_ready(port), process, tmp_path / "log")
         assert "خوشه پوشاک" in get(port, "/").decode()
+    with begun(program, "start", folder=folder, log=tmp_path / "log") as process:
+        until(lambda: is_ready(port) and any(folder.glob("backups/[!.]*")), process, tmp_path / "log")
+    assert process.returncode == 0
+    assert not is_ready(port)
 
 
 @contextmanager

@@ -9,12 +9,11 @@ from members.models import Firm
 from persian.jalali import today, year_of
 from post.models import Message
 from tests.browser import test_first_hour as first_hour
-from tests.browser.test_first_hour import Newcomer
 from tests.cluster_portal.test_brand import IMAGE
 from tests.images import image
+from tests.support.newcomer import Newcomer
 
 WEAVERS = {"Golnar Ahmadi": "09130000001", "Zivar Karimi": "09130000002", "Rahim Moradi": "09130000003"}
-UNUSED = ("market", "ideas", "jobs", "handover", "english")
 ACCENT = "#9a2b35"
 
 
@@ -28,17 +27,13 @@ def describe_the_cluster(owner):
         "#id_logo_upload", {"name": "logo.png", "mimeType": "image/png", "buffer": image().read()}
     )
     owner.save()
-    owner.press("Choose modules")
-    for key in UNUSED:
-        owner.tick(f"#id_{key}")
-    owner.save()
-    owner.press("Add sectors")
+    owner.later("Add your sectors")
     owner.write("#id_name", "Weaving")
     owner.save()
 
 
 def add_the_weavers(owner):
-    owner.press("Add members")
+    owner.dashboard("Add a member")
     for place, (name, mobile) in enumerate(WEAVERS.items(), 1):
         owner.write("#id_name", name)
         owner.write("#id_contact_phone", mobile)

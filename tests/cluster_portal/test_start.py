@@ -1,6 +1,7 @@
 """The first steps of a new portal, and its public menu on day one."""
 
 import pytest
+from django.core.management import call_command
 from django.urls import reverse
 from lxml import html
 
@@ -8,6 +9,8 @@ from actionplans.models import ActionPlan, Activity
 from core import modules
 from council.models import Cluster, ProgramYear
 from members.models import FirmReview
+from ops.setup.prompts import Draft, Talk
+from ops.setup.steps import ask_cluster
 from persian.jalali import today, year_of
 from tests import build
 from tests.forms import submit_form
@@ -157,3 +160,11 @@ def test_entries_appear_with_content(client, cluster):
         assert reverse(name) not in links(client, "/en/about/", "//*[self::nav or self::footer]"), name
         add()
         assert reverse(name) in links(client, "/en/about/", "//*[self::nav or self::footer]"), name
+
+
+@pytest.mark.parametrize("is_asking", [True, False])
+def test_only_interactive_setup_switches_off(tmp_path, is_asking):
+    answers = {"cluster": "empty", "cluster_name": "Carpets", "cluster_province": "Fars", "cluster_stage": "new"}
+    talk = Talk(given=answers, earlier={}, draft=Draft(tmp_path / "answers"), is_asking=is_asking, say=str)
+    call_command("load_cluster", ask_cluster(talk, tmp_path)[0], verbosity=0)
+    assert any(map(modules.is_on, modules.registered())) != is_asking

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from ops.backups.retention import Backup
-from ops.monitoring import health_checks, probes
+from ops.monitoring import commands, health_checks, probes
 from ops.monitoring.readings import LOOKS
 from post.tasks import heartbeat
 from tests.monitoring.web_server import WebServer
@@ -21,6 +21,12 @@ NOON = dt.datetime(2026, 12, 23, 12, 0, tzinfo=dt.UTC)
 def clock():
     with time_machine.travel(NOON, tick=False) as traveller:
         yield traveller
+
+
+@pytest.fixture(autouse=True)
+def systemd_units(monkeypatch):
+    """The monitor runs on a server that has the portal's units."""
+    monkeypatch.setattr(commands, "WEB_UNIT", Path(__file__))
 
 
 @pytest.fixture(autouse=True)

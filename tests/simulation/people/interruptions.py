@@ -2,6 +2,7 @@
 
 from post.models import Message
 from tests.simulation.machine import action
+from tests.simulation.people.base import url
 
 CHANGES = {
     "gathering": ("move_notice", "cancel_notice"),
@@ -36,6 +37,18 @@ class Interruptions:
         acts = [act for one in subjects for act in CHANGES[one.kind]] * 2
         self.interrupt(acts, self.firm_with((message.facts or {}).get("firm")), self.person_at(message.to))
         self.is_outbox_held = self.chance(0.3)
+
+    @action(weight=5)
+    def cancel_and_restore_a_message(self):
+        """The message is still owed afterwards, so the rules on delivery check the way back."""
+        self.require(self.is_outbox_held)
+        message = self.pick(waiting_messages().exclude(kind_name="accounts.notice"))
+        self.require(not Message.objects.filter(pk__gt=message.pk, to=message.to).exists())
+        browser, outbox = self.as_person(self.secretary), url("admin:post_message_changelist")
+        browser.post(outbox, {"action": "cancel", "_selected_action": message.pk})
+        page = browser.post(outbox, {"action": "restore", "_selected_action": message.pk})
+        page.form("why").submit({"why": self.unique("reason")})
+        assert waiting_messages().filter(pk=message.pk).exists()
 
     @action(weight=7)
     def interrupt_a_participant(self):
