@@ -10,6 +10,7 @@ from accounts.models import User
 from accounts.start import Panel
 from dues.balances import Account, course_accounts_of_firms
 from dues.models import Charge, Receipt, sum_of
+from dues.settlement import covered_by_credit
 from members.models import Firm
 from trainings.models import Course
 
@@ -30,16 +31,20 @@ def by_course(accounts: list[Account]) -> list[CourseFees]:
 
 
 def amounts_owed(firms: list[Firm], _user: User) -> list[Panel]:
-    """A card for each firm that owes something. Three queries at most."""
-    unpaid = Charge.objects.with_balance().filter(firm__in=firms, balance__gt=0).select_related("schedule")
-    charges = list(unpaid.annotate(pending=sum_of(Receipt.objects.pending().filter(charge=OuterRef("pk")))))
-    fees = [account for account in course_accounts_of_firms(firms) if account.outstanding]
+    """A card for each firm that owes something. Three queries at most, unless one has credit."""
+    unsettled = Charge.objects.with_balance().filter(firm__in=firms).exclude(balance=0).select_related("schedule")
+    charges = list(unsettled.annotate(pending=sum_of(Receipt.objects.pending().filter(charge=OuterRef("pk")))))
+    accounts = course_accounts_of_firms(firms)
+    fees = [account for account in accounts if account.outstanding]
+    has_credit = any(row.balance < 0 for row in (*charges, *accounts))
+    covered = covered_by_credit([firm.pk for firm in firms] if has_credit else [])
     panels = []
     for firm in firms:
-        dues = [charge for charge in charges if charge.firm_id == firm.pk]
+        dues = [charge for charge in charges if charge.firm_id == firm.pk and charge.balance > 0]
         courses = by_course([account for account in fees if account.subject.firm_id == firm.pk])
         if total := sum(charge.balance for charge in dues) + sum(course.outstanding for course in courses):
-            context = {"firm": firm, "charges": dues, "courses": courses, "total": total}
+            credit = sum(amount for debt, amount in covered.items() if debt.firm_id == firm.pk)
+            context = {"credit": credit, "firm": firm, "charges": dues, "courses": courses, "total": total}
             place, template = firm.tracking_code, "dues/to_pay.html"
             panels.append(Panel(title=_("To pay"), template=template, context=context, place=place, is_first=True))
     return panels

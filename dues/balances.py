@@ -17,6 +17,7 @@ from trainings.models import Course, Enrolment
 
 OVERPAID = Q(balance__lt=0, paid__gt=0)
 OWES_COURSE_FEE = (Enrolment.State.CONFIRMED, *Enrolment.ENDED_WITH_RESULT)
+AWAITS_PLACE = (Enrolment.State.WAITING, Enrolment.State.OFFERED)
 PUBLIC_DIGITS = 2
 Subject = Charge | Enrolment
 
@@ -34,8 +35,21 @@ class Account:
         return [payment for payment in self.payments if not payment.is_reversed]
 
     @property
+    def credited(self) -> list[Payment]:
+        return [payment for payment in self.counting if not payment.is_waiver and payment.amount > 0]
+
+    @property
     def received(self) -> list[Payment]:
-        return [payment for payment in self.counting if not payment.is_waiver and not payment.is_refund]
+        return [payment for payment in self.credited if not payment.is_credit_transfer]
+
+    @property
+    def transferred(self) -> int:
+        """Credit that has paid the payer's other debts."""
+        return -sum(payment.amount for payment in self.counting if payment.is_credit_transfer and payment.amount < 0)
+
+    @property
+    def gross_paid(self) -> int:
+        return sum(payment.amount for payment in self.credited)
 
     @property
     def refunded(self) -> int:
@@ -43,7 +57,7 @@ class Account:
 
     @property
     def paid(self) -> int:
-        """Net of refunds."""
+        """Net of refunds and credit transfers."""
         return sum(payment.amount for payment in self.counting if not payment.is_waiver)
 
     @property
@@ -90,6 +104,17 @@ class Account:
     def credit(self) -> int:
         """The refund that is due. Never more than was paid: a waiver that is no longer needed is not money."""
         return min(max(-self.balance, 0), self.paid) - self.retained
+
+    @property
+    def expected_fee(self) -> int:
+        """What a learner on the waiting list will owe on getting a place. Money up to this stays on the account."""
+        row = self.subject
+        is_waiting = isinstance(row, Enrolment) and row.state in AWAITS_PLACE and not row.course.is_cancelled
+        return max(row.fee - self.waived, 0) if is_waiting and not self.fee else 0
+
+    @property
+    def usable_credit(self) -> int:
+        return max(self.credit - self.expected_fee, 0)
 
     @property
     def is_overdue(self) -> bool:

@@ -20,7 +20,7 @@ from trainings.models import Course, Enrolment
 def unpaid_courses() -> Iterator[Finding]:
     if not modules.is_on("dues"):
         return
-    paid = Payment.objects.received().exclude(enrolment=None).values("enrolment__course")
+    paid = Payment.objects.credited().exclude(enrolment=None).values("enrolment__course")
     ended = Course.objects.filter(Q(state=Course.State.CLOSED) | Q(ends_on__lt=today()), records_fees=True)
     owed: Counter[Course] = Counter()
     for account in course_accounts(

@@ -6,11 +6,12 @@ from functools import partial
 from itertools import islice
 from typing import Any
 
+from django.db.models import Q
 from django.http import HttpResponse
 
 from accounts.models import User
 from dues.balances import Account, Subject, accounts_of, hides_course_fees
-from dues.models import Charge, Payment
+from dues.models import RECEIVED, REFUNDED, TRANSFERRED, Charge, Payment
 from members.exchange.sending import file_response
 from persian.jalali import format_day, today, year_bounds
 from persian.wording import gettext as _
@@ -51,23 +52,25 @@ def visible_accounts(user: User, year: int | None) -> Iterator[Account]:
 
 def charge_rows(user: User, year: int | None, *, only_arrears: bool) -> Iterator[Row]:
     amounts = [_("Charged"), _("Received"), _("Refunded"), _("Waived"), _("Not refundable"), _("Refund due")]
-    yield [*subject_heads(), _("Due date"), *map(in_rials, [*amounts, _("Left to pay")])]
+    yield [*subject_heads(), _("Due date"), *map(in_rials, [*amounts, _("Left to pay"), _("Credit transfers")])]
     for one in visible_accounts(user, year):
         day = due_on(one.subject)
         if not only_arrears or (one.outstanding and day and day < today()):
-            sums = [one.fee, one.paid + one.refunded, one.refunded, one.waived, one.retained, one.credit]
-            yield [*subject_cells(one.subject), format_day(day, "numeric"), *sums, one.outstanding]
+            received = sum(payment.amount for payment in one.received)
+            moved = sum(payment.amount for payment in one.counting if payment.is_credit_transfer)
+            sums = [one.fee, received, one.refunded, one.waived, one.retained, one.credit]
+            yield [*subject_cells(one.subject), format_day(day, "numeric"), *sums, one.outstanding, moved]
 
 
-def payment_rows(user: User, year: int | None, *, refunds: bool) -> Iterator[Row]:
+def payment_rows(user: User, year: int | None, *, kind: Q) -> Iterator[Row]:
     """A reversed entry has its amount in a column of its own, so that the first one adds up to the bank's figure."""
     day, reference = pgettext("ledger export", "Date"), pgettext("ledger export", "Bank reference")
     heads = [_("Receipt number"), day, *subject_heads(), reference]
     yield [*heads, in_rials(_("Amount")), in_rials(_("Reversed")), _("Reason for reversal")]
-    rows = Payment.objects.visible_to(user).filter(is_waiver=False).with_subject().order_by("paid_on", "pk")
-    rows = rows.filter(amount__lt=0) if refunds else rows.filter(amount__gt=0)
+    rows = Payment.objects.visible_to(user).filter(kind).with_subject().order_by("paid_on", "pk")
     for one in (rows.filter(paid_on__range=year_bounds(year)) if year else rows).iterator(CHUNK):
-        amounts = [0, one.unsigned_amount] if one.is_reversed else [one.unsigned_amount, 0]
+        amount = one.amount if one.is_credit_transfer else one.unsigned_amount
+        amounts = [0, amount] if one.is_reversed else [amount, 0]
         cells = [one.key, format_day(one.paid_on, "numeric"), *subject_cells(one.subject), one.reference]
         yield [*cells, *amounts, one.shown_reversal_reason]
 
@@ -78,8 +81,9 @@ def in_rials(head: str) -> str:
 
 EXPORTS: dict[str, tuple[Any, Callable[[User, int | None], Iterator[Row]]]] = {
     "charges": (gettext_lazy("Charges"), partial(charge_rows, only_arrears=False)),
-    "payments": (gettext_lazy("Payments"), partial(payment_rows, refunds=False)),
-    "refunds": (gettext_lazy("Refunds"), partial(payment_rows, refunds=True)),
+    "payments": (gettext_lazy("Payments"), partial(payment_rows, kind=RECEIVED)),
+    "refunds": (gettext_lazy("Refunds"), partial(payment_rows, kind=REFUNDED)),
+    "transfers": (gettext_lazy("Credit transfers"), partial(payment_rows, kind=TRANSFERRED)),
     "arrears": (gettext_lazy("Arrears"), partial(charge_rows, only_arrears=True)),
 }
 

@@ -17,7 +17,7 @@ MEMBERS = Count(Coalesce("charge__merged_into__firm", "charge__firm"), distinct=
 
 
 def as_one_group(rows: Any, count: Any) -> Any:
-    return rows.order_by().annotate(group=Value(1)).values("group").annotate(count=count).values("count")
+    return rows.order_by().annotate(every=Value(1)).values("every").annotate(count=count).values("count")
 
 
 def paying_members(first: Any, last: Any) -> Any:
@@ -26,7 +26,7 @@ def paying_members(first: Any, last: Any) -> Any:
     NULL where dues are not used.
     """
     overlaps = Q(charge__schedule__starts_on__lte=last, charge__schedule__ends_on__gte=first)
-    paid: Any = Payment.objects.received().filter(overlaps, paid_on__lte=last)
+    paid: Any = Payment.objects.credited().filter(overlaps, paid_on__lte=last)
     paying = Charge.objects.with_balance().filter(paid__gt=0, fee__gt=F("waived")).values("pk")
     return as_one_group(paid.alias(account=ACCOUNT).filter(account__in=paying), NullIf(MEMBERS, 0))
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from dues.balances import Account, account_of, accounts_of
 from dues.models import MONTHS, Charge, Payment, Receipt, Reversal
-from dues.services.bulk import lock_accounts
+from dues.services.accounts import lock_accounts
 from filing.services import record_change
 from members.merging.rules import Merge, OnePer, register
 from persian import clock

@@ -1,8 +1,10 @@
 """Messages to members about their dues: receipts, reversals, rejections and at most three reminders."""
 
 import datetime as dt
-from collections.abc import Callable, Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from django.db import transaction
@@ -14,7 +16,8 @@ from council.documents.addresses import absolute
 from council.models import Cluster
 from dues import message_kinds as kinds
 from dues.balances import Subject, account_of
-from dues.models import Charge, Payment, Receipt, Reversal
+from dues.models import Charge, Payment, Receipt
+from dues.settlement import covered_by_credit
 from members.models import Firm
 from members.recipients import Recipient, Topic, audience_of
 from persian.digits import localised
@@ -64,9 +67,9 @@ class Notice:
         return message
 
 
-def send_notices(notices: Iterable[Notice | None], balances: Mapping[Subject, int] | None = None) -> None:
+def send_notices(notices: Iterable[Notice], balances: Mapping[Subject, int] | None = None) -> None:
     """Write to each member's people. Without ``balances`` each notice costs a query."""
-    wanted = [notice for notice in notices if notice]
+    wanted = list(notices)
     audience = audience_of([notice.charge.firm for notice in wanted], Topic.MEMBERSHIP)
     cluster = Cluster.objects.first() if audience.reached else None
     messages: list[Message] = []
@@ -80,40 +83,47 @@ def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], s
     send_notices([Notice(charge, about, kind, sentence, suffix)])
 
 
-def payment_words(payment: Payment) -> dict[str, str]:
-    amount = rial(payment.unsigned_amount)
-    return {"amount": amount, "day": format_day(payment.paid_on), "number": localised(payment.pk)}
+def whole_sums(payments: list[Payment]) -> Iterator[tuple[Payment, int]]:
+    """Each sum that concerns real dues, with its last part for dues: only that year can still have a balance."""
+    sums = defaultdict(list)
+    for payment in sorted(payments, key=lambda one: one.pk):
+        sums[payment.group or payment.pk].append(payment)
+    for parts in sums.values():
+        if dues := [part for part in parts if part.charge_id and not part.subject.schedule.is_sample]:
+            part = next((one for one in reversed(dues) if one.amount > 0), dues[0])
+            yield part, sum(one.amount for one in parts if one.amount > 0) or part.unsigned_amount
 
 
-def announce_payment(payment: Payment) -> None:
-    send_notices([payment_notice(payment, payment.subject)])
+def payment_sentence(payment: Payment, total: int) -> str:
+    words = {"amount": rial(total), "day": format_day(payment.paid_on), "number": localised(payment.pk)}
+    if payment.is_credit_transfer:
+        return _("We used %(amount)s of your credit to pay what you owed.") % words
+    if payment.is_refund:
+        return _("We refunded %(amount)s to you on %(day)s.") % words
+    if payment.is_waiver:
+        return _("%(amount)s of your dues has been waived.") % words
+    return _("Receipt %(number)s: we received your payment of %(amount)s on %(day)s.") % words
 
 
-def payment_notice(payment: Payment, subject: Subject) -> Notice | None:
-    def sentence() -> str:
-        if payment.is_refund:
-            return _("We refunded %(amount)s to you on %(day)s.") % payment_words(payment)
-        if payment.is_waiver:
-            return _("%(amount)s of your dues has been waived.") % payment_words(payment)
-        return _("Receipt %(number)s: we received your payment of %(amount)s on %(day)s.") % payment_words(payment)
-
-    if isinstance(subject, Charge) and not subject.schedule.is_sample and payment.paid_on >= today() - RECENT:
-        return Notice(subject, payment, kinds.PAYMENT, sentence)
-    return None
+def announce_payments(payments: list[Payment], balances: Mapping[Subject, int] | None = None) -> None:
+    notices = (
+        Notice(part.subject, part, kinds.PAYMENT, partial(payment_sentence, part, total))
+        for part, total in whole_sums(payments)
+        if part.paid_on >= today() - RECENT
+    )
+    send_notices(notices, balances)
 
 
-def announce_reversal(reversal: Reversal) -> None:
-    send_notices([reversal_notice(reversal, reversal.payment.subject)])
-
-
-def reversal_notice(reversal: Reversal, subject: Subject) -> Notice | None:
-    def sentence() -> str:
+def announce_reversals(payments: list[Payment], reason: str, balances: Mapping[Subject, int]) -> None:
+    def sentence(day: dt.date, total: int) -> str:
         text = _("The entry of %(amount)s dated %(day)s has been reversed: %(reason)s")
-        return text % (payment_words(reversal.payment) | {"reason": reversal.reason})
+        return text % {"amount": rial(total), "day": format_day(day), "reason": reason}
 
-    if isinstance(subject, Charge) and not subject.schedule.is_sample:
-        return Notice(subject, reversal.payment, kinds.REVERSAL, sentence)
-    return None
+    notices = (
+        Notice(part.subject, part, kinds.REVERSAL, partial(sentence, part.paid_on, total))
+        for part, total in whole_sums(payments)
+    )
+    send_notices(notices, balances)
 
 
 def announce_rejection(receipt: Receipt) -> None:
@@ -121,7 +131,14 @@ def announce_rejection(receipt: Receipt) -> None:
         text = _("Your bank receipt for %(amount)s was not accepted: %(reason)s")
         return text % {"amount": rial(receipt.amount), "reason": receipt.reason}
 
-    notify(receipt.charge, receipt, kinds.REJECTION, sentence)
+    notify(receipt.charge, receipt, kinds.REJECTION, sentence, suffix=f"-{receipt.row_version}")
+
+
+def announce_reopening(receipt: Receipt) -> None:
+    def sentence() -> str:
+        return _("We are reviewing your bank receipt for %(amount)s again.") % {"amount": rial(receipt.amount)}
+
+    notify(receipt.charge, receipt, kinds.REOPENING, sentence, suffix=f"-{receipt.row_version}")
 
 
 def reminder_stage(charge: Charge) -> int:
@@ -140,15 +157,19 @@ def send_reminders() -> None:
     )
     unpaid = charges.with_balance().filter(balance__gt=0, has_pending_receipt=False).select_related("schedule", "firm")
     due = [charge for charge in unpaid if reminder_stage(charge) > charge.reminder_stage]
-    do_each(REMINDER_JOB, due, remind)
+    covered = covered_by_credit([charge.firm_id for charge in due])
+    uncovered = [charge for charge in due if charge.balance > covered[charge]]
+    do_each(REMINDER_JOB, uncovered, lambda charge: remind(charge, covered[charge]))
 
 
 @transaction.atomic
-def remind(charge: Charge) -> None:
+def remind(charge: Charge, credit: int = 0) -> None:
     def sentence() -> str:
         text = _("Your dues were due on %(day)s.") if charge.due_on < today() else _("Your dues are due on %(day)s.")
-        return text % {"day": format_day(charge.due_on)}
+        deducted = _("Your credit of %(amount)s has been deducted.") % {"amount": rial(credit)} if credit else ""
+        return f"{text % {'day': format_day(charge.due_on)}} {deducted}".strip()
 
     stage = reminder_stage(charge)
     if Charge.objects.filter(pk=charge.pk, reminder_stage__lt=stage).update(reminder_stage=stage):
-        notify(charge, charge, kinds.REMINDER, sentence, suffix=f"-{stage}")
+        notice = Notice(charge, charge, kinds.REMINDER, sentence, f"-{stage}")
+        send_notices([notice], {charge: account_of(charge).balance - credit})

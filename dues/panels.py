@@ -57,6 +57,8 @@ def member_action(firm: Firm, user: User) -> registry.Action | None:
 
 
 def entry_title(payment: Payment) -> str:
+    if payment.is_credit_transfer:
+        return _("Dues paid from credit: %(amount)s") if payment.amount > 0 else _("Credit transferred: %(amount)s")
     if payment.is_refund:
         return _("Dues refunded: %(amount)s")
     return _("Dues waived: %(amount)s") if payment.is_waiver else _("Dues paid: %(amount)s")
@@ -78,7 +80,7 @@ def member_timeline(firm: Firm, user: User) -> list[registry.Entry]:
 
 def firm_export(firm: Firm, _user: Any) -> tuple[list[dict[str, Any]], list[Any]]:
     """The firm's dues for its own data export, with the receipts that it sent."""
-    columns = ("amount", "paid_on", "is_waiver", "reference", "reason", "is_reversed")
+    columns = ("amount", "paid_on", "is_waiver", "reference", "reason", "is_reversed", "is_credit_transfer")
     rows = [
         {
             "year": account.subject.schedule.year,

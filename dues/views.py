@@ -20,6 +20,7 @@ from dues.account import by_course
 from dues.balances import Account, account_of, accounts_of_firms, course_accounts_of_firms, public_totals
 from dues.forms import ReceiptForm
 from dues.models import Payment, Receipt
+from dues.settlement import group_breakdown
 from members.batching import LEAST_CHANGED
 from members.desk.views import own_firm
 from members.models import Firm
@@ -99,8 +100,15 @@ def learner_receipt(request: HttpRequest, link: OpenedLink, pk: int) -> HttpResp
 def receipt_page(request: HttpRequest, payment: Any) -> HttpResponse:
     contact = "" if payment.subject.firm else payment.subject.learner.address
     context = {"room": "members", "payment": payment, "payer_contact": contact}
-    if not (payment.is_refund or payment.is_reversed):
+    user, firm = request.user, payment.subject.firm_id
+    is_payer = payment.group and (firm is None or Firm.objects.of(user).filter(pk=firm).exists())
+    if is_payer or user.has_perm("dues.view_payment"):  # a firm's learner sees only their own part
+        context["whole"] = group_breakdown(
+            payment, names_learners=is_payer or user.has_perm("trainings.view_enrolment")
+        )
+    if payment.amount > 0 and not payment.is_reversed:
         account = account_of(payment.subject)
         later = [one for one in account.counting if one.pk > payment.pk or one.paid_on > payment.paid_on]
         context |= {"refunds": [one for one in later if one.is_refund], "credit": account.credit}
+        context["transfers"] = [one for one in later if one.is_credit_transfer and one.amount < 0]
     return render(request, "dues/receipt.html", context)

@@ -23,7 +23,16 @@ from dues.forms import ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
 from dues.services.payments import may_waive
 from dues.services.receipts import obstacle_to_confirming, question_about
-from dues.services.surplus import offered_splits
+from dues.services.surplus import moves_key, offered_splits
+from dues.settlement import (
+    breakdown,
+    group_breakdown,
+    net_changes,
+    next_debts,
+    offered_moves,
+    outstanding,
+    payer_accounts,
+)
 from filing.idempotency import claim_post, new_key
 from persian.jalali import today
 from trainings.models import Course, Enrolment
@@ -40,6 +49,7 @@ class AccountPage:
         self.request, self.account = request, account_of(subject)
         self.posted = request.POST.get("act", "")
         self.receipts = list(subject.receipts.select_related("file")) if isinstance(subject, Charge) else []
+        self.names_learners = request.user.has_perm("trainings.view_enrolment")
         self.actions: dict[str, tuple[Any, Any, str]] = {}
         if request.user.has_perm(MAY_RECORD):
             self.add_actions(self.account)
@@ -55,6 +65,8 @@ class AccountPage:
         )
         refund, due = partial(services.record_refund, subject=subject), {"amount": account.credit, "paid_on": today()}
         self.add("refund", RefundForm, refund, _("The refund was recorded."), due)
+        use_credit = partial(services.use_credit, subject=subject, shown=self.request.POST.get("shown", ""))
+        self.actions["credit"] = (None, use_credit, _("The credit was used."))
         for payment in account.payments:
             reverse = partial(services.reverse_payment, payment=payment)
             self.add(f"reverse{payment.pk}", ReasonForm, reverse, _("The entry was reversed."))
@@ -67,7 +79,7 @@ class AccountPage:
                 self.actions[f"{name}{receipt.pk}"] = (None, service, _("The receipt was confirmed."))
             if receipt.state == Receipt.State.PENDING or self.posted == f"split{receipt.pk}":
                 splits = offered_splits(account, amount=receipt.amount, paid_on=receipt.paid_on, user=user)
-                form, service = partial(SplitForm, splits=splits), partial(confirm, is_separate=True)
+                form, service = partial(SplitForm, splits=splits, user=user), partial(confirm, is_separate=True)
                 self.add(f"split{receipt.pk}", form, service, _("The receipt was confirmed."))
         if isinstance(subject, Charge):
             resize = partial(services.use_current_size, charge=subject)
@@ -112,13 +124,29 @@ class AccountPage:
         obstacle = obstacle_to_confirming(self.account, receipt) if is_pending else ""
         question, similar = question_about(self.account, receipt) if is_pending else ("", None)
         split = self.form(f"split{receipt.pk}", is_possible=bool(obstacle) and receipt.amount > self.account.payable)
+        if split and split.fields["split"].initial:  # the rest pays other debts
+            obstacle = ""
         return receipt, self.form(f"reject{receipt.pk}", is_possible=is_pending), obstacle, question, similar, split
+
+    def payment_row(self, payment: Payment) -> tuple[Payment, Any, Any]:
+        form = self.form(f"reverse{payment.pk}", is_possible=not payment.is_reversed)
+        return payment, form, group_breakdown(payment, names_learners=self.names_learners)
+
+    def payer_context(self) -> dict[str, Any]:
+        """The payer's other debts, and the credit that can be used here."""
+        accounts = payer_accounts(self.account.subject)
+        debts, moves = next_debts(self.account.subject, outstanding(accounts)), offered_moves(self.account, accounts)
+        return {
+            "other_debts": breakdown(list(debts.items()), names_learners=False),
+            "credit": breakdown(net_changes(moves), names_learners=self.names_learners),
+            "credit_key": moves_key(moves),
+        }
 
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():
             return redirect(self.request.path)
         is_owed, can_waive = self.account.waivable > 0, may_waive(self.account.subject, signed_in_user(self.request))
-        context |= {
+        context |= self.payer_context() | {
             "account": self.account,
             "may_record": bool(self.actions),
             "pay_form": self.form("pay", is_possible=self.account.is_recorded),
@@ -128,9 +156,7 @@ class AccountPage:
             "once_key": new_key(),
             "waiver_form": self.form("waive", is_possible=is_owed and can_waive),
             "needs_other_to_waive": bool(self.actions) and is_owed and not can_waive,
-            "payments": [
-                (one, self.form(f"reverse{one.pk}", is_possible=not one.is_reversed)) for one in self.account.payments
-            ],
+            "payments": [self.payment_row(one) for one in self.account.payments],
             "pending": [self.receipt_row(one) for one in self.receipts if self.is_open(one)],
             "receipts": [one for one in self.receipts if not self.is_open(one)],
         }

@@ -14,7 +14,7 @@ from dues.exports import EXPORTS
 from dues.forms import PaymentForm, ReasonForm
 from dues.models import FeeSchedule
 from dues.services.charges import chargeable_firms, recalculated
-from dues.services.surplus import Split, offered_splits
+from dues.services.surplus import Split, offered_splits, proposed_split, split_labels
 from filing.versions import VersionedModelForm
 from members.models import Firm
 from persian.forms import JalaliDateField, JalaliYearField, NormalisedCharField, RialField, RialOrZeroField
@@ -53,10 +53,16 @@ class ChargeForm(forms.Form):
     )
 
 
-def split_field(splits: Mapping[str, Split]) -> forms.CharField:
-    """The service validates the answer, against the balances that it has locked."""
-    widget = forms.RadioSelect(choices=[(key, str(split)) for key, split in splits.items()])
-    return forms.CharField(label=_("How should it be recorded?"), required=False, widget=widget)
+def ask_split(form: forms.Form, splits: Mapping[str, Split], user: User) -> str:
+    """Add the question ``split`` and return the posted answer, which the service checks against locked balances."""
+    labels = split_labels(splits, names_learners=user.has_perm("trainings.view_enrolment"))
+    form.fields["split"] = forms.CharField(
+        label=_("How should it be recorded?"),
+        required=False,
+        initial=proposed_split(splits),
+        widget=forms.RadioSelect(choices=list(labels.items())),
+    )
+    return str(form["split"].data or "")
 
 
 class TransferForm(PaymentForm):
@@ -71,17 +77,18 @@ class TransferForm(PaymentForm):
         if self.errors:
             return data
         if splits := offered_splits(self.account, amount=data["amount"], paid_on=data["paid_on"], user=self.user):
-            self.fields["split"], self.hides_optional = split_field(splits), True
-            data["split"] = self["split"].data or ""
+            data["split"], self.hides_optional = ask_split(self, splits, self.user), True
+            if data["split"] not in splits:  # the form comes back with the rule's result selected
+                self.data = dict(self.data.items()) | {self.add_prefix("split"): proposed_split(splits)}
         return data
 
 
 class SplitForm(forms.Form):
     hides_optional = True
 
-    def __init__(self, *args: Any, splits: Mapping[str, Split], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, splits: Mapping[str, Split], user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["split"] = split_field(splits)
+        ask_split(self, splits, user)
 
 
 class ChangeFeeForm(ReasonForm):

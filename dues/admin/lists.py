@@ -22,7 +22,7 @@ from dues.admin import accounts, pages
 from dues.admin.forms import FeeScheduleForm
 from dues.balances import hides_course_fees, year_totals
 from dues.importing import blank_payments, payments_importer
-from dues.models import Charge, FeeSchedule, Payment, Receipt
+from dues.models import RECEIVED, REFUNDED, TRANSFERRED, Charge, FeeSchedule, Payment, Receipt
 from dues.services.charges import missing_charges
 from filing.versions import VersionedAdmin
 from members.models import Firm, Network
@@ -42,8 +42,9 @@ STATUSES = {
     "settled": (_("Settled"), lambda rows: rows.filter(balance__lte=0)),
 }
 KINDS = {
-    "payment": (_("Payments"), Q(is_waiver=False, amount__gt=0)),
-    "refund": (_("Refunds"), Q(amount__lt=0)),
+    "payment": (_("Payments"), RECEIVED),
+    "refund": (_("Refunds"), REFUNDED),
+    "transfer": (_("Credit transfers"), TRANSFERRED),
     "waiver": (_("Waived"), Q(is_waiver=True)),
 }
 RECEIPT_STATES = {state: (label, Q(state=state)) for state, label in Receipt.State.choices}
@@ -154,6 +155,7 @@ class ReceiptAdmin(OpensAccount):
     sample_field = "charge__schedule__is_sample"
     search_fields = ("reference", *(f"charge__firm__{name}" for name in FIRM_SEARCH))
     list_select_related = ("charge__firm", "charge__schedule")
+    own_pages = [path("<int:pk>/reopen/", pages.reopen_receipt, name="dues_receipt_reopen")]
 
     dues = column(_("member"), "charge__firm", isolated, order=FirmName("charge__firm"))
     year = column(_("year"), "charge__schedule", str)

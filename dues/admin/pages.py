@@ -1,23 +1,28 @@
-"""Admin pages for adding charges, the refunds that are due, and the accountant's exports."""
+"""Admin pages for adding charges, reopening a receipt, the refunds that are due, and the accountant's exports."""
 
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from accounts.current_user import signed_in_user
+from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
 from dues import services
-from dues.admin.accounts import frame
+from dues.admin.accounts import MAY_RECORD, frame
 from dues.admin.forms import ChargeForm, ExportForm
 from dues.balances import accounts_of, course_accounts, hides_course_fees, overpaid_charges, overpaid_enrolments
 from dues.exports import export_response
-from dues.models import FeeSchedule
+from dues.models import FeeSchedule, Receipt
 from dues.services.charges import missing_charges
+from dues.services.receipts import check_reopening
 from persian.digits import sent_number
 from persian.jalali import today
 from persian.numbers import number, rial
@@ -76,3 +81,22 @@ def export(request: Any) -> HttpResponse:
         request, title=_("Export for the accountant"), form=form, is_partial=hides_course_fees(request.user)
     )
     return render(request, "admin/dues/export.html", context, status=REFUSED if form.is_bound else 200)
+
+
+@for_who_may(MAY_RECORD)
+def reopen_receipt(request: HttpRequest, pk: int) -> HttpResponse:
+    receipt = get_object_or_404(Receipt.objects.visible_to(request.user), pk=pk)
+    consequences = [_("The receipt awaits confirmation again, and the member sees that.")]
+    if receipt.payment and not receipt.payment.is_reversed:
+        consequences.append(_("Its payment stays. If the money did not arrive, reverse that entry too."))
+    return confirm_step(
+        request,
+        model=Receipt,
+        title=_("Reopen this receipt"),
+        subject=receipt,
+        consequences=consequences,
+        check=partial(check_reopening, receipt),
+        perform=partial(services.reopen_receipt, receipt=receipt, by=signed_in_user(request)),
+        back=reverse("admin:dues_charge_change", args=[receipt.charge_id]),
+        done=_("The receipt was reopened."),
+    )

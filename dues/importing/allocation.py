@@ -1,4 +1,4 @@
-"""Which debts a transfer pays: the years that the file names, else the one debt that it equals, else the oldest."""
+"""What a transfer pays first: the years that the file names, else the one debt that it equals, else the oldest."""
 
 import datetime as dt
 import re
@@ -10,10 +10,11 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from core import modules
 from dues.balances import Account, accounts_of, course_accounts
-from dues.models import Charge, Payment, Receipt
+from dues.models import Charge, Receipt
+from dues.services.bulk import new_entries
 from dues.services.duplicates import entry_of
 from dues.services.payments import check_payment, earliest_payment_day
-from dues.services.surplus import Split, split_over, splits_of
+from dues.services.surplus import Split, proposed_split, split_advice, split_labels, split_over, splits_by_rule
 from filing.same_payment import Entry, Ledger
 from members.matching import match_key
 from members.models import Firm
@@ -77,8 +78,7 @@ class Debts:
         own = {one.subject: one for one in (*self.dues[transfer.payer], *self.courses[transfer.payer])}
         for subject, part in split.amounts.items():
             check_payment(own[subject], amount=part, paid_on=entry.paid_on, allows_surplus=bool(split.surplus))
-            link = {"charge" if isinstance(subject, Charge) else "enrolment": subject}
-            transfer.payments.append(Payment(**link, amount=part, paid_on=entry.paid_on, reference=entry.reference))
+        transfer.payments += new_entries(split.amounts.items(), paid_on=entry.paid_on, reference=entry.reference)
         if split.surplus:
             self.splits[transfer] = split
         for subject, part in split.parts.items():
@@ -89,26 +89,22 @@ class Debts:
 
     def split(self, transfer: Transfer, accounts: list[Account]) -> Split | None:
         """None if it is skipped or asked about. A surplus may be a mistake of unit, so it has no answer for all."""
-        entry, own = transfer.entry, {account.subject: self.left[account.subject] for account in accounts}
-        if entry.amount <= self.total(accounts):
+        entry, left = transfer.entry, {account.subject: self.left[account.subject] for account in accounts}
+        named = [row for row in left if isinstance(row, Enrolment) or row.schedule.year in transfer.years]
+        own = {row: left[row] for row in named or [accounts[0].subject]}
+        if entry.amount <= sum(own.values()):
             return split_over(entry.amount, own)
         check_payment(accounts[0], amount=entry.amount, paid_on=entry.paid_on, allows_surplus=True)
-        visible = self.dues[transfer.payer] + (self.courses[transfer.payer] if self.sees_courses else [])
-        unpaid = (one.subject for one in visible if self.left[one.subject] and one.subject not in own)
-        others = {subject: self.left[subject] for subject in unpaid if earliest_payment_day(subject) <= entry.paid_on}
-        splits = splits_of(entry.amount, own, others)
+        owed = {one.subject: self.left[one.subject] for one in self.dues[transfer.payer] + self.courses[transfer.payer]}
+        splits = splits_by_rule(entry.amount, entry.paid_on, own, owed)
+        proposed, result = proposed_split(splits), next(iter(splits.values()))
+        if proposed and result.parts.keys() <= left.keys():  # only dues, which the preview shows
+            return result
         text = _("“%(member)s” paid %(amount)s, but owes only %(balance)s after the other rows.")
-        text %= {"member": transfer.payer, "amount": rial(entry.amount), "balance": rial(self.total(accounts))}
-        hints = [text, _("Check the amount and its unit. If it is right, choose how to record it.")]
-        if not self.sees_courses and self.total(self.courses[transfer.payer]):
-            hints.append(
-                _(
-                    "Course fees are left out, because your role cannot see them. "
-                    "Ask the secretariat for the full figures."
-                )
-            )
-        choices = {key: str(split) for key, split in splits.items()} | {SKIP: _("Skip it")}
-        answer = transfer.line.decide("surplus", str(transfer), choices, " ".join(hints))
+        text %= {"member": transfer.payer, "amount": rial(entry.amount), "balance": rial(entry.amount - result.surplus)}
+        hint = split_advice(splits) if proposed else f"{text} {split_advice(splits)}"
+        choices = split_labels(splits, names_learners=self.sees_courses) | {SKIP: _("Skip it")}
+        answer = transfer.line.decide("surplus", str(transfer), choices, hint, proposed=proposed)
         if answer == SKIP:
             transfer.line.skip(_("You chose to skip it."))
         return splits.get(answer)

@@ -16,9 +16,10 @@ from dues.importing.payers import Payers
 from dues.importing.remembered import remember_payers, remembered_payers
 from dues.models import Payment
 from dues.services import bulk
+from dues.services.accounts import account_ids, by_account, lock_accounts
 from dues.services.duplicates import ledger_of
-from dues.services.payments import obstacle_to_reversing
-from dues.services.surplus import purpose_of
+from dues.services.payments import obstacle_to_reversing, reverse_payments
+from dues.settlement import itemise, purpose_of
 from filing.models import ImportBatch
 from members.models import Firm
 from persian.jalali import format_day
@@ -38,18 +39,18 @@ class UndoDuesPayments(Undo[User]):
     effect = gettext_lazy("Each payment will be reversed. The members will see your reason.")
 
     def lock(self, batch: ImportBatch) -> None:
-        bulk.lock_accounts(*bulk.account_ids(batch.created))
+        lock_accounts(*account_ids(batch.created))
 
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         for payment in Payment.objects.counting().filter(pk__in=batch.created, receipt__isnull=False):
-            yield _("A confirmed bank receipt is attached to “%(row)s”.") % {"row": payment}
+            yield _("A confirmed bank receipt is attached to “%(row)s”.") % {"row": payment.receipt}
         has_refunds = Payment.objects.counting().filter(amount__lt=0).exists()
-        for account, payments in bulk.by_account(batch.created) if has_refunds else ():
+        for account, payments in by_account(batch.created) if has_refunds else ():
             if obstacle := obstacle_to_reversing(account, payments):
                 yield f"{account.subject.firm}: {obstacle}"
 
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
-        bulk.reverse_payments(ids=batch.created, reason=reason, by=by)
+        reverse_payments(ids=batch.created, reason=reason, by=by)
 
 
 def payments_importer(by: User) -> Importer:
@@ -123,15 +124,17 @@ class DuesPayments(PaymentRecords):
 
     def shown(self, record: Transfer) -> list[str]:
         entry, payments = record.entry, record.payments
-        several = len(payments) > 1
-        parts = [
-            f"{purpose_of(one.subject)}: {rial(one.amount)}" if several else purpose_of(one.subject) for one in payments
-        ]
-        purpose, text = (
-            self.debts.splits.get(record) or " + ".join(parts),
-            self.statement(record.line).description(record.line),
-        )
-        return [str(record.payer), rial(entry.amount), str(purpose), format_day(entry.paid_on), entry.reference, text]
+        names_learners = self.debts.sees_courses
+        if split := self.debts.splits.get(record):
+            purpose = split.describe(names_learners=names_learners)
+        elif len(payments) == 1 and (names_learners or payments[0].charge_id):
+            purpose = purpose_of(payments[0].subject)
+        else:
+            purpose = " + ".join(
+                itemise([(one.subject, one.amount) for one in payments], names_learners=names_learners)
+            )
+        text = self.statement(record.line).description(record.line)
+        return [str(record.payer), rial(entry.amount), purpose, format_day(entry.paid_on), entry.reference, text]
 
     def totals(self, records: list[Transfer]) -> list[tuple[Any, str]]:
         sums: Counter[str] = Counter()

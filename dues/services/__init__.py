@@ -12,6 +12,6 @@ from dues.services.charges import (
 from dues.services.courses import set_fee_recording
 from dues.services.payments import record_payment, reverse_payment, waive
 from dues.services.publishing import publish_payments
-from dues.services.receipts import confirm_receipt, reject_receipt, send_receipt, withdraw_receipt
+from dues.services.receipts import confirm_receipt, reject_receipt, reopen_receipt, send_receipt, withdraw_receipt
 from dues.services.refunds import record_refund, retain_fee
-from dues.services.surplus import record_transfer
+from dues.services.surplus import record_transfer, use_credit

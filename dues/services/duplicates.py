@@ -1,9 +1,11 @@
 """A payer's recorded money, in the form that ``filing.same_payment`` compares."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 
-from dues.balances import Account, Subject, accounts_of_firms, course_accounts_of_firms
+from dues.balances import Account, Subject
 from dues.models import Charge, Payment, Receipt
+from dues.settlement import payer_accounts
 from filing.same_payment import Entry, Ledger, Match
 
 
@@ -12,14 +14,27 @@ def entry_of(row: Payment | Receipt, subject: Subject) -> Entry:
     return Entry(row.amount, row.paid_on, row.reference, debt, row)
 
 
-def ledger_of(accounts: Iterable[Account]) -> Ledger:
-    entries = [entry_of(payment, account.subject) for account in accounts for payment in account.received]
-    return Ledger(sorted(entries, key=lambda entry: entry.row.pk))
+def ledger_of(accounts: Iterable[Account], others: Iterable[Account] = ()) -> Ledger:
+    """A split sum is found by its total, however many parts it has. From ``others`` only such totals count."""
+    own, further = (
+        [entry_of(payment, account.subject) for account in rows for payment in account.received]
+        for rows in (accounts, others)
+    )
+    ledger, groups = Ledger(sorted(own, key=lambda entry: entry.row.pk)), defaultdict(list)
+    for entry in (*ledger.entries, *further):
+        if entry.row.group:
+            groups[entry.row.group].append(entry)
+    for parts in groups.values():
+        ledger.by_sum[sum(part.amount for part in parts)].append(parts)
+    return ledger
 
 
 def find_recorded(account: Account, row: Payment | Receipt) -> Match | None:
     """Among the member's dues of all years and its course fees. Colleagues on a course may well pay alike."""
     subject = account.subject
-    dues = accounts_of_firms([subject.firm_id]) if subject.firm_id else []
-    courses = course_accounts_of_firms([subject.firm_id]) if isinstance(subject, Charge) else [account]
-    return ledger_of([*dues, *courses]).find(entry_of(row, subject))
+    accounts = payer_accounts(subject)
+    if isinstance(subject, Charge):
+        return ledger_of(accounts).find(entry_of(row, subject))
+    dues = [one for one in accounts if isinstance(one.subject, Charge)]
+    places = [one for one in accounts if not isinstance(one.subject, Charge) and one.subject != subject]
+    return ledger_of([*dues, account], places).find(entry_of(row, subject))

@@ -1,6 +1,7 @@
 """Recording, waiving and reversing payments."""
 
 import datetime as dt
+from collections.abc import Collection
 from typing import Any
 
 from django.contrib.auth.backends import ModelBackend
@@ -13,9 +14,10 @@ from accounts.models import User
 from dues import notifications
 from dues.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
+from dues.services.accounts import account_ids, by_account, lock_accounts
 from dues.services.duplicates import find_recorded
 from filing.same_payment import ask_if_separate, reference_key
-from filing.services import record_change
+from filing.services import record_change, record_changes
 from members.models import Representative
 from members.recipients import represents
 from persian import clock
@@ -45,10 +47,14 @@ def earliest_payment_day(subject: Subject) -> dt.date:
     return min(enrolled_on, subject.course.starts_on or enrolled_on) - IN_ADVANCE
 
 
-def above_balance(account: Account) -> str:
-    if not account.payable:
+def above_debt(owed: int) -> str:
+    if not owed:
         return _("Nothing is owed.")
-    return _("This is more than the balance of %(balance)s.") % {"balance": rial(account.payable)}
+    return _("This is more than the balance of %(balance)s.") % {"balance": rial(owed)}
+
+
+def above_balance(account: Account) -> str:
+    return above_debt(account.payable)
 
 
 def check_payment(
@@ -85,7 +91,7 @@ def add_payment(
         ask_if_separate(find_recorded(account, payment))
     payment.save(force_insert=True)
     record_change(payment, by=by, old="", new="recorded")
-    notifications.announce_payment(payment)
+    notifications.announce_payments([payment])
     return payment
 
 
@@ -135,21 +141,33 @@ def waive(*, subject: Subject, amount: int, reason: str, by: User) -> Payment:
 
 def obstacle_to_reversing(account: Account, payments: list[Payment]) -> str:
     """Why these entries of the account cannot be reversed together; empty if they can."""
-    if sum(payment.amount for payment in payments if not payment.is_waiver) > account.paid:
-        return _("Some of this money has been refunded. Reverse the refund first.")
-    return ""
+    if sum(payment.amount for payment in payments if not payment.is_waiver) <= account.paid:
+        return ""
+    if account.transferred:
+        return _("Some of this money has been used as credit. Reverse that transfer first.")
+    return _("Some of this money has been refunded. Reverse the refund first.")
 
 
 @transaction.atomic
+def reverse_payments(*, ids: Collection[int], reason: str, by: User) -> None:
+    """Reverse these entries and the other parts of their sums, all or none. Reversed ones are left alone."""
+    reason, now = required_reason(reason)[:500], clock.now()
+    groups = Payment.objects.filter(pk__in=ids).exclude(group=None).values("group")
+    ids = {*ids, *Payment.objects.filter(group__in=groups).values_list("pk", flat=True)}
+    lock_accounts(*account_ids(ids))
+    entries, left = [], {}
+    for account, payments in by_account(ids):
+        if obstacle := obstacle_to_reversing(account, payments):
+            raise ValidationError(obstacle)
+        left[account.subject] = account.balance + sum(payment.amount for payment in payments)
+        entries += payments
+    Reversal.objects.bulk_create(Reversal(payment=entry, reason=reason, by=by, at=now) for entry in entries)
+    record_changes(entries, by=by, old="recorded", new="reversed")
+    notifications.announce_reversals(entries, reason, left)
+
+
 def reverse_payment(*, payment: Payment, reason: str, by: User) -> Reversal:
-    """Take an entry out of the balance. Idempotent: a repeated call returns the first reversal."""
-    account = locked_account(payment.subject)
-    if earlier := Reversal.objects.filter(payment=payment).first():
-        return earlier
-    if obstacle := obstacle_to_reversing(account, [payment]):
-        raise ValidationError(obstacle)
-    reversal = Reversal(payment=payment, reason=required_reason(reason)[:500], by=by, at=clock.now())
-    reversal.save(force_insert=True)
-    record_change(payment, by=by, old="recorded", new="reversed")
-    notifications.announce_reversal(reversal)
-    return reversal
+    """Take an entry, with all parts of its sum, out of the balances. A repeated call returns the first reversal."""
+    reverse_payments(ids=[payment.pk], reason=reason, by=by)
+    payment.reversal = Reversal.objects.get(payment=payment)
+    return payment.reversal

@@ -12,9 +12,11 @@ from accounts.models import User
 from dues import notifications
 from dues.balances import Account
 from dues.models import Charge, Payment, Receipt
+from dues.services.accounts import lock_payer
 from dues.services.duplicates import entry_of, find_recorded
-from dues.services.payments import above_balance, check_payment, locked_account, required_reason
-from dues.services.surplus import lock_debts, record_transfer
+from dues.services.payments import above_debt, check_payment, locked_account, required_reason
+from dues.services.surplus import record_transfer
+from dues.settlement import next_debts, outstanding, payer_accounts
 from filing.same_payment import Entry, Ledger, Match, ask_if_separate, similar_text
 from filing.services import move_row, record_change
 from filing.uploads import store_file
@@ -49,7 +51,7 @@ def send_receipt(
     is_separate: bool | None = None,
     allows_surplus: bool = False,
 ) -> Receipt:
-    """Raises ValidationError for a receipt that was sent before, or for more than is left to pay.
+    """Raises ValidationError for a receipt that was sent before, or for more than the member owes in all.
 
     ``is_separate``: False asks about a receipt that resembles an earlier one.
     ``allows_surplus``: the member has confirmed that it transferred more than it owes.
@@ -64,10 +66,11 @@ def send_receipt(
     if any(is_same_transfer(receipt, other) for other in earlier):
         raise ValidationError(_("You have already sent this receipt."))
     check_payment(account, amount=amount, paid_on=paid_on, allows_surplus=True)
-    left = account.balance - sum(other.amount for other in earlier if other.state == State.PENDING)
+    owed = account.outstanding + sum(next_debts(account.subject, outstanding(payer_accounts(account.subject))).values())
+    left = owed - sum(other.amount for other in Receipt.objects.pending().filter(charge__firm=account.subject.firm_id))
     if amount > left and not allows_surplus:
         text = _("Allowing for receipts awaiting confirmation, only %(left)s is left to pay.")
-        text = above_balance(account) if amount > account.payable else text % {"left": rial(max(left, 0))}
+        text = above_debt(owed) if amount > owed else text % {"left": rial(max(left, 0))}
         raise ValidationError({"amount": ValidationError(text, code="surplus")})
     if upload:
         receipt.file = store_file(upload, by=by, is_sample=account.subject.schedule.is_sample)
@@ -90,10 +93,11 @@ def locked_receipt(receipt: Receipt) -> tuple[Account, Receipt]:
 
 
 def free_payment(match: Match | None) -> Payment | None:
-    """The payment of a match to which a receipt can be attached: one for dues that has no receipt yet."""
-    rows = [part.row for part in match.parts if part.row.charge_id] if match else []
+    """The payment of a match to which a receipt can be attached: one that has no receipt yet, dues first."""
+    rows = sorted((part.row for part in match.parts), key=lambda row: not row.charge_id) if match else []
     taken = set(Receipt.objects.filter(payment__in=rows).values_list("payment", flat=True))
-    return next((row for row in rows if row.pk not in taken), None)
+    groups = {row.group for row in rows if row.group and row.pk in taken}
+    return next((row for row in rows if row.pk not in taken and row.group not in groups), None)
 
 
 def recorded_payment(account: Account, receipt: Receipt) -> Payment | None:
@@ -126,7 +130,7 @@ def confirm_receipt(*, receipt: Receipt, by: User, is_separate: bool | None = No
     ``split``: as for ``record_transfer()``.
     """
     if split:
-        lock_debts(receipt.charge, receipt.paid_on, by)
+        lock_payer(receipt.charge)
     account, receipt = locked_receipt(receipt)
     question, payment = question_about(account, receipt)
     if question and is_separate is None:
@@ -150,3 +154,20 @@ def reject_receipt(*, receipt: Receipt, reason: str, by: User) -> None:
 @transaction.atomic
 def withdraw_receipt(*, receipt: Receipt, by: User) -> None:
     move_row(locked_receipt(receipt)[1], State.WITHDRAWN, by=by)
+
+
+def check_reopening(receipt: Receipt) -> None:
+    if receipt.state not in (State.REJECTED, State.CONFIRMED):
+        raise ValidationError(_("This receipt is already %(state)s.") % {"state": receipt.get_state_display()})
+    if any(other != receipt and is_same_transfer(receipt, other) for other in live_receipts(receipt.charge)):
+        raise ValidationError(_("The member has sent this receipt again. Use the newer one."))
+
+
+@transaction.atomic
+def reopen_receipt(*, receipt: Receipt, why: str, by: User) -> None:
+    """Undo a rejection or a confirmation. A payment stays until it is reversed, and is never recorded twice."""
+    locked_account(receipt.charge)
+    receipt = Receipt.objects.get(pk=receipt.pk)
+    check_reopening(receipt)
+    move_row(receipt, State.PENDING, by=by, why=required_reason(why), reason="", payment=None)
+    notifications.announce_reopening(receipt)

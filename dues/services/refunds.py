@@ -26,7 +26,7 @@ def check_refund(account: Account, *, amount: int, paid_on: dt.date, reference: 
         errors["amount"] = _("This is more than the refund due of %(amount)s.") % {"amount": rial(account.credit)}
     if paid_on > today():
         errors["paid_on"] = _("The date is in the future. Record the payment after it has been made.")
-    elif paid_on < (earliest := min(payment.paid_on for payment in account.received)):
+    elif paid_on < (earliest := min(payment.paid_on for payment in account.credited)):
         errors["paid_on"] = _("Check the date. It cannot be before %(day)s.") % {"day": format_day(earliest)}
     alike = (one for one in account.counting if (one.amount, one.paid_on) == (-amount, paid_on))
     if any(same_reference(reference, one.reference) for one in alike):
@@ -46,7 +46,7 @@ def record_refund(*, subject: Subject, amount: int, paid_on: dt.date, by: User, 
     refund.amount, refund.recorded_at = -amount, clock.now()
     refund.save(force_insert=True)
     record_change(refund, by=by, old="", new="recorded")
-    notifications.announce_payment(refund)
+    notifications.announce_payments([refund])
     return refund
 
 

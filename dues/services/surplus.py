@@ -1,4 +1,4 @@
-"""A transfer above the balance pays the payer's other debts, or becomes a refund due. A person chooses each time."""
+"""Recording a sum above the balance, and using credit. ``dues.settlement`` has the rule for both."""
 
 import datetime as dt
 from collections.abc import Mapping
@@ -10,17 +10,16 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from dues.balances import Account, Subject, accounts_of_firms, course_accounts, course_accounts_of_firms
-from dues.models import Charge, Payment
-from dues.services.bulk import RELATIONS, lock_accounts
+from dues.models import Payment
+from dues.services.accounts import lock_payer
+from dues.services.bulk import RELATIONS, new_entries, save_entries
 from dues.services.duplicates import find_recorded
-from dues.services.payments import above_balance, add_payment, check_payment, earliest_payment_day, locked_account
+from dues.services.payments import above_balance, check_payment, earliest_payment_day, locked_account
+from dues.settlement import Move, itemise, net_changes, next_debts, offered_moves, outstanding, payer_accounts
 from filing.same_payment import ask_if_separate
+from persian.jalali import today
 from persian.numbers import rial
 from trainings.models import Enrolment
-
-
-def purpose_of(subject: Subject) -> str:
-    return str(subject.schedule if isinstance(subject, Charge) else subject)
 
 
 @dataclass(frozen=True)
@@ -31,9 +30,11 @@ class Split:
     surplus: int
 
     def __str__(self) -> str:
-        texts = [f"{purpose_of(subject)}: {rial(part)}" for subject, part in self.parts.items() if part]
-        refund = [_("Refund due: %(amount)s") % {"amount": rial(self.surplus)}] if self.surplus else []
-        return " + ".join(texts + refund)
+        return self.describe(names_learners=True)
+
+    def describe(self, *, names_learners: bool) -> str:
+        credit = [_("Credit: %(amount)s") % {"amount": rial(self.surplus)}] if self.surplus else []
+        return " + ".join(itemise(self.parts.items(), names_learners=names_learners) + credit)
 
     @property
     def key(self) -> str:
@@ -58,14 +59,14 @@ def split_over(amount: int, debts: Mapping[Subject, int]) -> Split:
 
 
 def splits_of(amount: int, own: Mapping[Subject, int], others: Mapping[Subject, int]) -> dict[str, Split]:
-    """By key. After its ``own`` debts the money pays all the others in order, one of them, or none."""
+    """By key, the choices of 0.5.0, which ``split=`` still accepts: all ``others`` in order, one, or none."""
     choices = [others, *({subject: balance} for subject, balance in others.items()), {}]
     splits = (split_over(amount, {**own, **chosen}) for chosen in choices)
     return {split.key: split for split in splits}
 
 
 def other_debts(subject: Subject, paid_on: dt.date, user: User) -> dict[Subject, int]:
-    """What the same firm or private learner owes besides, as far as the user may see it: oldest first, dues first."""
+    """The ``others`` for ``splits_of()``: the payer's debts that the user may see, dues first."""
     if isinstance(subject, Enrolment) and subject.firm_id is None:
         accounts = course_accounts(subject.learner.enrolments.filter(firm=None).order_by("pk"))
     else:
@@ -79,17 +80,58 @@ def other_debts(subject: Subject, paid_on: dt.date, user: User) -> dict[Subject,
     }
 
 
+def splits_by_rule(
+    amount: int, paid_on: dt.date, own: Mapping[Subject, int], owed: Mapping[Subject, int]
+) -> dict[str, Split]:
+    """By key: the rule's result and then, if it differs, keeping the rest as credit. ``owed``: the payer's debts."""
+    begun = {row: owed[row] for row in owed if row not in own and earliest_payment_day(row) <= paid_on}
+    splits = split_over(amount, {**own, **next_debts(next(iter(own)), begun)}), split_over(amount, own)
+    return {split.key: split for split in splits}
+
+
+def split_labels(splits: Mapping[str, Split], *, names_learners: bool) -> dict[str, str]:
+    keep = _("Keep the rest as credit: %(amount)s")
+    return {
+        key: keep % {"amount": rial(split.surplus)} if at else split.describe(names_learners=names_learners)
+        for at, (key, split) in enumerate(splits.items())
+    }
+
+
+def proposed_split(splits: Mapping[str, Split]) -> str:
+    """The key to preselect. A sum above all debts may be a mistake of unit, so it gets none."""
+    return next((key for key, split in splits.items() if not split.surplus), "")
+
+
+def split_advice(splits: Mapping[str, Split]) -> str:
+    if proposed_split(splits):
+        return _("Confirm what this sum pays.")
+    return _("Check the amount and its unit. If it is right, choose how to record it.")
+
+
 def offered_splits(account: Account, *, amount: int, paid_on: dt.date, user: User) -> dict[str, Split]:
-    """Empty for an amount that needs no question."""
+    """Empty for an amount that needs no question. They are the same for every user."""
     if amount <= account.payable:
         return {}
-    return splits_of(amount, {account.subject: account.outstanding}, other_debts(account.subject, paid_on, user))
+    own = {account.subject: max(account.outstanding, account.expected_fee - account.paid)}
+    return splits_by_rule(amount, paid_on, own, outstanding(payer_accounts(account.subject)))
 
 
 def lock_debts(subject: Subject, paid_on: dt.date, user: User) -> None:
-    """All at once and in the order of imports, so that two transfers of one payer cannot deadlock."""
-    rows = [subject, *other_debts(subject, paid_on, user)]
-    lock_accounts(*([row.pk for row in rows if isinstance(row, model)] for model in (Charge, Enrolment)))
+    """The released form of ``lock_payer()``."""
+    lock_payer(subject)
+
+
+def confirmed_parts(account: Account, whole: Payment, key: str, by: User) -> dict[Subject, int]:
+    splits = offered_splits(account, amount=whole.amount, paid_on=whole.paid_on, user=by)
+    if not splits:
+        return {account.subject: whole.amount}
+    chosen = splits.get(key)
+    if key and not chosen:
+        others = other_debts(account.subject, whole.paid_on, by)
+        chosen = splits_of(whole.amount, {account.subject: account.outstanding}, others).get(key)
+    if not chosen:
+        raise ValidationError({"split": f"{above_balance(account)} {split_advice(splits)}"})
+    return chosen.amounts
 
 
 @transaction.atomic
@@ -105,21 +147,34 @@ def record_transfer(
 ) -> list[Payment]:
     """Record money received. Above the balance, ``split`` must be the key of one of the ``offered_splits()``."""
     if split:
-        lock_debts(subject, paid_on, by)
+        lock_payer(subject)
     account = locked_account(subject)
     whole = Payment(amount=amount, paid_on=paid_on, reference=reference)
     whole.clean_fields(exclude=RELATIONS)
     check_payment(account, amount=amount, paid_on=paid_on, allows_surplus=True)
     if not is_separate:
         ask_if_separate(find_recorded(account, whole))
-    splits = offered_splits(account, amount=amount, paid_on=paid_on, user=by)
-    if splits and split not in splits:
-        advice = _("Check the amount and its unit. If it is right, choose how to record it.")
-        raise ValidationError({"split": f"{above_balance(account)} {advice}"})
-    amounts = splits[split].amounts if splits else {account.subject: amount}
-    return [
-        add_payment(
-            row, amount=part, paid_on=paid_on, reference=reference, by=by, is_separate=True, allows_surplus=True
-        )
-        for row, part in amounts.items()
-    ]
+    entries = new_entries(
+        confirmed_parts(account, whole, split, by).items(), paid_on=paid_on, reference=whole.reference
+    )
+    save_entries(entries, by)
+    return entries
+
+
+def moves_key(moves: list[Move]) -> str:
+    return Split(dict(net_changes(moves)), 0).key
+
+
+@transaction.atomic
+def use_credit(*, subject: Subject, by: User, shown: str = "") -> list[Payment]:
+    """Record the account's ``offered_moves()``. ``shown``: the ``moves_key()`` of those that the user confirmed."""
+    lock_payer(subject)
+    account = locked_account(subject)
+    moves = offered_moves(account, payer_accounts(account.subject))
+    if not moves:
+        raise ValidationError(_("There is no credit that can pay a debt here."))
+    if shown and shown != moves_key(moves):
+        raise ValidationError(_("A balance has just changed. Check the amounts and try again."))
+    entries = new_entries(net_changes(moves), paid_on=today(), is_credit_transfer=True)
+    save_entries(entries, by)
+    return entries

@@ -138,7 +138,7 @@ def test_preview_shows_the_description(upload):
 def test_each_surplus_is_confirmed_singly(upload, firm):
     wizard = upload(LIST + "مبلغ", *(f"{ROW}{amount}" for amount in (700, 1, 2, 3, 4)))
     assert selected(wizard) == [""] * 4
-    refund = next(iter(wizard.questions.values()))["Refund due: 1,000 rials"]
+    refund = next(iter(wizard.questions.values()))["Credit: 1,000 rials"]
 
     written(wizard.choose(refund, "skip", "skip", "skip"))
 
@@ -149,6 +149,14 @@ def test_surplus_hides_learners_from_treasurer(upload, firm):
     enrolment = build_trainings.enrolment(build_trainings.course(fee=90_000), firm=firm)
     wizard = upload(LIST + "مبلغ", ROW + "790")
 
-    assert "Course fees are left out" in wizard.text()
+    assert "Course fees: 90,000 rials" in wizard.text()
     assert enrolment.learner.full_name not in wizard.text()
     assert not Payment.objects.exists()
+
+    (choices,) = wizard.questions.values()
+    preview = wizard.choose(next(key for label, key in choices.items() if "Course fees" in label))
+    assert enrolment.learner.full_name not in preview.text()
+
+    written(preview)
+    assert account(enrolment).balance == 0
+    assert len({payment.group for payment in Payment.objects.all()} - {None}) == 1

@@ -17,15 +17,15 @@ FEE = "Dues for 1404: 2,000,000 rials"
 
 def test_surplus_pays_other_debts_first(treasurer, firm, charge):
     fees(1403, small=600_000)
-    build_trainings.enrolment(build_trainings.course(fee=900), firm=firm)  # hidden from the treasurer
-    both = f"{FEE} + Dues for 1403: 600,000 rials + Refund due: 400,000 rials"
+    build_trainings.enrolment(build_trainings.course(fee=900), firm=firm)
+    both = f"{FEE} + Dues for 1403: 600,000 rials + Course fees: 900 rials + Credit: 399,100 rials"
     asked = use(account_page(treasurer.user, charge), "pay", amount=3_000_000)
-    assert list(radios(asked, "pay")) == [both, f"{FEE} + Refund due: 1,000,000 rials"]
+    assert list(radios(asked, "pay")) == [both, "Keep the rest as credit: 1,000,000 rials"]
     assert not Payment.objects.exists()
 
     choose_split(asked, "pay", both).accepted()
 
-    assert account(charge).credit == 400_000
+    assert account(charge).credit == 399_100
     assert account(charge_of(firm, 1403)).balance == 0
 
 
@@ -41,7 +41,7 @@ def test_second_payment_becomes_a_refund(staff, charge):
     pay(charge, 2_000_000)
     asked = use(use(account_page(staff, charge), "pay", amount=2_000_000), "pay", is_separate="on")
 
-    choose_split(asked, "pay", "Refund due: 2,000,000 rials").accepted()
+    choose_split(asked, "pay", "Credit: 2,000,000 rials").accepted()
 
     assert account(charge).credit == 2_000_000
 
@@ -53,7 +53,7 @@ def test_member_sends_receipt_above_balance(staff, firm, charge):
     page, name = account_page(staff, charge), f"split{Receipt.objects.get().pk}"
     assert use(page, name).errors
 
-    choose_split(page, name, f"{FEE} + Refund due: 1,000,000 rials").accepted()
+    choose_split(page, name, f"{FEE} + Credit: 1,000,000 rials").accepted()
 
     assert Receipt.objects.get().payment.amount == 3_000_000
 

@@ -1,10 +1,9 @@
-"""Yearly fees, what each member is charged, and the payments against charges and course fees."""
+"""What each member is charged, and the payments against charges and course fees."""
 
 import datetime as dt
 from functools import cached_property
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, Sum, Value, When
@@ -12,119 +11,34 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
-from simple_history.models import HistoricalRecords
 
 from accounts.current_user import AnyUser
 from core.db.constraints import always, once
 from core.db.periods import in_force
+from dues.models.schedule import MONTHS, MOST_RIALS, FeeSchedule
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
-from members.models import Firm, Network, Representative
-from persian.digits import localised
-from persian.fields import NormalisedCharField, NormalisedTextField
-from persian.jalali import to_jalali, today, year_bounds, year_of
+from members.models import Firm, Representative
+from persian.fields import NormalisedCharField
+from persian.jalali import today
 from persian.number_words import spelled_out
 from persian.numbers import rial
-from persian.pairs import shown
 from trainings.models import Enrolment
 
-MOST_RIALS = 10**13
-YEARS_BACK = 5
-MONTHS = 12
 TIME_TO_PAY = dt.timedelta(days=30)  # for a member who is charged shortly before the due date, or after it
 USER = "accounts.User"
-
-
-def fee_field(label: Any) -> "models.BigIntegerField[int, int]":
-    return models.BigIntegerField(label, validators=[MinValueValidator(0), MaxValueValidator(MOST_RIALS)])
+TRANSFERRED = Q(is_credit_transfer=True)
+RECEIVED = Q(is_credit_transfer=False, is_waiver=False, amount__gt=0)
+REFUNDED = Q(is_credit_transfer=False, amount__lt=0)
 
 
 def amount_field() -> "models.BigIntegerField[int, int]":
     return models.BigIntegerField(_("amount (rials)"), validators=[MinValueValidator(1), MaxValueValidator(MOST_RIALS)])
 
 
-class FeeScheduleQuerySet(models.QuerySet["FeeSchedule"]):
-    def visible_to(self, _user: Any) -> "FeeScheduleQuerySet":
-        """The fees are public."""
-        return self
-
-
-class FeeSchedule(models.Model):
-    """The dues of one Jalali year, by size of member. It needs no programme year: the network outlives those."""
-
-    class Joining(models.TextChoices):
-        FULL = "full", _("the full fee")
-        MONTHS = "months", _("for the remaining months, including the month of joining")
-
-    year = models.PositiveSmallIntegerField(_("year"), unique=True)
-    starts_on = models.DateField(editable=False)
-    ends_on = models.DateField(editable=False)
-    network = models.ForeignKey(Network, models.PROTECT, related_name="+", verbose_name=_("payable to"))
-    due_on = models.DateField(_("due date"))
-    micro = fee_field(_("fee for micro members (rials)"))
-    small = fee_field(_("fee for small members (rials)"))
-    medium = fee_field(_("fee for medium members (rials)"))
-    large = fee_field(_("fee for large members (rials)"))
-    newcomers_pay = models.CharField(
-        _("members who join during the year pay"),
-        max_length=6,
-        choices=Joining.choices,
-        default="full",
-        db_default="full",
-    )
-    instructions = NormalisedTextField(_("how to pay"), max_length=500, blank=True)
-    instructions_en = NormalisedTextField(_("how to pay, in English"), max_length=500, blank=True)
-    is_sample = models.BooleanField(_("sample"), default=False, editable=False)
-    row_version = models.PositiveIntegerField(default=0, editable=False)
-
-    objects = FeeScheduleQuerySet.as_manager()
-    history = HistoricalRecords()
-
-    class Meta:
-        verbose_name = _("yearly fee")
-        verbose_name_plural = _("yearly fees")
-        ordering = ["-year"]
-        constraints = [always(Q(micro__gte=0, small__gte=0, medium__gte=0, large__gte=0), "feeschedule_not_negative")]
-
-    def __str__(self) -> str:
-        return str(_("Dues for %(year)s") % {"year": localised(self.year)})
-
-    shown_instructions = shown("instructions")
-
-    @property
-    def key(self) -> str:
-        return str(self.year)
-
-    @property
-    def fees(self) -> list[tuple[Any, int]]:
-        """Each size's label with its fee."""
-        return [(label, self.fee_for(size)) for size, label in Firm.Size.choices]
-
-    def fee_for(self, size: str, months: int = MONTHS) -> int:
-        """Rounded down to a whole rial."""
-        return int(getattr(self, size)) * months // MONTHS
-
-    def months_from(self, joined_on: dt.date | None) -> int:
-        """For how many months a firm pays if it joins on that day."""
-        if self.newcomers_pay == self.Joining.MONTHS and joined_on and self.starts_on <= joined_on <= self.ends_on:
-            return MONTHS + 1 - int(to_jalali(joined_on)[1])
-        return MONTHS
-
-    def clean(self) -> None:
-        if self.year is None:
-            return
-        current = year_of(today())
-        if self.pk is None and not current - YEARS_BACK <= self.year <= current + 1:
-            years = {"first": localised(current - YEARS_BACK), "last": localised(current + 1)}
-            raise ValidationError({"year": _("Enter a year from %(first)s to %(last)s.") % years})
-        self.starts_on, self.ends_on = year_bounds(self.year)
-        if self.due_on is not None and not self.starts_on <= self.due_on <= self.ends_on:
-            raise ValidationError({"due_on": _("The due date must be within the year of the fee.")})
-
-
 def sum_of(payments: models.QuerySet[Any]) -> Coalesce:
     """The total of a correlated queryset as an expression; 0 if it is empty."""
-    total = payments.order_by().annotate(group=Value(1)).values("group").annotate(total=Sum("amount")).values("total")
+    total = payments.order_by().annotate(every=Value(1)).values("every").annotate(total=Sum("amount")).values("total")
     return Coalesce(Subquery(total), 0, output_field=models.BigIntegerField())
 
 
@@ -209,9 +123,13 @@ class PaymentQuerySet(AppendOnlyQuerySet):
     def counting(self) -> "PaymentQuerySet":
         return self.filter(reversal=None)
 
-    def received(self) -> "PaymentQuerySet":
-        """Money that came in: no waivers, no refunds, nothing reversed."""
+    def credited(self) -> "PaymentQuerySet":
+        """Money that reached an account, from the bank or from the payer's credit."""
         return self.counting().filter(is_waiver=False, amount__gt=0)
+
+    def received(self) -> "PaymentQuerySet":
+        """Money that came in: no waivers, refunds or credit transfers, and nothing reversed."""
+        return self.counting().filter(RECEIVED)
 
     def with_subject(self) -> "PaymentQuerySet":
         """Load each row's ``subject`` and reversal in the same query."""
@@ -231,11 +149,15 @@ class Payment(models.Model):
     """Money received, refunded or waived, for a member's dues or a course fee. A mistake is reversed, never edited.
 
     A refund is validated as typed and stored with a negative amount, so that every sum is net of refunds.
+    ``group``: shared by the parts of one sum, which are reversed together. Sums split before 0.6.0 have none.
+    ``is_credit_transfer``: money moved between a payer's accounts. The entries of its group add up to 0.
     """
 
     charge = models.ForeignKey(Charge, models.PROTECT, null=True, blank=True, related_name="payments")
     enrolment = models.ForeignKey(Enrolment, models.PROTECT, null=True, blank=True, related_name="fee_payments")
     is_waiver = models.BooleanField(_("waiver"), default=False)
+    is_credit_transfer = models.BooleanField(default=False, db_default=False, editable=False)
+    group = models.UUIDField(null=True, blank=True, editable=False)
     amount = amount_field()
     paid_on = models.DateField(_("paid on"))
     reference = NormalisedCharField(_("bank reference"), max_length=60, blank=True)
@@ -249,6 +171,7 @@ class Payment(models.Model):
         verbose_name = pgettext_lazy("dues", "payment")
         verbose_name_plural = pgettext_lazy("dues", "payments")
         ordering = ["-paid_on", "-pk"]
+        indexes = [models.Index(fields=["group"], name="duespayment_group")]
         constraints = [
             always(Q(amount__gte=1) | Q(amount__lte=-1, is_waiver=False), "duespayment_amount_or_refund"),
             always(
@@ -289,7 +212,7 @@ class Payment(models.Model):
 
     @property
     def is_refund(self) -> bool:
-        return self.amount < 0
+        return self.amount < 0 and not self.is_credit_transfer
 
     @property
     def unsigned_amount(self) -> int:
@@ -307,6 +230,8 @@ class Payment(models.Model):
     def status(self) -> Any:
         if self.is_reversed:
             return _("Reversed")
+        if self.is_credit_transfer:
+            return _("Paid from credit") if self.amount > 0 else _("Credit transferred")
         if self.is_refund:
             return _("Refunded")
         return _("Waived") if self.is_waiver else _("Received")
