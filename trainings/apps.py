@@ -29,7 +29,7 @@ class TrainingsConfig(AppConfig):
         from trainings.personal_records import producer_records
         from trainings.public.views import course_panels, institution_courses
         from trainings.schedule import register_jobs
-        from trainings.services import applications, bundles, learners
+        from trainings.services import applications, bundles, learners, mistakes
         from trainings.services.addresses import follow_address
 
         register_jobs()
@@ -57,4 +57,5 @@ class TrainingsConfig(AppConfig):
         on_start.register(40, jobs_panels.outcomes_owed)
         waiting.register(22, queues.waiting_items, is_cacheable=True)
         personal_records.register(producer_records)
+        mistakes.register_rules()
         merging.register_rules()

@@ -34,6 +34,7 @@ TRUE_IN = {
     "open": (State.WAITING,),
     "begun": (State.WAITING,),
     "reinstated": Enrolment.LIVE,
+    "reopened": Enrolment.LIVE,
     "changed": Enrolment.LIVE,
 }
 ENDINGS = {
@@ -143,6 +144,12 @@ def is_teacher(message: Message) -> bool:
     return courses.filter(teacher_link_version=message.facts["version"]).exists()
 
 
+def still_teaches(message: Message) -> bool:
+    return Course.objects.filter(pk=message.about_id, teacher_contact=message.to).exists()
+
+
+TEACHER_NEWS = kinds.register("trainings.teacher_news", _("course news for the teacher"), check=still_teaches)
+DELETION = kinds.register("trainings.deletion", _("deleted course or enrolment"))
 TEACHER_LINK = kinds.register("trainings.teacher_link", _("teacher’s link"), check=is_teacher)
 PLACE = kinds.register("trainings.place", _("enrolment status"), check=is_place_as_described)
 REMINDER = kinds.register("trainings.reminder", _("course reminder"), check=has_session_tomorrow)

@@ -4,10 +4,12 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
+from django.utils import timezone
 
 from core import modules
-from trainings.models import Course, Enrolment
+from persian.jalali import today
+from trainings.models import Course, CourseSession, Enrolment, SessionAttendance
 
 Lookup = Callable[[list[Enrolment]], dict[int, int]]
 _lookups: list[tuple[int, Lookup]] = []
@@ -37,22 +39,51 @@ def paid_for(enrolments: Iterable[Enrolment]) -> dict[int, int]:
 
 @dataclass(frozen=True)
 class Withdrawal:
-    """What giving up a place means for its fee."""
+    """What giving up a place means for its fee. ``is_undecided``: staff must say, as attendance is missing."""
 
     refund: int
     fee_stands: bool
+    is_undecided: bool = False
+
+
+def lacks_attendance() -> Exists:
+    """Whether a session has ended without a mark for the enrolment."""
+    now = timezone.localtime()
+    has_ended = Q(day__lt=now.date()) | Q(day=now.date(), ends_at__lte=now.time())
+    marked = SessionAttendance.objects.filter(session=OuterRef("pk"), enrolment=OuterRef(OuterRef("pk")))
+    return Exists(CourseSession.objects.filter(has_ended, ~Exists(marked), course=OuterRef("course")))
+
+
+def standing_fees(ids: list[int]) -> dict[int, bool]:
+    """Those of the enrolments whose fee outlasts a withdrawal, each with whether that is undecided."""
+    attended = Exists(SessionAttendance.objects.filter(enrolment=OuterRef("pk"), is_present=True))
+    found = {}
+    for row in Enrolment.objects.filter(pk__in=ids).annotate(attended=attended, is_unmarked=lacks_attendance()):
+        if row.fee_stands:
+            found[row.pk] = row.is_fee_undecided
+        elif row.state == Enrolment.State.CONFIRMED and (row.attended or row.is_unmarked):
+            found[row.pk] = not row.attended
+    return found
+
+
+def has_begun(course: Course) -> bool:
+    """Whether or not the scheduler has started it."""
+    is_due = course.state == Course.State.OPEN and course.starts_on is not None and course.starts_on <= today()
+    return is_due or course.state == Course.State.RUNNING
 
 
 def withdrawals(enrolments: Iterable[Enrolment]) -> dict[int, Withdrawal]:
     """By enrolment ID, the same before and after the withdrawal."""
     rows = list(enrolments)
     paid = paid_for(rows)
-    running = [row for row in rows if row.fee and row.course.state == Course.State.RUNNING]
+    running = [row for row in rows if row.fee and has_begun(row.course)]
     charged = [row.pk for row in running if row.course.records_fees or row.pk in paid]
-    attended = Q(fee_stands=True) | Q(state=Enrolment.State.CONFIRMED, attendances__is_present=True)
-    standing = Enrolment.objects.filter(attended, pk__in=charged).values_list("pk", flat=True)
-    stands = set(standing) if charged and modules.is_on("dues") else set()
+    stands = standing_fees(charged) if charged and modules.is_on("dues") else {}
     return {
-        row.pk: Withdrawal(max(paid.get(row.pk, 0) - (row.fee if row.pk in stands else 0), 0), row.pk in stands)
+        row.pk: Withdrawal(
+            max(paid.get(row.pk, 0) - (row.fee if row.pk in stands else 0), 0),
+            row.pk in stands,
+            stands.get(row.pk, False),
+        )
         for row in rows
     }

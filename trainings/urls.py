@@ -55,6 +55,7 @@ urlpatterns = [
     path("jobs/mine/<int:number>/edit/", offering.job_edit, name="job_edit"),
     path("jobs/mine/<int:number>/prolong/", offering.job_prolong, name="job_prolong"),
     path("jobs/mine/<int:number>/close/", offering.job_close, name="job_close"),
+    path("jobs/mine/<int:number>/reopen/", offering.job_reopen, name="job_reopen"),
     path("jobs/<int:number>/", jobs.job_detail, name="job_detail"),
     path("jobs/<int:number>/apply/", applying.job_apply, name="job_apply"),
     path("jobs/<int:number>/apply/<uuid:pk>/", applying.job_apply_code, name="job_apply_code"),

@@ -86,7 +86,10 @@
   function take(sent, answer) {
     const left = waiting();
     for (const [id, mark] of Object.entries(answer.saved)) {
-      if (left[id] === sent[id]) delete left[id];
+      if (left[id] === sent[id]) {
+        delete left[id];
+        choose(id, mark);
+      }
       const was = form.querySelector(`[name="was-${id}"]`);
       if (was) was.value = mark;
       say(id, form.dataset.saved);
@@ -122,7 +125,7 @@
       const box = row.querySelector("input:checked");
       if (box && box.value) continue;
       const id = row.querySelector("[name^=m-]").name.slice(2);
-      changes[id] = letter;
+      changes[id] = `rest-${letter}`; /* a mark that somebody else has made meanwhile stays */
       choose(id, letter);
     }
     mark(changes);
@@ -142,7 +145,7 @@
   window.addEventListener("online", send);
   window.addEventListener("offline", () => tell(form.dataset.offline));
   document.addEventListener("visibilitychange", () => { if (!document.hidden) send(); });
-  for (const [id, letter] of Object.entries(waiting())) choose(id, letter);
+  for (const [id, letter] of Object.entries(waiting())) choose(id, letter.replace("rest-", ""));
   count();
   send();
 })();

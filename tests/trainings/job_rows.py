@@ -3,7 +3,7 @@
 from tests.trainings import build_jobs, build_trainings
 from trainings.links import learner_token
 
-PAGES = ["job_detail", "job_apply", "job_apply_code", "job_desk", "job_edit", "job_prolong", "job_close"]
+PAGES = ["job_detail", "job_apply", "job_apply_code", "job_desk", "job_edit", "job_prolong", "job_close", "job_reopen"]
 
 
 def rows(cast, firm):
@@ -15,6 +15,7 @@ def rows(cast, firm):
     return {
         **{f"trainings:{name} number": vacancy.number for name in PAGES},
         "trainings:job_apply_code pk": begun.pk,
+        "admin:trainings_vacancy_mistake pk": vacancy.pk,
         "trainings:jobs_start token": token,
         "trainings:jobs_stop token": token,
         "api-v1:jobs-row number": vacancy.number,

@@ -3,7 +3,6 @@
 With it the page that adds many days at once.
 """
 
-from collections import Counter
 from typing import NamedTuple
 
 from django.contrib import admin, messages
@@ -23,6 +22,7 @@ from persian.digits import localised
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
 from persian.numbers import rial
+from post.outcome import can_reach
 from trainings.admin.forms import SeriesForm, WhyForm
 from trainings.admin.hours import hours_fields
 from trainings.admin.untold import remind_to_tell
@@ -46,8 +46,8 @@ def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
     if act in ("cancel", "reinstate"):
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
-        invited = open_invitations(course).count()
-        return {"people": len(live), "letters": invited + sum(len(told_of_place(row)) for row in live)}
+        others = open_invitations(course).count() + (can_reach(course.teacher_contact) and not course.is_retrospective)
+        return {"people": len(live), "letters": others + sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
         offers = list(course.enrolments.filter(state=Standing.OFFERED).select_related("learner", "enrolled_by"))
         waiting = list(course.enrolments.waiting().select_related("learner", "enrolled_by"))
@@ -69,15 +69,11 @@ def to_refund(course, act):
 
 def results(course):
     """How many would get which result, and what is still missing."""
-    rows = courses.with_attended(course.enrolments.filter(state=Standing.CONFIRMED)).select_related(
-        "learner", "enrolled_by"
-    )
-    sessions = course.sessions.count()
-    found = Counter(courses.result_of(course, row.attended, sessions) for row in rows)
-    failing = [row for row in rows if row.attended < course.sessions_needed(sessions)]
+    found, sessions = courses.results_by_state(course), course.sessions.count()
+    failing = sorted([*found.get(Standing.FAILED, []), *found.get(Standing.NO_SHOW, [])], key=lambda row: row.number)
     lapsed = course.enrolments.waiting().count()
     return {
-        "results": [(Standing(state).label, found[state]) for state in Enrolment.ENDED_WITH_RESULT],
+        "results": [(Standing(state).label, len(found.get(state, []))) for state in Enrolment.ENDED_WITH_RESULT],
         "waiting": lapsed,
         "missing": missing(course),
         "failing": failing,
@@ -164,7 +160,7 @@ ACTS = {
         None,
         gettext_lazy("Copy course"),
         gettext_lazy("Create copy"),
-        gettext_lazy("This copy is a draft. Set its enrolment period and session dates."),
+        gettext_lazy("This copy is a draft. Add its sessions; enrolment closes the day before the first."),
     ),
 }
 
@@ -201,6 +197,8 @@ def course_act(request, pk, act):
         raise PermissionDenied
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
     form = WhyForm(request.POST if request.method == "POST" else None)
+    if act in ("draft", "reinstate"):
+        form.fields["why"].label = _("Reason (optional, saved in the audit log)")
     if act == "end" and not missing(course):
         form.fields.update(hours_fields(course))
     if request.method == "POST" and form.is_valid():
@@ -249,9 +247,9 @@ def run(act, course, by, why, hours=None):
     elif act == "record":
         courses.record_past_course(course=course, by=by)
     elif act == "draft":
-        undo.return_to_draft(course=course, by=by)
+        undo.return_to_draft(course=course, by=by, why=why)
     elif act == "reinstate":
-        return undo.reinstate_course(course=course, by=by)
+        return undo.reinstate_course(course=course, by=by, why=why)
     elif act == "end":
         courses.close_course(course=course, by=by, hours=hours)
     else:

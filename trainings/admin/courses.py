@@ -18,6 +18,7 @@ from core.db.pagination import how_many
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.admin.meetings import RowsShownAdmin
 from council.forms import WholeNumberField, WholeNumberInput
+from council.institution_field import InstitutionField
 from filing.services import record_change
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
@@ -26,7 +27,7 @@ from persian.holidays import warn_of_holidays
 from persian.jalali import format_day
 from persian.widgets import RialInput
 from trainings import queues
-from trainings.admin import acts, desk, export, pattern, tabs
+from trainings.admin import acts, corrections, desk, export, pattern, tabs
 from trainings.admin.forms import CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
 from trainings.fee_change import FeeChangeAdmin
@@ -122,6 +123,10 @@ class CourseAdmin(
         path("<int:pk>/details/", tabs.course_details, name="trainings_course_details"),
         path("<int:pk>/result/<int:number>/", tabs.course_result, name="trainings_course_result"),
         path("<int:pk>/act/<slug:act>/", acts.course_act, name="trainings_course_act"),
+        path("<int:pk>/fee/<int:number>/", corrections.course_fee, name="trainings_course_fee"),
+        path("<int:pk>/demote/<int:number>/", corrections.course_demote, name="trainings_course_demote"),
+        path("<int:pk>/reopen/", corrections.course_reopen, name="trainings_course_reopen"),
+        path("<int:pk>/mistake/", corrections.course_mistake, name="trainings_course_mistake"),
         path("<int:pk>/series/", acts.course_series, name="trainings_course_series"),
         path("<int:pk>/desk/", desk.course_desk, name="trainings_course_desk"),
         path("<int:pk>/import/", importing.course_import, name="trainings_course_import"),
@@ -142,8 +147,13 @@ class CourseAdmin(
             return []
         return [Link(_("Certificates"), reverse("admin:trainings_course_certificates", args=[row.pk]))]
 
+    def formfield_for_dbfield(self, db_field, request, **kwargs):
+        if db_field.name == "provider" and request.user.has_perm("council.add_institution"):
+            return InstitutionField(label=db_field.formfield().label)
+        return super().formfield_for_dbfield(db_field, request, **kwargs)
+
     def get_form(self, request, obj=None, change=False, **kwargs):
-        """Institutions and plans are made at their own pages, not from here."""
+        """No popups: plans and sectors are added on their own pages."""
         if obj is None:
             kwargs["form"] = pattern.NewCourseForm
         form = super().get_form(request, obj, change, **kwargs)
@@ -167,8 +177,8 @@ class CourseAdmin(
         return super().get_changeform_initial_data(request) | {"records_fees": modules.is_on("dues")}
 
     def get_readonly_fields(self, request, obj=None):
-        """Once a course runs nobody enrols by its window, and the rule by which people complete it stands."""
-        if obj and obj.state == State.RUNNING:
+        """While a course runs its rules stand. Those of a reopened or retrospective one can be corrected."""
+        if obj and obj.state == State.RUNNING and not (obj.was_reopened or obj.is_retrospective):
             return ["opens_on", "closes_on", "attendance_share"]
         return []
 
@@ -191,6 +201,9 @@ class CourseAdmin(
         names = [name for name in form.changed_data if name in form.fields and name in COLUMNS]
         if obj.state != State.DRAFT:
             names = [name for name in names if name not in KEPT_BY_SERVICES]
+        if obj.closes_automatically:
+            obj.closes_automatically = form.closes_automatically
+            names += ["closes_on", "closes_automatically"]
         if "teacher_contact" in names:
             set_teacher_contact(course=obj, contact=obj.teacher_contact, by=request.user)
         obj.changed_at = timezone.now()

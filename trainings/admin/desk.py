@@ -19,6 +19,7 @@ from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
+from trainings.services.withdrawals import has_fee_choice
 
 ENROL = "trainings.enrol_learner"
 MOVES = ("withdraw", "promote", "add_place", "restore")
@@ -60,6 +61,7 @@ def groups_of(register, accounts):
     outcomes, latest = withdrawals(rows), {row.learner_id: row for row in rows}
     for row in rows:
         row.now, row.withdrawal, row.account = row.state_at(now), outcomes[row.pk], accounts.get(row.pk)
+        row.has_fee_choice = has_fee_choice(row)
         row.is_current = latest[row.learner_id] is row and not row.learner.is_removed
     return {
         "placed": register.enrolled,
@@ -131,7 +133,8 @@ def move(request, enrolment, act):
     """Raises EnrolmentRefused."""
     person = {"person": enrolment.learner.full_name}
     if act == "withdraw":
-        places.withdraw(enrolment=enrolment, by=request.user, why=request.POST.get("why", "")[:300])
+        answer = {"yes": True, "no": False}.get(request.POST.get("fee_stands"))
+        places.withdraw(enrolment=enrolment, by=request.user, why=request.POST.get("why", "")[:300], fee_stands=answer)
         messages.success(request, _("%(person)s’s enrolment was withdrawn.") % person)
         if paid := withdrawals([enrolment])[enrolment.pk].refund:
             messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})

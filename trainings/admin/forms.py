@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts.sign_in_fields import AddressField
+from core import modules
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
 from members.matching import match_key
@@ -45,8 +46,22 @@ class CourseForm(TeacherForm, FeeChangeForm, VersionedModelForm):
         fields = []  # the admin names them, and makes their widgets
         widgets = {"sections": forms.CheckboxSelectMultiple}
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        course, fields = self.instance, self.fields
+        self.closes_automatically = course.closes_automatically and course.state == Course.State.DRAFT
+        if self.closes_automatically and "closes_on" in fields:
+            self.initial["closes_on"], fields["closes_on"].required = None, False
+            fields["closes_on"].widget.attrs["placeholder"] = _("The day before it starts")
+        if "payment" in fields and modules.is_on("dues"):
+            apart = _("With its own instructions, the course is settled apart from dues and other courses.")
+            fields["payment"].help_text = f"{fields['payment'].help_text} {apart}"
+
     def clean(self):
         data = super().clean()
+        self.closes_automatically &= not data.get("closes_on")
+        if self.closes_automatically and data.get("opens_on"):
+            data["closes_on"] = data["opens_on"]  # until refresh_days() has seen the sessions
         has_new_fee = self.instance.pk and data.get("fee", self.instance.fee) != self.instance.fee
         if has_new_fee and (people := affected_by_fee(self.instance).count()):
             everyone = gettext("Also those already enrolled or waiting (%(count)s), even if they have paid")

@@ -1,7 +1,7 @@
 """Read-only admin for vacancies. They are managed on their own pages."""
 
 from django.contrib import admin
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +11,7 @@ from core.admin.tabs import ChoiceTabs
 from filing.admin import ReadOnlyAdmin
 from persian.digits import localised
 from persian.jalali import format_day
+from trainings.admin.corrections import vacancy_mistake
 from trainings.admin.people import SeenAdmin
 from trainings.models import Vacancy
 
@@ -27,6 +28,7 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
     list_select_related = ["firm", "institution"]
     search_fields = ["title", "title_en", "firm__name", "institution__name"]
     exclude = ["row_version", "told_up_to", "told_at", "asked_at", "revised_at", "is_paused"]
+    own_pages = [path("<int:pk>/mistake/", vacancy_mistake, name="trainings_vacancy_mistake")]
 
     shown_number = column(_("number"), "number", localised)
 

@@ -37,6 +37,13 @@ class NewCourseForm(SeriesForm, CourseForm):
         for name, text in defaults.items():
             self.fields[name].required = False
             self.fields[name].widget.attrs["placeholder"] = text
+        self.fields["place"].help_text = _("For an online course, the link is enough.")
+
+    def full_clean(self) -> None:
+        """The model asks for a location or a link. The page marks the location as required while there is no link."""
+        self.fields["place"].required = False
+        super().full_clean()
+        self.fields["place"].required = not self["online_link"].value()
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()

@@ -4,7 +4,7 @@ from django import forms
 from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.paginator import Paginator
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path, reverse
 from django.utils.html import format_html
@@ -18,6 +18,7 @@ from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin
 from persian.numbers import number
 from post.tasks.leases import page_of
+from trainings.admin.corrections import certificate_reinstate
 from trainings.admin.overview import course_context
 from trainings.certifying.checking import certificate_words, check_code, fact_rows
 from trainings.certifying.jobs import begin_issue
@@ -56,7 +57,10 @@ def course_certificates(request, pk):
 
 
 def page_context(request, course, job):
-    page = Paginator(counted(course.enrolments.taught()), ON_A_PAGE).get_page(request.GET.get("page"))
+    issued = Certificate.objects.filter(enrolment=OuterRef("pk")).order_by("-pk")
+    people = course.enrolments.annotate(last_certificate=Subquery(issued.values("pk")[:1]))
+    people = people.filter(Q(state__in=Enrolment.ENDED_WITH_RESULT) | Q(last_certificate__isnull=False))
+    page = Paginator(counted(people), ON_A_PAGE).get_page(request.GET.get("page"))
     return course_context(request, course, "certificates") | {
         "job": job,
         "page": page,
@@ -79,7 +83,6 @@ def counts_of(course):
 
 @for_who_may("trainings.revoke_certificate")
 def certificate_revoke(request, pk):
-    """Say why, once; a revocation is never taken back, but a new certificate may be issued."""
     certificate = get_object_or_404(Certificate.objects.select_related("enrolment__course"), pk=pk)
     form = RevokeForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
@@ -115,6 +118,7 @@ class CertificateAdmin(ReadOnlyAdmin, CouncilAdmin, admin.ModelAdmin):
     own_pages = [
         path("course/<int:pk>/", course_certificates, name="trainings_course_certificates"),
         path("<int:pk>/revoke/", certificate_revoke, name="trainings_certificate_revoke"),
+        path("<int:pk>/reinstate/", certificate_reinstate, name="trainings_certificate_reinstate"),
     ]
 
     course = column(gettext_lazy("course"), "enrolment__course", order="enrolment__course__title")

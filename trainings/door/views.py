@@ -1,5 +1,7 @@
 """Who was there, ticked on a phone. One form; with script each tick is sent by itself (static/js/door.js)."""
 
+from contextlib import suppress
+
 from django.contrib import admin, messages
 from django.contrib.auth.decorators import login_required, permission_required
 from django.core.exceptions import ValidationError
@@ -16,10 +18,11 @@ from trainings.door.signature import people_of, signature_pdf
 from trainings.links import TEACHER
 from trainings.models import Course
 from trainings.register import by_name, current_session
-from trainings.services.attendance import record_attendance
+from trainings.services.attendance import mark_unmarked, record_attendance
 
 PERMISSION = "trainings.record_attendance"
 MARKS = {"p": True, "a": False, "": None}
+REST_MARKS = {"rest-p": True, "rest-a": False}  # these never replace a mark
 LETTERS = {mark: letter for letter, mark in MARKS.items()}
 
 
@@ -83,7 +86,7 @@ def teacher_sheet(request, link, session):
 def attendance_form(request, session, by, context):
     """POST takes marks of the form, or of the script, which asks for JSON. ``by`` is None for the teacher."""
     if request.method == "POST" and request.headers.get("Accept") == "application/json":
-        return JsonResponse(take_each(session, sent_marks(request.POST), by))
+        return JsonResponse(take_script(session, request.POST, by))
     refusal = None
     if request.method == "POST":
         refusal = take_form(request, session, by)
@@ -127,34 +130,40 @@ def rows_of(session):
         yield row
 
 
-def sent_marks(data):
+def sent_marks(data, letters=MARKS):
     """``m-17=p`` → {17: True}; what is no mark is left out."""
     found = {}
     for name, letter in data.items():
         key = name.removeprefix("m-")
-        if name.startswith("m-") and key.isascii() and key.isdecimal() and len(key) < 19 and letter in MARKS:
-            found[int(key)] = MARKS[letter]
+        if name.startswith("m-") and key.isascii() and key.isdecimal() and len(key) < 19 and letter in letters:
+            found[int(key)] = letters[letter]
     return found
 
 
-def take_each(session, marks, by):
+def take_script(session, data, by):
+    """Each row's mark as it is stored now, or why it was refused."""
+    answer = take_each(session, sent_marks(data), by)
+    if rest := sent_marks(data, REST_MARKS):
+        more = take_each(session, rest, by, mark_unmarked)
+        return {name: answer[name] | more[name] for name in answer}
+    return answer
+
+
+def take_each(session, marks, by, record=record_attendance):
     """All at once, else one by one, so that one that is refused holds up no other: what was kept, and why not."""
-    try:
-        record_attendance(session=session, marks=marks, by=by, by_teacher=by is None)
-    except ValidationError:
-        return one_by_one(session, marks, by)
-    return {"saved": {key: LETTERS[mark] for key, mark in marks.items()}, "refused": {}}
 
+    def save(some):
+        stored = record(session=session, marks=some, by=by, by_teacher=by is None) or some
+        return {key: LETTERS[mark] for key, mark in stored.items()}
 
-def one_by_one(session, marks, by):
+    with suppress(ValidationError):
+        return {"saved": save(marks), "refused": {}}
     saved, refused = {}, {}
     for key, mark in marks.items():
         try:
-            record_attendance(session=session, marks={key: mark}, by=by, by_teacher=by is None)
+            saved |= save({key: mark})
         except ValidationError as refusal:
             refused[key] = " ".join(refusal.messages)
-        else:
-            saved[key] = LETTERS[mark]
     return {"saved": saved, "refused": refused}
 
 

@@ -41,7 +41,7 @@ class UndoEnrolments(Undo[User]):
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         """From the end of the queue, so that nobody of the file is offered a place on the way."""
         for row in self.rows(batch).order_by("-number"):
-            withdraw(enrolment=row, by=by, why=reason)
+            withdraw(enrolment=row, by=by, why=reason, fee_stands=False)
 
 
 def renamable(ids: list[int]) -> set[int]:

@@ -24,6 +24,7 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
 from accounts.models import User
+from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
@@ -272,6 +273,25 @@ def job_close(request: HttpRequest, number: int) -> HttpResponse:
             report(request, outcome)
             return redirect("trainings:job_desk", number)
     return show(request, "close", status=REFUSED if form.is_bound else 200, vacancy=vacancy, form=form)
+
+
+@read_or_write
+@for_posters
+def job_reopen(request: HttpRequest, number: int) -> HttpResponse:
+    vacancy, user = own_vacancy(request, number), signed_in_user(request)
+    return confirm_step(
+        request,
+        model=Vacancy,
+        title=_("Reopen the vacancy"),
+        subject=vacancy,
+        consequences=[_("The recorded hires are cleared, and the applications are active again. The deadline stays.")],
+        check=lambda: services.check_reopening(vacancy),
+        perform=lambda why: report(request, services.reopen_vacancy(vacancy=vacancy, why=why, by=user)),
+        back=reverse("trainings:job_desk", args=[number]),
+        done=_("The vacancy was reopened."),
+        template="trainings/jobs/mine/reopen.html",
+        context={"room": "trainings"},
+    )
 
 
 def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) -> HttpResponse:

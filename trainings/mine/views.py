@@ -122,7 +122,6 @@ def own_page(request, learners, here, *, refusal="", status=200):
         enrolment = chosen(request.GET.get("withdraw"), learners)
         context = {"enrolment": enrolment, "course": enrolment.course, "here": here, "sample": False}
         context["withdrawal"] = withdrawals([enrolment])[enrolment.pk]
-        context["has_begun"] = enrolment.course.starts_on <= today()
         return render(request, "trainings/mine_withdraw.html", context | {"room": "trainings"})
     coming, over = with_words(enrolments_of(learners))
     token = request.resolver_match.kwargs.get("token")

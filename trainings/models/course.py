@@ -115,6 +115,8 @@ class Course(models.Model):
     )
     # Raised to revoke the teacher's link, so that it stays revoked if the same contact is entered again.
     teacher_link_version = models.PositiveIntegerField(default=0, db_default=0, editable=False)
+    # The details that the teacher knows, while a change to them has yet to be announced.
+    teacher_told = models.JSONField(null=True, blank=True, editable=False)
     summary = NormalisedTextField(_("what you will learn"), max_length=600)
     summary_en = NormalisedTextField(_("what you will learn, in English"), max_length=600, blank=True)
     syllabus = NormalisedTextField(_("syllabus (one topic per line)"), max_length=4000, blank=True)
@@ -148,6 +150,8 @@ class Course(models.Model):
     last_number = models.PositiveIntegerField(default=0, editable=False)
     opens_on = models.DateField(_("enrolment opens on"))
     closes_on = models.DateField(_("enrolment closes on"))
+    # Set on a copy until a date is typed: while it is a draft, enrolment closes the day before its first session.
+    closes_automatically = models.BooleanField(default=False, db_default=False, editable=False)
     eligibility = models.CharField(
         _("who can enrol"), max_length=7, choices=Eligibility.choices, default=Eligibility.ANYONE
     )
@@ -179,6 +183,7 @@ class Course(models.Model):
     )
     # Entered after it was held, so its learners get no messages.
     is_retrospective = models.BooleanField(default=False, db_default=False, editable=False)
+    was_reopened = models.BooleanField(default=False, db_default=False, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)
     row_version = models.PositiveIntegerField(default=0, editable=False)
     created_at = models.DateTimeField(_("created at"), default=timezone.now, editable=False)
@@ -197,6 +202,9 @@ class Course(models.Model):
             "teacher_contact",
             "teacher_link_version",
             "is_retrospective",
+            "teacher_told",
+            "closes_automatically",
+            "was_reopened",
         ]
     )
 

@@ -47,6 +47,9 @@ class EnrolmentQuerySet(models.QuerySet):
         """Offers whose time is over and that the clock has not met yet."""
         return self.filter(state=Enrolment.State.OFFERED, offered_until__lte=now).order_by("number")
 
+    def awaiting_fee_decision(self):
+        return self.filter(is_fee_undecided=True, replaced_by=None).exclude(course__state=Course.State.CANCELLED)
+
     def taught(self):
         """Those who had a place when the course ended, whatever came of it."""
         return self.filter(state__in=Enrolment.ENDED_WITH_RESULT)
@@ -58,6 +61,7 @@ class Enrolment(models.Model):
     ``agreed_fee``: the course's fee at enrolment. ``told_fee``: what it was when the learner was last written to.
     ``retained_fee``: how much of what was paid is not refunded after a withdrawal or cancellation.
     ``fee_stands``: the learner withdrew after attending, so the fee is owed even without a place.
+    ``is_fee_undecided``: attendance was missing at the withdrawal, so the fee stands only until staff decide.
     ``times_restored``: how often a withdrawal or cancellation was undone. Each time, its messages can be sent again.
     ``replaced_by``: the learner's latest enrolment in this course, for which the payments of this one count.
     """
@@ -112,6 +116,7 @@ class Enrolment(models.Model):
     told_fee = models.PositiveBigIntegerField(null=True, blank=True, editable=False)
     retained_fee = models.PositiveBigIntegerField(default=0, db_default=0, editable=False)
     fee_stands = models.BooleanField(default=False, db_default=False, editable=False)
+    is_fee_undecided = models.BooleanField(default=False, db_default=False, editable=False)
     times_restored = models.PositiveIntegerField(default=0, db_default=0, editable=False)
     replaced_by = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+", editable=False)
 

@@ -29,7 +29,10 @@ from trainings.recipients import told_of_place
 State = Enrolment.State
 CANCELLED, LEFT, OPEN, BEGUN, CHANGED = "cancelled", "left", "open", "begun", "changed"
 NOT_COMPLETED, CORRECTED, REINSTATED = "not_completed", "corrected", "reinstated"
+REOPENED, FEE_DECIDED = "reopened", "fee_decided"
 SUBJECTS = {
+    FEE_DECIDED: gettext_lazy("Your fee after withdrawing: %(course)s"),
+    REOPENED: gettext_lazy("The course was reopened, so your result is not final yet: %(course)s"),
     NOT_COMPLETED: gettext_lazy("You did not attend enough sessions for a certificate: %(course)s"),
     CORRECTED: gettext_lazy("Your result was corrected: %(course)s"),
     REINSTATED: gettext_lazy("The course is no longer cancelled: %(course)s"),

@@ -29,6 +29,15 @@ def record_attendance(*, session, marks, by, by_teacher=False):
     write(session, marks, by, by_teacher=by_teacher)
 
 
+@transaction.atomic
+def mark_unmarked(*, session, marks, by, by_teacher=False):
+    """``record_attendance()`` for those who have no mark yet. Returns the marks that all of them have now."""
+    lock_course(Course(pk=session.course_id))
+    marks = marks | dict(session.attendances.filter(enrolment__in=list(marks)).values_list("enrolment", "is_present"))
+    record_attendance(session=session, marks=marks, by=by, by_teacher=by_teacher)
+    return marks
+
+
 def write(session, marks, by, *, by_teacher=False):
     """Only what differs is written, so that who said it first stays named. Four queries at most."""
     there = {row.enrolment_id: row for row in session.attendances.filter(enrolment__in=list(marks))}

@@ -18,6 +18,7 @@ from post.services import send_missing, written
 from trainings.models import Certificate, Course, Enrolment
 from trainings.notices.places import certificate_key, certificate_letter
 from trainings.services.courses import result_of, with_attended
+from trainings.services.guards import required_reason
 
 FORMAT = 2  # 2: the signatory, and a place for the stamp
 SIGNATORY = ("signatory", "signatory_en", "signatory_title", "signatory_title_en")
@@ -169,6 +170,31 @@ def revoke_certificate(*, certificate, by, why):
     return certificate
 
 
+def check_reinstating(certificate):
+    """What it states must still be true, and it must not have been replaced."""
+    enrolment = counted(Enrolment.objects.filter(pk=certificate.enrolment_id)).get()
+    if enrolment.certificates.valid().exists():
+        raise CertificateRefused(_("This person already has a valid certificate."), code="valid")
+    if reason := refusal_of(enrolment, enrolment.course.sessions.count()):
+        raise reason
+    if certificate.payload.get("attended") != enrolment.attended:
+        raise CertificateRefused(_("The attendance has changed since. Issue a new certificate."), code="attendance")
+
+
+@transaction.atomic
+def reinstate_certificate(*, certificate, by, why):
+    """Undo a revocation, so that the printed code is valid again. Raises PermissionDenied or ValidationError."""
+    if not by.has_perm("trainings.revoke_certificate"):
+        raise PermissionDenied
+    lock_enrolments([certificate.enrolment_id])
+    certificate = Certificate.objects.select_for_update().get(pk=certificate.pk)
+    check_reinstating(certificate)
+    certificate.revoked_because, certificate.revoked_at, certificate.revoked_by = "", None, None
+    certificate.times_reinstated += 1
+    certificate.save(update_fields=["revoked_because", "revoked_at", "revoked_by", "times_reinstated"])
+    record_change(certificate, by=by, old=REVOKED, new="reinstated", why=required_reason(why))
+
+
 def explain(enrolments, course):
     """What the page of a course shows: rows of enrolment, certificate (or None) and why there can be none.
 
@@ -178,5 +204,6 @@ def explain(enrolments, course):
     valid = {row.enrolment_id: row for row in Certificate.objects.valid().filter(enrolment__course=course)}
     for enrolment in enrolments:
         enrolment.course = course
-        reason = refusal_of(enrolment, sessions)
+        is_earlier = course.was_reopened and enrolment.pk in valid
+        reason = None if is_earlier else refusal_of(enrolment, sessions)
         yield enrolment, valid.get(enrolment.pk), " ".join(reason.messages) if reason else ""

@@ -4,7 +4,7 @@ import datetime as dt
 from dataclasses import dataclass
 
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from accounts.models import User
@@ -18,6 +18,7 @@ from trainings.models import Course, CourseTerms, Enrolment, EnrolmentRequest
 from trainings.notices.details import changes_between
 from trainings.notices.invitations import tell_invited_of_change
 from trainings.notices.places import CHANGED, tell_many
+from trainings.notices.teachers import changes_for_teacher, tell_teacher
 from trainings.notices.terms import open_invitations, own_fees, terms_of, untold_of
 from trainings.services.offers import first_day
 from trainings.services.places import lock_course
@@ -51,6 +52,8 @@ def finish_change(course: Course, before: Before | None) -> None:
         return
     stored = lock_course(course)
     terms = terms_of(stored, list(stored.sessions.all()))
+    if stored.teacher_contact and stored.teacher_told is None and changes_for_teacher(before.terms.facts, terms.facts):
+        Course.objects.filter(pk=course.pk).update(teacher_told=before.terms.facts)
     if changes_between(before.terms.facts, terms.facts):
         version = max(stored.row_version, before.version + 1)
         Course.objects.filter(pk=course.pk).update(revised_at=terms.made_at, row_version=version)
@@ -79,7 +82,7 @@ def announce_changes(*, course: Course, by: User | None) -> Outcome:
     course = lock_course(course)
     if course.state not in HELD:
         return Outcome()
-    sessions, outcome = list(course.sessions.all()), Outcome()
+    sessions, outcome = list(course.sessions.all()), tell_teacher(course, CHANGED)
     terms = terms_of(course, sessions)
     for untold in untold_of(course, sessions):
         told = course.enrolments.live().filter(told=untold.terms).select_related("learner", "enrolled_by", "firm")
@@ -102,5 +105,5 @@ def tell_due_changes() -> None:
     enrolled = Enrolment.objects.live().filter(**behind)
     invited = EnrolmentRequest.objects.filter(**behind, enrolment=None, firm__state=Firm.State.ACTIVE)
     due = Course.objects.filter(state__in=HELD, revised_at__lte=timezone.now() - GRACE)
-    due = due.filter(Exists(enrolled) | Exists(invited)).order_by("pk")
+    due = due.filter(Exists(enrolled) | Exists(invited) | Q(teacher_told__isnull=False)).order_by("pk")
     do_each("changes of courses", due, lambda course: announce_changes(course=course, by=None))

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from core import modules
+from filing.models import StateChange
 from filing.services import move_row, record_change, record_changes, require_step
 from persian.jalali import format_day, to_jalali, today
 from persian.text import normalise, search_key
@@ -20,6 +21,8 @@ from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
 from trainings.notices.invitations import tell_invited_of_end
 from trainings.notices.places import BEGUN, CANCELLED, NOT_COMPLETED, tell, tell_many
+from trainings.notices.teachers import tell_teacher
+from trainings.services.guards import certified_ids, require_no_certificate
 from trainings.services.places import end, lock_course
 
 State = Course.State
@@ -35,7 +38,10 @@ def slug_for(course):
     year, month, _day = to_jalali(course.opens_on)
     base = f"{slugify(course.title_en)[:60].strip('-') or 'course'}-{year}-{month:02d}"
     slug, again = base, 1
-    while slug in RESERVED_SLUGS or Course.objects.filter(slug=slug).exists():
+    deleted = StateChange.objects.filter(model="trainings.course", new="deleted")  # the audit log goes by the slug
+    while (
+        slug in RESERVED_SLUGS or Course.objects.filter(slug=slug).exists() or deleted.filter(object_key=slug).exists()
+    ):
         again += 1
         slug = f"{base}-{again}"
     return slug
@@ -50,6 +56,10 @@ def refresh_days(course):
     if days["first"] is None and course.state != State.DRAFT:
         raise ValidationError(_("An announced course must have at least one session."), code="no_days")
     course.starts_on, course.ends_on = days["first"], days["last"]
+    if course.closes_automatically and course.state == State.DRAFT and course.starts_on:
+        course.closes_on = course.starts_on - dt.timedelta(days=1)
+        course.opens_on = min(course.opens_on, course.closes_on)
+        Course.objects.filter(pk=course.pk).update(opens_on=course.opens_on, closes_on=course.closes_on)
     Course.objects.filter(pk=course.pk).update(
         starts_on=course.starts_on, ends_on=course.ends_on, changed_at=timezone.now()
     )
@@ -137,10 +147,8 @@ def close_course(*, course, by, hours=None):
         record_change(course, by=by, old=f"{course.hours} hours", new=f"{hours} hours")
         course.hours = hours
         course.save(update_fields=["hours"])
+    groups = results_by_state(course)
     move_course(course, State.CLOSED, by=by)
-    sessions, groups = course.sessions.count(), {}
-    for enrolment in with_attended(course.enrolments.filter(state=Enrolment.State.CONFIRMED)):
-        groups.setdefault(result_of(course, enrolment.attended, sessions), []).append(enrolment)
     groups[Enrolment.State.NO_PLACE] = list(course.enrolments.waiting())
     for state, enrolments in groups.items():
         finish(course, enrolments, state, by=by)
@@ -148,6 +156,16 @@ def close_course(*, course, by, hours=None):
     tell_many(list(failed.select_related("learner", "enrolled_by", "firm")), NOT_COMPLETED)
     Course.objects.filter(pk=course.pk).update(teacher_contact="")  # it was stored for the link only
     return course
+
+
+def results_by_state(course):
+    """The people with a place, by the result that they would get. A valid certificate keeps its holder's result."""
+    sessions, groups, certified = course.sessions.count(), {}, certified_ids(course)
+    placed = course.enrolments.filter(state=Enrolment.State.CONFIRMED).select_related("learner", "enrolled_by")
+    for row in with_attended(placed):
+        state = Enrolment.State.COMPLETED if row.pk in certified else result_of(course, row.attended, sessions)
+        groups.setdefault(state, []).append(row)
+    return groups
 
 
 def with_attended(enrolments):
@@ -209,20 +227,21 @@ def cancel_and_tell(*, course, by, why):
         raise ValidationError(
             _("Give a reason for cancelling the course. Everyone enrolled will see it."), code="required"
         )
+    require_no_certificate(course)
     move_course(course, State.CANCELLED, by=by, why=course.cancelled_because)
     if course.opened_at:
         Course.objects.filter(pk=course.pk).update(revised_at=course.changed_at)
     outcome = tell_many(list(course.enrolments.live().select_related("learner", "enrolled_by", "firm")), CANCELLED)
     for request in course.requests.filter(invited_by__isnull=False, enrolment=None).select_related("firm"):
         outcome += tell_invited_of_end(request)
-    return course, outcome
+    return course, outcome + tell_teacher(course, CANCELLED)
 
 
 @transaction.atomic
 def copy_course(*, course, by):
-    """A draft like this one, without its days and people: its window begins today and is to be set."""
+    """A draft like this one, without its days and people: enrolment runs from today until it starts."""
     records_fees = (course.records_fees or course.is_retrospective) and modules.is_on("dues")
-    made = Course(row_version=0, is_sample=False, records_fees=records_fees)
+    made = Course(row_version=0, is_sample=False, records_fees=records_fees, closes_automatically=True)
     for name in COPIED:
         setattr(made, name, getattr(course, name))
     made.opens_on = made.closes_on = today()

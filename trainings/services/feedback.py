@@ -61,7 +61,7 @@ def publish_due_feedback():
     safe = counted.filter(Q(new__gte=LEAST) | Q(new__gt=0, old__lt=LEAST))
     courses = Course.objects.in_bulk([row["enrolment__course"] for row in safe])
     periods = [(courses[row["enrolment__course"]], row["kind"]) for row in safe]
-    due = [period for period in periods if is_closed(*period)]
+    due = [period for period in periods if not period[0].is_open and is_closed(*period)]
     do_each("publication of feedback", due, lambda one: _publish(*one), name=lambda one: f"{one[0].slug}/{one[1]}")
 
 

@@ -5,6 +5,7 @@ from django.db.models import QuerySet
 from accounts.models import User
 from filing.services import record_change
 from trainings.models import Course, Enrolment
+from trainings.payments import withdrawals
 
 
 def affected_by_fee(course: Course) -> QuerySet[Enrolment]:
@@ -27,13 +28,20 @@ def carry_payments_over(course: Course, enrolments: list[Enrolment]) -> None:
     earlier = [row for row in ended if (row.learner_id, row.firm_id) in latest]
     for row in earlier:
         row.replaced_by = latest[row.learner_id, row.firm_id]
-        row.replaced_by.fee_stands |= row.fee_stands
+        row.replaced_by.fee_stands |= row.fee_stands and not row.is_fee_undecided
     Enrolment.objects.bulk_update(earlier, ["replaced_by"])
     Enrolment.objects.bulk_update([row for row in enrolments if row.fee_stands], ["fee_stands"])
 
 
-def let_fee_stand(enrolment: Enrolment) -> None:
-    """Call it at a withdrawal. It is stored, so that withdrawals under the earlier rule keep their balance."""
-    if enrolment.fee and enrolment.attendances.filter(is_present=True).exists():
+def let_fee_stand(enrolment: Enrolment, answer: bool | None = None) -> None:
+    """Call it at a withdrawal. It is stored, so that withdrawals under the earlier rule keep their balance.
+
+    ``answer``: what staff decided, where attendance is missing. Without one the fee stands until they decide.
+    """
+    if not enrolment.fee:
+        return
+    if enrolment.attendances.filter(is_present=True).exists():
         enrolment.fee_stands = True
-        enrolment.save(update_fields=["fee_stands"])
+    elif withdrawals([enrolment])[enrolment.pk].is_undecided:
+        enrolment.fee_stands, enrolment.is_fee_undecided = answer is not False, answer is None
+    enrolment.save(update_fields=["fee_stands", "is_fee_undecided"])

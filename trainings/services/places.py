@@ -25,6 +25,7 @@ from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notices.places import LEFT, OPEN, tell, tell_many
 from trainings.services.fees import let_fee_stand
+from trainings.services.guards import require_no_certificate
 from trainings.services.offers import first_day, is_for_all, is_last_call, offer_ends
 from trainings.services.reenrolment import carry_over
 
@@ -78,22 +79,20 @@ def enrol(*, course, learner, door, by=None, firm=None):
 
 
 @transaction.atomic
-def withdraw(*, enrolment, by=None, why=""):
+def withdraw(*, enrolment, by=None, why="", fee_stands=None):
     """Give a place, an offer or a place in the queue back; who waits first is offered it in the same transaction.
 
-    Twice is once. Raises EnrolmentRefused when the course is over.
+    Twice is once. Raises EnrolmentRefused when the course is over. ``fee_stands``: see ``let_fee_stand()``.
     """
     enrolment = lock_enrolment(enrolment)
     if enrolment.state == State.WITHDRAWN:
         return enrolment
     if enrolment.state not in Enrolment.LIVE or not enrolment.course.is_open:
-        raise EnrolmentRefused(
-            _("This enrolment can no longer be withdrawn because its status is “%(state)s”.")
-            % {"state": enrolment.get_state_display()},
-            code="state",
-        )
+        text = _("This enrolment can no longer be withdrawn because its status is “%(state)s”.")
+        raise EnrolmentRefused(text % {"state": enrolment.get_state_display()}, code="state")
     waited = enrolment.state == State.WAITING
-    let_fee_stand(enrolment)
+    require_no_certificate(enrolment.course, enrolment)
+    let_fee_stand(enrolment, fee_stands)
     end(enrolment, State.WITHDRAWN, by=by, why=why)
     tell(enrolment, LEFT if waited else "")
     settle_course(enrolment.course, timezone.now())
@@ -332,7 +331,8 @@ def move(enrolment, state, *, by, why=""):
         enrolment.offered_until = None
     if state not in Enrolment.LIVE:
         enrolment.ended_at = timezone.now()
-    enrolment.save(update_fields=["state", "offered_until", "ended_at"])
+    enrolment.is_fee_undecided &= state != State.CONFIRMED
+    enrolment.save(update_fields=["state", "offered_until", "ended_at", "is_fee_undecided"])
     record_change(enrolment, by=by, old=old, new=state, why=why)
 
 

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
+from filing.models import StateChange
 from filing.services import record_change
 from persian.text import normalise
 from trainings.models import Certificate, Course, Enrolment
@@ -18,6 +19,7 @@ from trainings.services.bundles import remove_bundles
 from trainings.services.certificates import issue_certificate, lock_enrolments, revoke_certificate
 from trainings.services.courses import result_of
 from trainings.services.undo import is_latest
+from trainings.services.withdrawals import remove_place
 
 REVOCATION_REASON = gettext_lazy("The attendance record was corrected.")
 
@@ -26,7 +28,8 @@ REVOCATION_REASON = gettext_lazy("The attendance record was corrected.")
 def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: User) -> Enrolment:
     """Record the IDs of the sessions that the learner ``attended``; the result and certificate follow. Idempotent.
 
-    ``ended_at`` stays the day of the course's results, so the feedback period does not move.
+    ``ended_at`` stays the day of the course's results, so the feedback period does not move. Somebody who got
+    a place only by a correction, and attended nothing after all, returns to what they were.
     """
     enrolment = places.lock_enrolment(enrolment)
     lock_enrolments([enrolment.pk])
@@ -37,14 +40,19 @@ def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: Us
         raise ValidationError(_("Give a reason for the correction."), code="required")
     marks = {session: session.pk in attended for session in course.sessions.all()}
     before = set(enrolment.attendances.filter(is_present=True).values_list("session", flat=True))
-    if before == attended and (old in Enrolment.ENDED_WITH_RESULT or not attended):
+    count = sum(marks.values())
+    new = (not count and _state_without_place(enrolment)) or result_of(course, count, len(marks))
+    if before == attended and new == old:
         return enrolment
     for session, is_present in marks.items():
         attendance.write(session, {enrolment.pk: is_present}, by)
-    if old in Enrolment.OVER:
+    if old in Enrolment.OVER and new not in Enrolment.OVER:
         _give_place(enrolment, by)
-    enrolment.state = result_of(course, sum(marks.values()), len(marks))
-    enrolment.save(update_fields=["state", "ended_at", "retained_fee"])
+    elif new in Enrolment.OVER and old not in Enrolment.OVER:
+        _free_place(course, by)
+    enrolment.state, enrolment.is_fee_undecided = new, False
+    enrolment.fee_stands &= count > 0
+    enrolment.save(update_fields=["state", "ended_at", "fee_stands", "is_fee_undecided"])
     record_change(enrolment, by=by, old=old, new=enrolment.state, why=why)
     record_change(course, by=by, old="", new="result corrected")  # cached yearly figures follow the audit log
     if enrolment.state != old:
@@ -55,13 +63,33 @@ def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: Us
     return enrolment
 
 
+def _state_without_place(enrolment: Enrolment) -> str:
+    """The state in which the course's end left a learner who had no place; empty for one who had."""
+    if enrolment.state in Enrolment.OVER:
+        return str(enrolment.state)
+    entries = StateChange.objects.filter(model="trainings.enrolment", object_key=enrolment.key)
+    firsts = entries.filter(new__in=Enrolment.ENDED_WITH_RESULT).exclude(old__in=Enrolment.ENDED_WITH_RESULT)
+    entry = firsts.order_by("pk").last()
+    return entry.old if entry and entry.old in Enrolment.OVER else ""
+
+
+def _free_place(course: Course, by: User) -> None:
+    """Undo ``_give_place()``, with the place that it may have added since the course ended."""
+    course.taken -= 1
+    Course.objects.filter(pk=course.pk).update(taken=course.taken)
+    entries = StateChange.objects.filter(model="trainings.course", object_key=course.key)
+    ending = entries.filter(new=Course.State.CLOSED).order_by("-pk").values("pk")[:1]
+    if entries.filter(pk__gt=ending, old=f"{course.seats - 1} seats", new=f"{course.seats} seats").exists():
+        remove_place(course, by)
+
+
 def _give_place(enrolment: Enrolment, by: User) -> None:
     """For somebody who attended although they were withdrawn or still waiting."""
     course = enrolment.course
     if not places.take_place(course):
         places.add_place(course, by)
     results_at = course.enrolments.taught().aggregate(last=Max("ended_at"))["last"]
-    enrolment.ended_at, enrolment.retained_fee = results_at or enrolment.ended_at, 0
+    enrolment.ended_at = results_at or enrolment.ended_at
 
 
 def _update_certificate(enrolment: Enrolment, *, was_completed: bool, by: User) -> None:

@@ -1,4 +1,4 @@
-"""Undo a withdrawal, a cancellation or an announcement."""
+"""Undo a withdrawal, a cancellation, an announcement or the end of a course."""
 
 import datetime as dt
 
@@ -11,15 +11,17 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from core import modules
 from filing.models import StateChange
-from filing.services import move_row
+from filing.services import move_row, record_changes
 from members.models import Firm
 from persian.jalali import today
 from post.outcome import Outcome
 from trainings.models import Course, Enrolment, Learner
 from trainings.notices.invitations import tell_invited_of_reinstatement
-from trainings.notices.places import REINSTATED, drop_unsent, tell, tell_many
+from trainings.notices.places import REINSTATED, REOPENED, drop_unsent, tell, tell_many
+from trainings.notices.teachers import tell_teacher
 from trainings.notices.terms import open_invitations, terms_of
 from trainings.services import places
+from trainings.services.guards import required_reason
 
 State = Enrolment.State
 UNDO_WITHIN = dt.timedelta(days=1)  # for learners and firms; staff have no limit
@@ -82,7 +84,7 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str) -> En
 
 
 @transaction.atomic
-def reinstate_course(*, course: Course, by: User) -> Outcome:
+def reinstate_course(*, course: Course, by: User, why: str = "") -> Outcome:
     """Undo a cancellation. Everybody keeps their place or position, and is notified. Idempotent."""
     course, now = places.lock_course(course), timezone.now()
     if not course.is_cancelled:
@@ -103,13 +105,14 @@ def reinstate_course(*, course: Course, by: User) -> Outcome:
         course,
         state,
         by=by,
+        why=why,
         cancelled_because="",
         changed_at=now,
         revised_at=now,
         asked_all_at=None,
     )
     drop_unsent(people)
-    outcome = tell_many(people, REINSTATED) + _invite_again(course)
+    outcome = tell_many(people, REINSTATED) + _invite_again(course) + tell_teacher(course, REINSTATED)
     places.settle_course(course, now)
     return outcome
 
@@ -128,10 +131,37 @@ def can_return_to_draft(course: Course) -> bool:
 
 
 @transaction.atomic
-def return_to_draft(*, course: Course, by: User) -> None:
+def return_to_draft(*, course: Course, by: User, why: str = "") -> None:
     """Undo an announcement that nobody has answered."""
     course = places.lock_course(course)
     if not can_return_to_draft(course) or course.requests.exists():
         raise ValidationError(_("People have already enrolled or been invited. Edit or cancel the course instead."))
     facts = {"is_retrospective": False, "records_fees": modules.is_on("dues")} if course.is_retrospective else {}
-    move_row(course, Course.State.DRAFT, by=by, opened_at=None, changed_at=timezone.now(), **facts)
+    move_row(course, Course.State.DRAFT, by=by, why=why, opened_at=None, changed_at=timezone.now(), **facts)
+
+
+def check_reopening(course: Course) -> None:
+    if course.state != Course.State.CLOSED:
+        raise ValidationError(_("Only a course that has ended can be reopened."), code="state")
+
+
+@transaction.atomic
+def reopen_course(*, course: Course, why: str, by: User) -> Outcome:
+    """Undo the end. Results are cleared and the waiting list returns; attendance, certificates and feedback stay."""
+    course = places.lock_course(course)
+    check_reopening(course)
+    move_row(
+        course, Course.State.RUNNING, by=by, why=required_reason(why), was_reopened=True, changed_at=timezone.now()
+    )
+    everyone = course.enrolments.select_related("learner", "enrolled_by", "firm").order_by("number")
+    latest = {row.learner_id: row for row in everyone}.values()
+    for old, new in (
+        dict.fromkeys(Enrolment.ENDED_WITH_RESULT, State.CONFIRMED) | {State.NO_PLACE: State.WAITING}
+    ).items():
+        rows = [row for row in latest if row.state == old]
+        changed = Enrolment.objects.filter(pk__in=[row.pk for row in rows])
+        changed.update(state=new, ended_at=None, retained_fee=0, times_restored=F("times_restored") + 1)
+        record_changes(rows, by=by, old=old, new=new)
+    told = list(everyone.filter(pk__in=[row.pk for row in latest if row.state in (State.FAILED, State.NO_SHOW)]))
+    drop_unsent(told)
+    return tell_many(told, REOPENED)

@@ -1,4 +1,4 @@
-"""Post, change, extend and close vacancies. Each event happens once, under the vacancy's lock."""
+"""Post, change, extend, close and reopen vacancies. Each event happens once, under the vacancy's lock."""
 
 import datetime as dt
 from typing import Any
@@ -22,6 +22,8 @@ from trainings.jobs.matching import fitting_learners
 from trainings.models import Learner, Vacancy
 from trainings.models.vacancy import offered_on
 from trainings.notices import jobs as notices
+from trainings.services.guards import required_reason
+from trainings.services.hires import lock_hires
 
 State = Vacancy.State
 LONGER = dt.timedelta(days=30)
@@ -152,6 +154,31 @@ def close_and_tell(
         mark_revised(vacancy)
     applicants = vacancy.applications.originals()
     return vacancy, notices.tell_applicants(vacancy, applicants.filter(pk__in=hired) if applicants_know else applicants)
+
+
+def check_reopening(vacancy: Vacancy) -> None:
+    if vacancy.state != State.CLOSED:
+        raise ValidationError(_("This vacancy is already open."), code="state")
+    if vacancy.published_hires.exists():
+        text = _("Its hires are part of a published total, so it cannot be reopened. You can correct the figures.")
+        raise ValidationError(text, code="published")
+
+
+@transaction.atomic
+def reopen_vacancy(*, vacancy: Vacancy, why: str, by: User) -> Outcome:
+    """Undo the closing and clear its figures. The deadline stays. Whoever heard of the closing is told."""
+    lock_hires()
+    vacancy = lock_vacancy(vacancy)
+    check_reopening(vacancy)
+    vacancy.state, vacancy.taken_on, vacancy.from_course, vacancy.closed_on = State.OPEN, None, None, None
+    vacancy.is_paused = vacancy.firm is not None and vacancy.firm.state != Firm.State.ACTIVE
+    vacancy.asked_at = timezone.now() if vacancy.last_day < today() else None
+    keep(vacancy, "state", "taken_on", "from_course", "closed_on", "is_paused", "asked_at")
+    vacancy.applications.update(is_taken_on=False)
+    record_change(vacancy, by=by, old=State.CLOSED, new=State.OPEN, why=required_reason(why))
+    if vacancy.last_day < today() and not vacancy.is_paused:
+        return notices.tell_applicants(vacancy, vacancy.applications.originals(), is_over=True)
+    return tell_of_change(vacancy)
 
 
 def is_announced_as_off(vacancy: Vacancy) -> bool:

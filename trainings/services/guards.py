@@ -1,0 +1,27 @@
+"""Checks that several steps of a course share."""
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from persian.text import normalise
+from trainings.models import Certificate, Course, Enrolment
+
+
+def required_reason(why: str) -> str:
+    if reason := normalise(why):
+        return str(reason)
+    raise ValidationError(_("Give a reason."), code="required")
+
+
+def certified_ids(course: Course) -> set[int]:
+    """The enrolments of a reopened course that already have a valid certificate."""
+    if not course.was_reopened or course.state != Course.State.RUNNING:
+        return set()
+    return set(Certificate.objects.valid().filter(enrolment__course=course).values_list("enrolment", flat=True))
+
+
+def require_no_certificate(course: Course, enrolment: Enrolment | None = None) -> None:
+    """Before one place, or the whole course, is given up."""
+    certified = certified_ids(course)
+    if certified and (enrolment is None or enrolment.pk in certified):
+        raise ValidationError(_("A valid certificate rests on this. Revoke it first."), code="certificate")

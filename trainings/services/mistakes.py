@@ -1,0 +1,79 @@
+"""Deleting a course that was entered by mistake, and what a firm's deletion does to courses and jobs."""
+
+import uuid
+from collections import Counter
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import F, Q
+from django.utils import timezone, translation
+from django.utils.translation import gettext as _
+
+from accounts.mistakes import Delete, Refuse, delete_mistake, register
+from accounts.models import User
+from council.models import Cluster
+from filing.services import record_change
+from persian.jalali import today
+from post.outcome import can_reach, queue
+from post.services import letter
+from trainings.message_kinds import DELETION, HELD
+from trainings.models import Course, Enrolment
+from trainings.notices.places import CANCELLED, SUBJECTS
+from trainings.notices.terms import open_invitations
+from trainings.recipients import told_of_place
+from trainings.services.places import lock_course, settle_course
+
+
+def register_rules() -> None:
+    """Payments, certificates and feedback protect their enrolment, and so refuse the deletion."""
+    register("trainings.Enrolment.course", Delete())
+    register("trainings.Enrolment.firm", Delete(before=tell_withdrawn, after=free_places))
+    register("trainings.SessionAttendance.enrolment", Delete())
+    register("trainings.SessionAttendance.session", Delete())
+    register("trainings.CourseTerms.course", Delete(is_listed=False))
+    register("trainings.Learner.added_by_firm", Delete())
+    register("trainings.Vacancy.firm", Delete())
+    register("trainings.Application.vacancy", Delete(unless=Q(sent_at__isnull=False), is_listed=False))
+    register("trainings.PublishedHires.vacancy", Refuse())
+
+
+def tell_of_deletion(course: Course, languages: dict[str, str], occasion: str) -> None:
+    """``languages``: by address. Only people who still expect to attend are told."""
+    if course.state not in HELD or course.ends_on is None or course.ends_on < today():
+        return
+    cluster, messages = Cluster.objects.first(), []
+    for address in filter(can_reach, languages):
+        with translation.override(languages[address]):
+            context = {"lines": [_("It was entered by mistake.")], "cluster": cluster}
+            subject, key = SUBJECTS[occasion] % {"course": course}, f"course-deletion/{uuid.uuid4()}"
+            messages.append(letter(address, "trainings/email/news", context, subject=subject, key=key, kind=DELETION))
+    queue(messages)
+
+
+@transaction.atomic
+def delete_course(*, course: Course, why: str, by: User) -> None:
+    """Its learners, invited colleagues and teacher are told that it is cancelled. Raises ValidationError."""
+    course = Course.objects.select_for_update(of=("self",)).filter(pk=course.pk).first() or course
+    live = course.enrolments.live().select_related("learner", "enrolled_by", "firm")
+    languages = {course.teacher_contact: settings.LANGUAGE_CODE}
+    languages |= dict(open_invitations(course).values_list("contact", "language"))
+    languages |= {person.address: person.language for row in live for person in told_of_place(row)}
+    delete_mistake(course, by=by, why=why)
+    tell_of_deletion(course, languages, CANCELLED)
+
+
+def free_places(deleted: list[Enrolment], by: User) -> None:
+    """The places of a deleted firm's people go to the waiting list."""
+    with_place = (*Enrolment.HOLDING, *Enrolment.ENDED_WITH_RESULT)
+    for pk, count in sorted(Counter(row.course_id for row in deleted if row.state in with_place).items()):
+        Course.objects.filter(pk=pk).update(taken=F("taken") - count)
+        course = lock_course(Course(pk=pk))
+        if course.state == Course.State.CLOSED:  # cached yearly figures follow the audit log
+            record_change(course, by=by, old="", new="result corrected")
+        settle_course(course, timezone.now())
+
+
+def tell_withdrawn(enrolments: list[Enrolment], _by: User) -> None:
+    for row in enrolments:
+        if row.state in Enrolment.LIVE:
+            tell_of_deletion(row.course, {row.learner.address: row.learner.language}, Enrolment.State.WITHDRAWN)
