@@ -18,7 +18,9 @@ class DuesConfig(AppConfig):
         from dues.joining import fee_panel
         from dues.measures import MEASURES
         from dues.models import Receipt
+        from dues.services import mistakes
         from filing import access, data_checks
+        from members import membership_changes
         from members.desk import export
         from members.services.erasure import register_eraser
         from members.staff import registry
@@ -41,6 +43,8 @@ class DuesConfig(AppConfig):
             measures.register(measure)
         payments.register(paid_for)
         payments.register_accounts(accounts_of)
+        mistakes.register_rules()
+        membership_changes.register(mistakes.follow_membership)
         merging.register_rules()
         register_eraser(erasing.erase_receipts)
         personal_data.register_notice("dues", erasing.ledger_notice)

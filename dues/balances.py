@@ -203,7 +203,8 @@ def overpaid_enrolments() -> Any:
     fee = Case(When(owes, then=Coalesce("agreed_fee", "course__fee")), default=0, output_field=BigIntegerField())
     rows: Any = Enrolment.objects.filter(pk__in=entries.values(account=Coalesce("enrolment__replaced_by", "enrolment")))
     rows = rows.alias(paid=sum_of(own.filter(is_waiver=False)), settled=sum_of(own))
-    return rows.filter(settled__gt=fee, paid__gt=F("retained_fee"))
+    retained = Case(When(owes, then=0), default=F("retained_fee"), output_field=BigIntegerField())
+    return rows.filter(settled__gt=fee, paid__gt=retained)
 
 
 def hides_course_fees(user: AnyUser) -> bool:

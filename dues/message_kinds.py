@@ -15,6 +15,10 @@ def acts_for_member(message: Message) -> bool:
     return charge is not None and is_recipient(message.to, (charge.merged_into or charge).firm_id)
 
 
+def acts_for_firm(message: Message) -> bool:
+    return is_recipient(message.to, message.facts["firm"])
+
+
 def still_counts(message: Message) -> bool:
     return Payment.objects.counting().filter(pk=message.about_id).exists() and acts_for_member(message)
 
@@ -42,4 +46,5 @@ PAYMENT = kinds.register("dues.payment", _("receipt for dues"), check=still_coun
 REVERSAL = kinds.register("dues.reversal", _("reversal of a dues payment"), check=acts_for_member)
 REJECTION = kinds.register("dues.rejection", _("rejected bank receipt"), check=is_still_rejected)
 REOPENING = kinds.register("dues.reopening", _("reopened bank receipt"), check=is_still_pending)
+DELETION = kinds.register("dues.deletion", _("cancelled dues"), check=acts_for_firm)
 REMINDER = kinds.register("dues.reminder", _("dues reminder"), check=is_still_owed)

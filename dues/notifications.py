@@ -141,6 +141,14 @@ def announce_reopening(receipt: Receipt) -> None:
     notify(receipt.charge, receipt, kinds.REOPENING, sentence, suffix=f"-{receipt.row_version}")
 
 
+def announce_deletion(charges: list[Charge]) -> None:
+    def sentence() -> str:
+        return _("These dues were charged by mistake and have been cancelled.")
+
+    notices = (Notice(charge, charge.firm, kinds.DELETION, sentence, f"-{charge.pk}") for charge in charges)
+    send_notices(notices, dict.fromkeys(charges, 0))
+
+
 def reminder_stage(charge: Charge) -> int:
     """How many of the reminder dates have come. A scheduler that was down sends only the latest reminder."""
     return sum(charge.due_on + dt.timedelta(days=days) <= today() for days in REMINDER_DAYS)

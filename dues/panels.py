@@ -13,6 +13,7 @@ from members.staff import registry
 from persian.numbers import rial, rial_in_words
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy
+from trainings.models import Enrolment
 
 DUES = registry.Kind("dues", gettext_lazy("Dues"), "check", "ok")
 
@@ -26,9 +27,11 @@ def waiting_items(user: User) -> list[WaitingItem]:
     title = _("Refunds of membership dues")
     if user.has_perm("trainings.view_enrolment"):
         refunds, title = refunds + overpaid_enrolments().count(), _("Refunds due")
+    undecided = Enrolment.objects.awaiting_fee_decision().count() if user.has_perm("trainings.enrol_learner") else 0
     return [
         WaitingItem(Receipt.objects.pending().count(), _("Bank receipts to confirm"), receipts, kind=Kind.PERSON),
         WaitingItem(refunds, title, reverse("admin:dues_refunds"), kind=Kind.PERSON),
+        WaitingItem(undecided, _("Withdrawals with a fee to decide"), reverse("admin:dues_refunds"), kind=Kind.PERSON),
         WaitingItem(overdue, _("Dues in arrears"), arrears, is_task=False),
     ]
 

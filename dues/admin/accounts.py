@@ -21,6 +21,7 @@ from dues.admin.forms import ChangeFeeForm, RefundForm, RetainForm, SplitForm, T
 from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
 from dues.forms import ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
+from dues.services.charges import liable_members
 from dues.services.payments import may_waive
 from dues.services.receipts import obstacle_to_confirming, question_about
 from dues.services.surplus import moves_key, offered_splits
@@ -172,7 +173,8 @@ def charge_page(request: HttpRequest, object_id: str) -> HttpResponse:
     if charge.merged_into_id and request.method != "POST":
         return redirect("admin:dues_charge_change", charge.merged_into_id)
     charge = charge.merged_into or charge
-    return AccountPage(request, charge).respond(title=charge.firm, charge=charge)
+    is_liable = liable_members(charge.schedule).filter(pk=charge.firm_id).exists()
+    return AccountPage(request, charge).respond(title=charge.firm, charge=charge, is_liable=is_liable)
 
 
 @for_who_may(MAY_SEE_COURSE_FEES)

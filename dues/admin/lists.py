@@ -13,6 +13,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from accounts import mistakes
 from accounts.current_user import signed_in_user
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
 from core.admin.cells import Link, badge, fine, short_date, two_lines
@@ -96,6 +97,7 @@ class ChargeAdmin(ListedAdmin):
     search_fields = tuple(f"firm__{name}" for name in FIRM_SEARCH)
     own_pages = [
         path("add-charges/", pages.add_charges, name="dues_add_charges"),
+        path("<int:pk>/mistake/", pages.delete_charge, name="dues_charge_mistake"),
         path("refunds/", pages.refunds_due, name="dues_refunds"),
         path("export/", pages.export, name="dues_export"),
         path("courses/", accounts.course_list, name="dues_course_list"),
@@ -218,6 +220,7 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
     )
     list_display = ("__str__", "network", "due", "is_sample")
     list_select_related = ("network",)
+    own_pages = [path("<int:pk>/mistake/", pages.delete_schedule, name="dues_feeschedule_mistake")]
 
     due = column(_("due date"), "due_on", short_date)
 
@@ -227,7 +230,10 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
 
     def row_actions(self, request: HttpRequest, row: FeeSchedule) -> list[Link]:
         label = _("Edit") if self.has_change_permission(request, row) else _("Details")
-        return [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
+        links = [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
+        if self.has_add_permission(request):
+            links.append(Link(mistakes.TITLE, reverse("admin:dues_feeschedule_mistake", args=[row.pk])))
+        return links
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         if db_field.name in Firm.Size.values:

@@ -1,4 +1,4 @@
-"""Admin pages for adding charges, reopening a receipt, the refunds that are due, and the accountant's exports."""
+"""Admin pages for adding and deleting charges, reopening a receipt, refunds due, and exports."""
 
 from functools import partial
 from typing import Any
@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from accounts.current_user import signed_in_user
+from accounts.mistakes import confirm_deletion
 from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
@@ -20,12 +21,14 @@ from dues.admin.accounts import MAY_RECORD, frame
 from dues.admin.forms import ChargeForm, ExportForm
 from dues.balances import accounts_of, course_accounts, hides_course_fees, overpaid_charges, overpaid_enrolments
 from dues.exports import export_response
-from dues.models import FeeSchedule, Receipt
+from dues.models import Charge, FeeSchedule, Receipt
 from dues.services.charges import missing_charges
+from dues.services.mistakes import check_deletion, delete_dues
 from dues.services.receipts import check_reopening
 from persian.digits import sent_number
 from persian.jalali import today
 from persian.numbers import number, rial
+from trainings.models import Enrolment
 
 MAY_SEE = ("dues.view_charge", "dues.view_payment")
 
@@ -68,6 +71,8 @@ def refunds_due(request: HttpRequest) -> HttpResponse:
     if request.user.has_perm("trainings.view_enrolment"):
         accounts += course_accounts(overpaid_enrolments())
     context = frame(request, title=_("Refunds due"), accounts=accounts, total=sum(one.credit for one in accounts))
+    if request.user.has_perm("trainings.enrol_learner"):
+        context["undecided"] = Enrolment.objects.awaiting_fee_decision().select_related("course", "learner")
     return render(request, "admin/dues/refunds.html", context | {"is_partial": hides_course_fees(request.user)})
 
 
@@ -100,3 +105,21 @@ def reopen_receipt(request: HttpRequest, pk: int) -> HttpResponse:
         back=reverse("admin:dues_charge_change", args=[receipt.charge_id]),
         done=_("The receipt was reopened."),
     )
+
+
+@for_who_may("dues.add_feeschedule")
+def delete_schedule(request: HttpRequest, pk: int) -> HttpResponse:
+    listing = reverse("admin:dues_feeschedule_changelist")
+    return deletion_page(request, get_object_or_404(FeeSchedule, pk=pk), back=listing, success_url=listing)
+
+
+@for_who_may("dues.change_feeschedule")
+def delete_charge(request: HttpRequest, pk: int) -> HttpResponse:
+    back, listing = reverse("admin:dues_charge_change", args=[pk]), reverse("admin:dues_charge_changelist")
+    return deletion_page(request, get_object_or_404(Charge, pk=pk, merged_into=None), back=back, success_url=listing)
+
+
+def deletion_page(request: HttpRequest, row: FeeSchedule | Charge, *, back: str, success_url: str) -> HttpResponse:
+    user = signed_in_user(request)
+    check, perform = partial(check_deletion, row, user), partial(delete_dues, row=row, by=user)
+    return confirm_deletion(request, row, back=back, success_url=success_url, check=check, perform=perform)

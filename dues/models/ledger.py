@@ -75,7 +75,8 @@ class Charge(models.Model):
     """One member's dues for one year.
 
     ``amount``: the fee as charged. A row that was created without one follows the schedule.
-    ``months``: how many twelfths of the yearly fee that is; empty if the treasurer typed the amount.
+    ``months``: how many twelfths of the yearly fee that is; empty if the treasurer typed the amount, and 0 if the
+    firm turned out not to have been a member.
     ``merged_into``: when two records of a firm are merged, the payments of this charge count for that one.
     ``reminder_stage``: the latest of the three reminder dates for which a reminder was written.
     """

@@ -44,7 +44,7 @@ def put_fees_in_force(
 def recalculated(schedule: FeeSchedule, former: FeeSchedule | None) -> list[Charge]:
     """The charges that a change of the schedule would alter, unsaved. Amounts that were typed stay as they are."""
     has_new_rule = former is None or former.newcomers_pay != schedule.newcomers_pay
-    rows = schedule.charges.filter(merged_into=None).exclude(months=None)
+    rows = schedule.charges.filter(merged_into=None).filter(months__gt=0)
     changed = []
     for charge in rows.select_related("firm").prefetch_related("firm__gaps"):
         months = schedule.months_from(joined_on(charge.firm, schedule)) if has_new_rule else charge.months or MONTHS
@@ -60,6 +60,22 @@ def joined_on(firm: Firm, schedule: FeeSchedule) -> dt.date | None:
     """When the firm joined, or rejoined if it was away as the year began."""
     back = (gap.rejoined_on for gap in firm.gaps.all() if gap.left_on <= schedule.starts_on < gap.rejoined_on)
     return next(back, firm.active_since)
+
+
+def was_member(firm: Firm, schedule: FeeSchedule) -> bool:
+    return any(start <= schedule.ends_on and end > schedule.starts_on for start, end in periods_of(firm))
+
+
+def set_months(charge: Charge, months: int, by: User | None) -> None:
+    """Charge for that part of the year, at the rate at which the member was charged."""
+    schedule, former = charge.schedule, charge.months
+    if former and charge.amount is not None and charge.amount != schedule.fee_for(charge.size, former):
+        charge.amount = charge.amount * months // former
+    else:
+        charge.amount = schedule.fee_for(charge.size, months)
+    charge.months = months
+    charge.save(update_fields=["amount", "months"])
+    record_change(charge, by=by, old="", new="fee recalculated")
 
 
 def new_charge(schedule: FeeSchedule, firm: Firm) -> Charge:
@@ -91,6 +107,9 @@ def charge_members(schedule: FeeSchedule) -> None:
         with transaction.atomic():
             schedule = lock_schedule(schedule)
             Charge.objects.bulk_create([new_charge(schedule, firm) for firm in new], ignore_conflicts=True)
+    for charge in schedule.charges.filter(months=0, merged_into=None, firm__in=liable_members(schedule)):
+        with transaction.atomic():  # admitted again after an admission was undone
+            set_months(charge, schedule.months_from(joined_on(charge.firm, schedule)), None)
 
 
 def charge_new_members() -> None:
@@ -104,11 +123,7 @@ def missing_charges(schedule: FeeSchedule) -> list[Charge]:
     if today() < schedule.starts_on:
         return []
     firms = uncharged(chargeable_firms().filter(active_since__lte=schedule.ends_on), schedule)
-    return [
-        new_charge(schedule, firm)
-        for firm in firms.order_by("sort_text", "pk")
-        if any(start <= schedule.ends_on and end > schedule.starts_on for start, end in periods_of(firm))
-    ]
+    return [new_charge(schedule, firm) for firm in firms.order_by("sort_text", "pk") if was_member(firm, schedule)]
 
 
 @transaction.atomic

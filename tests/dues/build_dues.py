@@ -58,6 +58,9 @@ def rows(cast, firm, course):
         "dues:learner_receipt pk": payment.pk,  # a firm's, which no learner's link opens
         "dues:learner_receipt token": learner_token(build_trainings.learner()),
         "dues:withdraw pk": receipt.pk,
+        "admin:dues_receipt_reopen pk": receipt.pk,
+        "admin:dues_charge_mistake pk": charge.pk,
+        "admin:dues_feeschedule_mistake pk": schedule.pk,
         "admin:dues_course pk": course.pk,
         "admin:dues_enrolment pk": course.enrolments.earliest("pk").pk,
         "admin:dues_charge_change object_id": charge.pk,

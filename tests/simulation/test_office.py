@@ -4,10 +4,10 @@ from contextlib import closing
 
 import pytest
 
-from tests.simulation.office.debts import Debts
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
 from tests.simulation.office.hires import Hires
 from tests.simulation.office.money import Money
+from tests.simulation.office.settlement import Settlement
 from tests.simulation.office.verdict import Verdict
 from tests.simulation.office.visits import Visits
 from tests.simulation.running import simulate
@@ -46,7 +46,7 @@ def test_the_ledger_holds_through_a_cancellation_and_the_undoing_of_an_import(db
 
 @pytest.mark.simulation
 def test_debts(db):
-    statistics = simulate(Debts)
+    statistics = simulate(Settlement)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
 
 
@@ -54,7 +54,7 @@ def test_debts(db):
 def test_ledger_invents_nothing(db):
     steps = [
         "enrol",
-        "pay_dues_and_a_course_fee_together",
+        "pay_one_sum",
         "erase_a_learner",
         "pay_too_much",
         "refund",
@@ -62,12 +62,24 @@ def test_ledger_invents_nothing(db):
         "merge",
     ]
     steps += ["switch_dues_on_over_a_course", "start_recording_fees", "pay_on_the_waiting_list"]
-    with closing(Debts()) as machine:
+    with closing(Settlement()) as machine:
         for name in [*steps, "withdraw_after_a_session", "add_an_earlier_member"]:
             assert machine.perform(name, 1), name
             machine.check_all()
         assert machine.statistics.done.total() == machine.statistics.steps
         assert "a merge asked which fee stands" in machine.statistics.reached
+
+
+@pytest.mark.simulation
+def test_ledger_holds_through_ways_back(db):
+    steps = ["enrol", "delete_course", "delete_yearly_fee", "set_fees", "enrol", "enrol", "pay_one_sum", "reverse"]
+    steps += ["pay_course_fee", "cancel_course", "use_credit", "reverse"]
+    steps += ["leave_before_attendance_is_entered", "undo_a_promotion", "reopen_a_certified_course"]
+    with closing(Settlement()) as machine:
+        for name in steps:
+            assert machine.perform(name, 1), name
+            machine.check_all()
+        assert machine.statistics.done.total() == machine.statistics.steps
 
 
 @pytest.mark.simulation

@@ -7,13 +7,13 @@ from django.db.models import Sum
 
 from accounts.roles import TREASURER
 from council.services.modules import switch_modules
-from dues.models import Payment, PublishedPayment
+from dues.models import PublishedPayment
 from dues.services.publishing import unpublished
 from members.models import Firm
 from persian.numbers import rial
 from tests import build
 from tests.conftest import make_person
-from tests.dues.pages import choose_split
+from tests.dues.pages import choose_split, radios
 from tests.members import build_firms
 from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import MOST_FIRMS, Member, url
@@ -42,9 +42,11 @@ class Debts(Money):
         self.places.append(Place(self.year, fee, course=course, email=learner.email, firm=None))
         return self.places[-1]
 
-    def overpay(self, firm, account, amount, label):
+    def overpay(self, firm, account, amount, choice=-1):
+        """``choice``: 0 for the rule's result, -1 to keep the rest as credit."""
         reference = self.unique("ref")
-        choose_split(self.act(firm, account, "pay", amount=amount, reference=reference), "pay", label).accepted()
+        asked = self.act(firm, account, "pay", amount=amount, reference=reference)
+        choose_split(asked, "pay", list(radios(asked, "pay-split"))[choice]).accepted()
         return reference
 
     @action(weight=4)
@@ -67,25 +69,14 @@ class Debts(Money):
     def pay_too_much(self):
         firm, account = self.pick_account(lambda _firm, _one: True)
         owed = max(account.balance, 0)
-        own = f"Dues for {account.year}: {rial(owed)} + " if owed else ""
-        self.add_line(account, Line(owed + 700, self.overpay(firm, account, owed + 700, f"{own}Refund due: 700 rials")))
-
-    @action(weight=5)
-    def pay_dues_and_a_course_fee_together(self):
-        place = self.pick([one for one in self.places if one.firm and one.balance > 0])
-        firm, account = self.pick_account(lambda firm, one: firm is place.firm and one.balance > 0)
-        label = f"Dues for {account.year}: {rial(account.balance)} + {self.enrolment_of(place)}: {rial(place.balance)}"
-        self.require(sum(one.firm is firm and one.course == place.course for one in self.places) == 1)  # namesakes
-        reference = self.overpay(firm, account, account.balance + place.balance, label)
-        for one, row in zip((account, place), Payment.objects.filter(reference=reference).order_by("pk"), strict=True):
-            one.lines.append(Line(one.balance, reference, row.pk))
+        self.add_line(account, Line(owed + 700, self.overpay(firm, account, owed + 700)))
 
     @action(weight=3)
     def pay_on_the_waiting_list(self):
         course = build_trainings.course(fee=FEE, seats=1)
         self.new_place(course, FEE)
         place = self.new_place(course, 0)
-        self.add_line(place, Line(FEE, self.overpay(None, place, FEE, f"Refund due: {rial(FEE)}")))
+        self.add_line(place, Line(FEE, self.overpay(None, place, FEE)))
         if self.chance(0.5):
             places.promote(enrolment=self.enrolment_of(place), by=self.facilitator, adds_place=True)
             place.fee = FEE
@@ -141,7 +132,12 @@ class Debts(Money):
     @invariant(every=5)
     def receipts_name_later_refunds(self):
         account, refund = self.pick(
-            [(one, line) for _firm, one in self.all_accounts() for line in one.lines if line.amount < 0]
+            [
+                (one, line)
+                for _firm, one in self.all_accounts()
+                for line in one.lines
+                if line.amount < 0 and not line.is_transfer
+            ]
         )
         payment = self.pick(
             [one for one in account.lines if one.amount > 0 and one.pk < refund.pk and not one.is_waiver]

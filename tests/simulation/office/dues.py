@@ -20,12 +20,16 @@ MOST_REMINDERS = 3
 
 @dataclass(eq=False)
 class Line:
-    """A payment, a refund (negative), a waiver, or a receipt that awaits an answer."""
+    """A payment, a refund (negative), a waiver, or a receipt that awaits an answer.
+
+    The parts of one sum, or of one credit transfer, share a reference.
+    """
 
     amount: int
     reference: str
     pk: int = 0
     is_waiver: bool = False
+    is_transfer: bool = False
 
 
 @dataclass(eq=False)
@@ -196,13 +200,22 @@ class Dues(Office):
     @action(weight=2)
     def reverse(self):
         firm, account = self.pick_account(lambda _firm, one: one.lines)
-        line = self.pick(account.lines)
+        self.reverse_sum(firm, account, self.pick(account.lines))
+
+    def all_accounts(self):
+        return [(firm, account) for firm in self.firms for account in firm.accounts.values()]
+
+    def reverse_sum(self, firm, account, line):
         page = self.act(firm, account, f"reverse{line.pk}", reason="A mistake")
-        if not line.is_waiver and line.amount > account.paid:
-            assert "Reverse the refund first" in page.text
-        else:
-            page.accepted()
-            account.lines.remove(line)
+        left = {
+            one: [part for part in one.lines if part.reference != line.reference] for _firm, one in self.all_accounts()
+        }
+        if any(sum(part.amount for part in lines if not part.is_waiver) < 0 for lines in left.values()):
+            assert "Some of this money has been" in page.text
+            return
+        page.accepted()
+        for one, lines in left.items():
+            one.lines = lines
 
     @action(weight=3)
     def send_receipt(self):
@@ -252,7 +265,10 @@ class Dues(Office):
         firm, account = self.pick_account(lambda _firm, one: one.receipts)
         receipt = self.pick(account.receipts)
         self.act(firm, account, f"reject{receipt.pk}", reason="Not on the statement").accepted()
-        account.receipts.remove(receipt)
+        if self.chance(0.4):
+            self.send(self.staff_page("admin:dues_receipt_reopen", receipt.pk).form("why"), {"why": "It has arrived"})
+        else:
+            account.receipts.remove(receipt)
 
     def on_sent(self, sent):
         super().on_sent(sent)

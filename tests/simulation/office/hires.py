@@ -50,7 +50,11 @@ class Hires(Office):
         vacancy = build_jobs.vacancy(firm.row, posted_by=firm.people[0])
         page = self.browser(firm.people[0]).open(url("trainings:job_close", vacancy.number))
         self.send(page.form("taken_on"), {"taken_on": hired})
-        self.reported[self.year][firm] += hired
+        if self.chance(0.1):
+            page = page.browser.open(url("trainings:job_reopen", vacancy.number))
+            self.send(page.form("why"), {"why": "The wrong vacancy"})
+        else:
+            self.reported[self.year][firm] += hired
 
     @invariant()
     def public_sums_are_whole(self):

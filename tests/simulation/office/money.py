@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from dues.balances import course_accounts, course_accounts_of_firms, overpaid_enrolments
+from dues.exports import EXPORTS
 from dues.importing import UndoDuesPayments
 from filing.models import ImportBatch
 from persian.jalali import format_day
@@ -63,8 +64,7 @@ class Money(Dues):
         return super().account_page(firm, account)
 
     def all_accounts(self):
-        dues = [(firm, account) for firm in self.firms for account in firm.accounts.values()]
-        return dues + [(place.firm, place) for place in self.places]
+        return super().all_accounts() + [(place.firm, place) for place in self.places]
 
     def open_places(self):
         return [one for one in self.places if one.course in self.course_fees]
@@ -132,8 +132,7 @@ class Money(Dues):
     def reverse_course_entry(self):
         pairs = [(one, line) for one in self.places for line in one.lines if line.is_waiver or line.amount <= one.paid]
         place, line = self.pick(pairs)
-        self.act(None, place, f"reverse{line.pk}", reason="A mistake").accepted()
-        place.lines.remove(line)
+        self.reverse_sum(None, place, line)
 
     @action(weight=10)
     def refund(self):
@@ -192,6 +191,19 @@ class Money(Dues):
         assert sorted(found) == sorted((one.email, one.paid, one.balance, one.refund_due) for one in places)
         overpaid = overpaid_enrolments().values_list("learner__email", flat=True)
         assert set(overpaid) == {one.email for one in places if one.refund_due}
+
+    def exported_total(self, kind, heading="Amount (rials)"):
+        heads, *rows = EXPORTS[kind][1](self.secretary, None)
+        return sum(row[heads.index(heading)] for row in rows)
+
+    @invariant(every=1)
+    def exports_equal_the_bank(self):
+        lines = [line for _firm, one in self.all_accounts() for line in one.lines]
+        money = [line.amount for line in lines if not (line.is_waiver or line.is_transfer)]
+        received, refunded = sum(one for one in money if one > 0), -sum(one for one in money if one < 0)
+        assert self.exported_total("payments") == self.exported_total("charges", "Received (rials)") == received
+        assert self.exported_total("refunds") == self.exported_total("charges", "Refunded (rials)") == refunded
+        assert self.exported_total("transfers") == 0
 
     @invariant(every=10)
     def firms_course_debts_and_refunds_due_equal_the_ledger(self):

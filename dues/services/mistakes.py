@@ -1,0 +1,61 @@
+"""Deleting a yearly fee or a charge that was entered by mistake, and following a corrected membership."""
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from accounts.mistakes import Delete, delete_mistake, register
+from accounts.models import User
+from dues import notifications
+from dues.models import Charge, FeeSchedule
+from dues.services.charges import joined_on, liable_members, set_months, was_member
+from dues.services.payments import locked_account, may_waive
+from members.models import Firm
+
+
+def register_rules() -> None:
+    """Charges and waivers go. Money, even if reversed, has a numbered receipt and refuses the deletion."""
+    for link in ("schedule", "firm", "merged_into"):
+        register(f"dues.Charge.{link}", Delete())
+    for link in ("charge", "enrolment"):
+        register(f"dues.Payment.{link}", Delete(unless=Q(is_waiver=False)))
+    register("dues.Reversal.payment", Delete(is_listed=False))
+
+
+def check_deletion(row: FeeSchedule | Charge, by: User) -> None:
+    if isinstance(row, FeeSchedule):
+        return
+    if liable_members(row.schedule).filter(pk=row.firm_id).exists():
+        raise ValidationError(_("Every member of that year is charged. Change this member’s fee instead."))
+    if not may_waive(row, by):
+        raise ValidationError(_("You represent this member, so someone else must waive its dues."))
+
+
+@transaction.atomic
+def delete_dues(*, row: FeeSchedule | Charge, why: str, by: User) -> None:
+    """Members who had a reminder or a waiver are told that they owe nothing."""
+    check_deletion(row, by)
+    charges = Charge.objects.filter(Q(schedule=row) if isinstance(row, FeeSchedule) else Q(pk=row.pk), merged_into=None)
+    told = charges.filter(Q(reminder_stage__gt=0) | Q(payments__isnull=False), schedule__is_sample=False).distinct()
+    notifications.announce_deletion(list(told.select_related("schedule", "firm")))
+    delete_mistake(row, by=by, why=why, is_personal=isinstance(row, Charge))
+
+
+def follow_membership(firm: Firm, by: User) -> None:
+    """After a joining date was corrected or an admission undone. A typed fee stays while the firm is a member.
+
+    A charge for a year without membership is deleted. If it has entries its fee becomes 0, so that they stay.
+    """
+    for row in Charge.objects.filter(firm=firm, merged_into=None).order_by("pk"):
+        account = locked_account(row)
+        charge, schedule = account.subject, row.schedule
+        months = schedule.months_from(joined_on(firm, schedule)) if was_member(firm, schedule) else 0
+        if months == charge.months or (charge.months is None and firm.active_since):
+            continue
+        if not may_waive(charge, by):
+            raise ValidationError(_("You represent this member, so someone else must set its fee."))
+        if months or account.payments or charge.receipts.exists():
+            set_months(charge, months, by)
+        else:
+            delete_dues(row=charge, why=_("The firm was not a member in that year."), by=by)
