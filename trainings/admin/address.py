@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy
 from accounts.models import User
 from accounts.sign_in_fields import AddressField
 from core.admin.pages import REFUSED, for_who_may
+from post.outcome import if_sent
 from trainings.models import Learner
 from trainings.services.addresses import correct_address
 
@@ -40,7 +41,11 @@ def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
             form.add_error("contact", refusal.messages)
         else:
             messages.success(
-                request, _("The contact details were corrected. Both the old and new contacts will be notified.")
+                request,
+                if_sent(
+                    _("The contact details were corrected. Both the old and new contacts will be notified."),
+                    _("Saved."),
+                ),
             )
             return redirect("admin:trainings_learner_change", learner.pk)
     context = admin.site.each_context(request) | {

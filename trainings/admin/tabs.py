@@ -16,6 +16,7 @@ from core.forms.errors import refusal_in, refusal_told
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from persian.jalali import format_day
+from post.outcome import NOT_SENT, if_sent
 from trainings.admin.forms import TeacherForm
 from trainings.admin.overview import CORRECT, course_context
 from trainings.models import Course, CourseSession
@@ -36,7 +37,7 @@ def course_attendance(request: HttpRequest, pk: int) -> HttpResponse:
     if act == "send":
         with refusal_told(request):
             send_teacher_link(course=course)
-            messages.success(request, _("The link is on its way to the teacher."))
+            messages.success(request, if_sent(_("The link is on its way to the teacher."), NOT_SENT))
     elif form.is_valid() and course.is_open:
         set_teacher_contact(course=course, contact=form.cleaned_data["teacher_contact"], by=signed_in_user(request))
     if request.method == "POST" and not form.errors:

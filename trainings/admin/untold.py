@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from persian.digits import localised
+from post.outcome import NOT_SENT, if_sent
 from trainings.models import Course
 from trainings.notices.terms import untold_of
 from trainings.services.changes import GRACE
@@ -24,6 +25,8 @@ def remind_to_tell(request: HttpRequest, course: Course) -> None:
         )
         desk = reverse("admin:trainings_course_desk", args=[course.pk])
         minutes = localised(GRACE.seconds // 60)
-        later = _("They will be notified automatically in %(minutes)s minutes.") % {"minutes": minutes}
+        later = if_sent(_("They will be notified automatically in %(minutes)s minutes."), NOT_SENT) % {
+            "minutes": minutes
+        }
         words = f"{text % {'count': localised(people)}} {later}"
         messages.warning(request, format_html('{} <a href="{}">{}</a>', words, desk, _("Review and notify them")))

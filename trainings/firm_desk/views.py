@@ -28,6 +28,7 @@ from members.models import Firm
 from persian.digits import localised
 from persian.jalali import today
 from persian.numbers import rial
+from post.channels import can_send_messages
 from trainings import throttle
 from trainings.firm_desk import forms
 from trainings.models import Course, Enrolment
@@ -189,6 +190,9 @@ def enrol_rows(request, firm, course, rows):
 
 def enrol_row(request, firm, course, form):
     """False, with the reason in the row, when it was refused; what came of it is told in words otherwise."""
+    if form.cleaned_data["contact"] and not can_send_messages():
+        form.add_error("contact", _("No email or SMS is set up. Leave this empty."))
+        return False
     facts = {"person": form.cleaned_data["full_name"]}
     try:
         if form.cleaned_data["contact"]:

@@ -32,7 +32,7 @@ from filing.idempotency import claim, form_key
 from filing.versions import TRIES, RowChanged
 from members.models import Firm
 from persian.jalali import today
-from post.outcome import Outcome
+from post.outcome import Outcome, if_sent
 from trainings.jobs.forms import OutcomeForm, ReplyForm, VacancyForm
 from trainings.jobs.matching import courses_of
 from trainings.models import Application, ApplicationReply, Vacancy
@@ -132,9 +132,12 @@ def job_new(request: HttpRequest) -> HttpResponse:
         return job_edit(request, vacancy.number)
     messages.success(
         request,
-        _(
-            "The vacancy is now on the Jobs and internships page. We will notify you of each application by email and "
-            "SMS."
+        if_sent(
+            _(
+                "The vacancy is now on the Jobs and internships page. We will notify you of each application by email "
+                "and SMS."
+            ),
+            _("Saved."),
         ),
     )
     return redirect("trainings:job_desk", vacancy.number)
