@@ -51,15 +51,19 @@ def visible_accounts(user: User, year: int | None) -> Iterator[Account]:
 
 
 def charge_rows(user: User, year: int | None, *, only_arrears: bool) -> Iterator[Row]:
+    """The last column, for credit transfers, appears once there is one."""
+    has_transfers = Payment.objects.filter(TRANSFERRED).exists()
     amounts = [_("Charged"), _("Received"), _("Refunded"), _("Waived"), _("Not refundable"), _("Refund due")]
-    yield [*subject_heads(), _("Due date"), *map(in_rials, [*amounts, _("Left to pay"), _("Credit transfers")])]
+    last = [_("Credit transfers")] if has_transfers else []
+    yield [*subject_heads(), _("Due date"), *map(in_rials, [*amounts, _("Left to pay"), *last])]
     for one in visible_accounts(user, year):
         day = due_on(one.subject)
         if not only_arrears or (one.outstanding and day and day < today()):
             received = sum(payment.amount for payment in one.received)
             moved = sum(payment.amount for payment in one.counting if payment.is_credit_transfer)
             sums = [one.fee, received, one.refunded, one.waived, one.retained, one.credit]
-            yield [*subject_cells(one.subject), format_day(day, "numeric"), *sums, one.outstanding, moved]
+            sums += [one.outstanding, moved] if has_transfers else [one.outstanding]
+            yield [*subject_cells(one.subject), format_day(day, "numeric"), *sums]
 
 
 def payment_rows(user: User, year: int | None, *, kind: Q) -> Iterator[Row]:

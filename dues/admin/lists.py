@@ -13,7 +13,6 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from accounts import mistakes
 from accounts.current_user import signed_in_user
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
 from core.admin.cells import Link, badge, fine, short_date, two_lines
@@ -230,10 +229,7 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
 
     def row_actions(self, request: HttpRequest, row: FeeSchedule) -> list[Link]:
         label = _("Edit") if self.has_change_permission(request, row) else _("Details")
-        links = [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
-        if self.has_add_permission(request):
-            links.append(Link(mistakes.TITLE, reverse("admin:dues_feeschedule_mistake", args=[row.pk])))
-        return links
+        return [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         if db_field.name in Firm.Size.values:
