@@ -42,6 +42,9 @@ class RecordedAdmin(ReplacedFormAdmin):
         ]
         return own + super().get_urls()
 
+    def get_fields(self, request, obj=None):
+        return [name for name in super().get_fields(request, obj) if getattr(obj, name, None) != ""]
+
     def render_change_form(self, request, context, *args, obj=None, **kwargs):
         context["steps"] = corrections.report_steps(obj, request.user) if obj else []
         return super().render_change_form(request, context, *args, obj=obj, **kwargs)

@@ -63,7 +63,7 @@ def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadRe
     columns = {"verdict": "verdict", "verified": "value", "return_id": "pk", "why": "reason", "seen_at": "at"}
     review = {name: Subquery(newest.values(column)[:1]) for name, column in columns.items()}
     readings = IndicatorReading.objects.not_undone().filter(indicator__plan__in=plans).order_by("as_of", "pk")
-    waits = Q(pk__in=IndicatorReading.objects.to_correct().values("pk"))
+    waits = Q(pk__in=IndicatorReading.objects.awaiting_correction().values("pk"))
     for found in readings.values("indicator", "as_of", "value", waits=waits, **review):
         row: dict[str, Any] = dict(found)
         line = lines[row["indicator"]]

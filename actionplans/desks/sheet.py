@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from fractions import Fraction
 
-from django.db.models import Count, Exists, OuterRef, Subquery
+from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.utils.translation import gettext as _
 
 from actionplans.arithmetic import ActivityFigures, Status
@@ -185,9 +185,10 @@ class Sheet:
         self.is_closed = year.state == ProgramYear.State.CLOSED  # only returned reports are corrected then
         self.later = []  # approved plans that are not yet in force on the day
         entries = self._entries()
-        returned = ProgressEntry.objects.to_correct().filter(activity__plan__year=year).order_by("as_of", "pk")
-        self.returned = list(returned.values(*RETURNED_COLUMNS))
-        self._returned_by_day = {row["activity"]: row for row in self.returned if row["as_of"] <= as_of}
+        returned = ProgressEntry.objects.awaiting_correction().filter(activity__plan__year=year).order_by("as_of", "pk")
+        returned = returned.values(*RETURNED_COLUMNS, is_due=Q(activity__in=Activity.objects.correctable()))
+        self.returned = [row for row in returned if row["is_due"]]
+        self._returned_by_day = {row["activity"]: row for row in returned if row["as_of"] <= as_of}
         self.blocks = list(self._read(entries))
         self.sent, rows = sent_in(year), {line.pk: line for line in self.lines()}
         for report in self.sent:

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
 from filing.models import Withholding
+from persian.pairs import in_language
 
 
 def change_page(row: Any) -> str:
@@ -62,7 +63,10 @@ class Content:
     def excerpt(self, row: Any) -> str:
         if self.file:
             return str(getattr(row, self.file))
-        return " · ".join(filter(None, (getattr(row, name) for name in self.texts)))
+        pairs = [
+            (getattr(row, name), getattr(row, f"{name}_en", "")) for name in self.texts if not name.endswith("_en")
+        ]
+        return " · ".join(in_language(text, english) or english for text, english in pairs if text or english)
 
 
 _contents: dict[str, Content] = {}

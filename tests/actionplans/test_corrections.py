@@ -276,3 +276,10 @@ def test_closing_names_missing_final_reports(desk, activity, report):
 def test_closing_is_overdue_after_90_days(plan, days, kind):
     with time_machine.travel(plan.year.end + dt.timedelta(days)):
         assert queues.unclosed_items([plan.year])[0].kind == kind
+
+
+def test_published_year_stays_started(reopened, staff, monkeypatch):
+    monkeypatch.setattr("filing.frozen._finders", [lambda row: ["Annual report"]])
+
+    with pytest.raises(ValidationError, match="Annual report"):
+        services.take_back_step(year=reopened, by=staff, why="Wrong plans")

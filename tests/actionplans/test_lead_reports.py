@@ -226,13 +226,13 @@ def test_the_same_page_sent_twice_sends_once_and_can_be_taken_back(client, plan,
 def test_the_page_asks_the_same_number_of_questions_whatever_it_shows(client, plan, agent, django_assert_num_queries):
     client.force_login(agent)
     client.get(OWN)
-    with django_assert_num_queries(15):
+    with django_assert_num_queries(16):
         client.get(OWN)
     for activity in plan.activities.all():
         for _report in range(3):
             sent(activity, agent)
             send_lead_value(indicator=build.indicator(plan), value=Decimal(3), by=agent)
-    with django_assert_num_queries(15):
+    with django_assert_num_queries(16):
         client.get(OWN)
 
 

@@ -83,7 +83,7 @@ def test_a_month_that_has_not_ended_is_not_locked(client, staff):
     assert steps() == []
 
 
-def test_the_facilitator_locks_but_does_not_open_again(client, facilitator):
+def test_the_facilitator_locks_but_does_not_open_again(client, facilitator, staff):
     year = build.year()
     client.force_login(facilitator)
 

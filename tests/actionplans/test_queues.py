@@ -79,10 +79,8 @@ def test_the_first_page_of_the_desk_shows_the_queues(client, facilitator, plan):
     assert [item for item in shown if item in own] == own
 
 
-@pytest.mark.parametrize(("returned_first", "awaited"), [(False, [1, 4]), (True, [4])])
-def test_a_return_is_answered_by_the_next_entry_whichever_day_it_is_about(
-    client, facilitator, plan, returned_first, awaited
-):
+@pytest.mark.parametrize("returned_first", [False, True])
+def test_return_waits_in_either_order(client, facilitator, plan, returned_first):
     activity, verdicts = plan.activities.get(number=1), ["سند ندارد", None]
     for day, returned in zip((15, 10), verdicts if returned_first else reversed(verdicts), strict=True):
         build.entry(activity, percent=Decimal(95), as_of=dt.date(2024, 12, day), returned=returned)
@@ -92,4 +90,4 @@ def test_a_return_is_answered_by_the_next_entry_whichever_day_it_is_about(
         page = client.get(queues.returned_address(plan.year))
         counted = queues.activities_that_wait(queues.RETURNED, plan.year).count()
 
-    assert (listed(page.context), counted) == (awaited, len(awaited))
+    assert (listed(page.context), counted) == ([1, 4], 2)
