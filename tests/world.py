@@ -177,7 +177,11 @@ def make_world(cast):
         "admin:members_firm_action pk": firm.pk,
         "admin:members_firm_action name": "confirm",
         "admin:members_firm_merge pk": firm.pk,
-        "admin:members_firm_survey pk": firm.pk,
+        **{f"admin:members_firm_{name} pk": firm.pk for name in ("survey", "survey_mistake", "mistake")},
+        **{
+            f"admin:members_returnround_{name} pk": build_firms.return_round().pk
+            for name in ("withdraw", "restore", "reopen", "mistake")
+        },
         "members:firm_return tracking": firm.tracking_code,
         **finding_rows.rows(cast, firm),
         **case_rows.rows(cast, firm),
