@@ -264,9 +264,12 @@ def open_text(year, spans):
 
 
 def default_day(year, spans):
-    """The end of the latest finished month or today: the first of them that lies in an open month."""
+    """The end of the latest finished month or today: the first of them that lies in an open month.
+
+    Never a day before the year's approval.
+    """
     last = min(today(), year.end)
-    ends = [end for end in month_ends(year.year) if end <= last]
+    ends = [end for end in month_ends(year.year) if (year.approved_on or year.start) <= end <= last]
     for day in [*ends[-1:], last]:
         if any(first <= day <= end for first, end in spans):
             return day

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
+from actionplans.defaults import share_weights
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -167,6 +168,7 @@ class UndoPlans(Undo[User]):
         delete_with_history(new)
         for plan in ActionPlan.objects.filter(pk__in=list(batch.changed)):
             restore(batch.changed[str(plan.pk)])
+        share_weights(ProgramYear.objects.get(year=self.subject))
 
 
 def restore(text: str) -> None:
