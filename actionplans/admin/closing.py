@@ -25,6 +25,7 @@ from core.governance import gettext as _
 from council.models import ProgramYear
 from persian.jalali import format_day, today
 from persian.numbers import rial
+from post.outcome import if_sent
 
 CLOSED, GOES_ON, ENDS = ProgramYear.State.CLOSED, Activity.AfterYear.GOES_ON, Activity.AfterYear.ENDS
 
@@ -182,9 +183,12 @@ def proposals_and_reports(found: OpenInYear) -> list[Kind]:
         ),
         Kind(
             _("Unanswered reports from lead institutions"),
-            _(
-                "Closing the year dismisses these reports and notifies their senders. To use them, accept them on the "
-                "“Record progress” page first."
+            if_sent(
+                _(
+                    "Closing the year dismisses these reports and notifies their senders. To use them, accept them on "
+                    "the “Record progress” page first."
+                ),
+                _("Closing the year dismisses these reports. To use them, accept them first."),
             ),
             [
                 (f"{row.institution}: {row.subject.plan} › {row.subject}", progress_url(row.subject, show="sent"))
