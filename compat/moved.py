@@ -175,6 +175,11 @@ NAMES = {
 ATTRIBUTES = {
     "actionplans.models.progress.Evidence": "actionplans.models.evidence.Evidence",
     "actionplans.models.progress.EvidenceQuerySet": "actionplans.models.evidence.EvidenceQuerySet",
+    "dues.models.HistoricalFeeSchedule": "dues.models.schedule.HistoricalFeeSchedule",
+    "dues.services.bulk.account_ids": "dues.services.accounts.account_ids",
+    "dues.services.bulk.by_account": "dues.services.accounts.by_account",
+    "dues.services.bulk.reverse_payments": "dues.services.payments.reverse_payments",
+    "dues.services.surplus.purpose_of": "dues.settlement.purpose_of",
     "filing.loading.remove_bytes": "filing.content.remove_bytes",
     "filing.services.hear": "filing.audit.dry_run.hear",
     "market.notices.needs.Reader": "market.notices.released.Reader",
