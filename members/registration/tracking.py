@@ -20,8 +20,7 @@ from post.channels import can_send_messages
 
 State, Act = Firm.State, FirmReview.Act
 LETTERS = [Act.ASKED, Act.REJECTED, Act.APPROVED, Act.SUSPENDED, Act.RESUMED, Act.LEFT, Act.REINSTATED]
-LETTERS += [Act.REOPENED, Act.ADMISSION_UNDONE]
-LETTERS += [Act.REJOINED]
+LETTERS += [Act.REOPENED, Act.ADMISSION_UNDONE, Act.REJOINED]
 OPEN = (State.MORE_INFORMATION, State.REJECTED)
 
 
