@@ -101,7 +101,8 @@ def results_of(
     reached = contacted & members.keys()
     return YearResults(
         year=year.year,
-        is_running=upto <= year.end or year.state in (ProgramYear.State.APPROVED, ProgramYear.State.RUNNING),
+        is_running=upto <= year.end
+        or (year.state in (ProgramYear.State.APPROVED, ProgramYear.State.RUNNING) and not year.was_closed),
         index=index_of(year),
         survey=survey,
         verdict=verdict,
