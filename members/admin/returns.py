@@ -30,6 +30,7 @@ from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.holidays import warn_of_holidays
 from persian.jalali import today
+from post.outcome import if_sent
 
 ON_A_PAGE = 20  # late firms
 
@@ -92,7 +93,11 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             else:
                 warn_of_holidays(request, [form.cleaned_data["due_on"]])
                 messages.success(
-                    request, _("The survey is open. Firms will see it in “My account” and receive reminders.")
+                    request,
+                    if_sent(
+                        _("The survey is open. Firms will see it in “My account” and receive reminders."),
+                        _("The survey is open."),
+                    ),
                 )
                 return redirect("admin:members_returnround_change", opened.pk)
         context = self.frame(request, title=_("Open an annual survey"), form=form)

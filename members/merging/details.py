@@ -6,6 +6,7 @@ from typing import Any
 
 from members.consents import CONSENTS, speaks_for, statements
 from members.models import Firm
+from members.unverified import unverified_ids
 
 State = Firm.State
 LISTS = ("sections", "capabilities")
@@ -43,13 +44,15 @@ def value_of(firm: Firm, name: str) -> Any:
 def default_sides(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = False) -> dict[str, str]:
     """For each detail on which the duplicate says something else: whose value is used unless staff choose."""
     is_update = duplicate.state == State.APPLIED and speaks_for(duplicate, keep)
-    sides = {}
+    sides, unverified = {}, set() if prefers_duplicate else unverified_ids([keep, duplicate])
     for name in (*CHOSEN, *LISTS):
         own, other = value_of(keep, name), value_of(duplicate, name)
         if not other or own == other:
             continue
         if name in LISTS:
             sides[name] = BOTH if own - other and other - own else DUPLICATE if other - own else KEEP
+        elif name in Firm.CONTACTS and unverified:
+            sides[name] = KEEP if duplicate.pk in unverified else DUPLICATE
         elif name == "name_en" and keep.is_listed and not duplicate.is_listed and not (prefers_duplicate or is_update):
             sides[name] = KEEP
         else:

@@ -10,7 +10,10 @@ from members.merging.forms import detail_fields
 from members.models import Firm, ReviewReason
 from members.services.duplicates import TO_SETTLE
 from members.services.membership import left_day
+from members.unverified import has_unverified_contact
 from persian.forms import JalaliDateField, NormalisedCharField
+from post.channels import can_send_messages
+from post.outcome import NOT_SENT, if_sent_lazy
 
 APPROVE, ASK, REJECT, JOIN, PASS_ON = "approve", "ask", "reject", "join", "pass_on"
 VERDICTS = {
@@ -63,10 +66,10 @@ class ReviewForm(forms.Form):
     )
     message = NormalisedCharField(
         label=_("Message to the firm"), max_length=2000, required=False,
-        help_text=_(
+        help_text=if_sent_lazy(_(
             "A greeting, subject and link to “My account” are added automatically. If left empty, the message is built "
             "from the ticked reasons."
-        ),
+        ), NOT_SENT),
         widget=forms.Textarea({"rows": 7, "class": "tall"}),
     )  # fmt: skip
     note = NormalisedCharField(label=_("Note for reviewers (not shown to the firm)"), max_length=2000, required=False)
@@ -96,6 +99,9 @@ class ReviewForm(forms.Form):
         offered = {ASK, PASS_ON}
         if may_decide:
             offered = {ASK, APPROVE, REJECT} | ({JOIN} if standing else set())
+        self.is_unverified = has_unverified_contact(firm)
+        if self.is_unverified or not can_send_messages():
+            offered.remove(ASK)
         self.fields["verdict"].choices = [pair for pair in VERDICTS.items() if pair[0] in offered]
         self.initial |= {"seen": firm.row_version, "joined_on": firm.active_since}
         if not may_decide or left_day(firm):

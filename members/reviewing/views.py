@@ -23,6 +23,7 @@ from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeF
 from members.services import changes, joining, leaving, rejoining, review
 from members.services.duplicates import possible_duplicates
 from members.staff.overview import correction_links
+from members.unverified import unverified_ids
 
 TITLE = pgettext_lazy("members", "Applications")
 QUEUE = "admin:members_review_queue"
@@ -87,6 +88,7 @@ def review_queue(request):
         asked=Firm.objects.filter(state=Firm.State.MORE_INFORMATION).count(),
     )
     to_do = (one for one in context["firms"] if request.user.has_perm(DECIDE) or one.last_act != FirmReview.Act.CHECKED)
+    context["unverified"] = unverified_ids(context["firms"])
     context["first"] = next(to_do, None)
     shown = [*context["firms"], *(change.firm for change in context["changes"]), *context["to_ring"]]
     context["is_sample"] = {firm.is_sample for firm in shown} == {True}
@@ -122,6 +124,8 @@ def firm_review(request, pk):
         form.add_error(None, refusal)
         return page(request, firm, form, status=REFUSED)
     done = DONE[APPROVE if decision.act == FirmReview.Act.REJOINED else form.cleaned_data["verdict"]]
+    if form.is_unverified and decision.act == FirmReview.Act.JOINED:
+        done = _("The application was merged into the existing firm.")
     messages.success(request, done % {"firm": firm})
     if form.cleaned_data["verdict"] != PASS_ON:
         outcome_of(decision).report(request)

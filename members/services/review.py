@@ -13,7 +13,9 @@ from members.services.directory import publish_firm
 from members.services.duplicates import standing_duplicates
 from members.services.membership import close_gap, require_past
 from members.services.states import lock_firm, move_firm
+from members.unverified import has_unverified_contact
 from persian.jalali import format_moment, today
+from post.channels import can_send_messages
 
 Act, State = FirmReview.Act, Firm.State
 
@@ -81,6 +83,8 @@ def require_everything_checked(firm, checklist, same=None):
 def ask_for_more(*, firm, by, seen, message, reasons=(), note="", checklist=()):
     """The firm is told what is missing and has the next word. Raises ValidationError."""
     firm = hold_for_review(firm, by=by, seen=seen)
+    if has_unverified_contact(firm) or not can_send_messages():
+        raise ValidationError(_("This applicant cannot get a message. Phone them instead."), code="unreachable")
     require_letter(message)
     return told(
         move_firm(

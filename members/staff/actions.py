@@ -20,6 +20,7 @@ from members.services.erasure import erase_producer, is_erasable
 from members.services.logos import set_logo
 from members.services.staff_entry import invite_contact, takeover_address, without_access
 from members.staff.forms import EraseForm, MemberMessageForm
+from post.outcome import NOT_SENT, if_sent_lazy
 
 EDIT, MERGE = "members.change_firm", "members.approve_firm"
 
@@ -74,7 +75,9 @@ def erase(request: Any, firm: Firm, data: dict[str, Any]) -> None:
 ACTIONS = {
     "message": MemberAction(
         gettext_lazy("Send a message"),
-        gettext_lazy("It goes to the member’s representatives, or to its contact, by email or SMS."),
+        if_sent_lazy(
+            gettext_lazy("It goes to the member’s representatives, or to its contact, by email or SMS."), NOT_SENT
+        ),
         "notices.send_notice",
         lambda firm: bool(recipients_of(firm, Topic.MEMBERSHIP)),
         send_message,
@@ -83,7 +86,10 @@ ACTIONS = {
     ),
     "invite": MemberAction(
         gettext_lazy("Invite to manage the page"),
-        gettext_lazy("The contact receives a link, by SMS if possible, that opens an account for this member."),
+        if_sent_lazy(
+            gettext_lazy("The contact receives a link, by SMS if possible, that opens an account for this member."),
+            NOT_SENT,
+        ),
         EDIT,
         may_invite,
         invite,
