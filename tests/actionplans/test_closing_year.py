@@ -177,13 +177,13 @@ def test_a_returned_report_is_corrected_after_the_closing_and_no_other_is_writte
     assert "۱۴۰۳" in message
 
 
-def test_a_plan_of_a_closed_year_reads_closed_at_its_percent(client, facilitator, plan):
+def test_closed_plan_has_its_public_status(client, facilitator, plan):
     services.close_year(year=plan.year, by=facilitator)
     client.force_login(facilitator)
 
     page = client.get("/en/admin/actionplans/actionplan/year/1403/")
 
-    assert [one.state for one in page.context["rows"]] == ["closed at 25.0%"]
+    assert [one.state for one in page.context["rows"]] == ["No verified final report"]
 
 
 def test_money_that_nobody_will_pay_leaves_the_desk_with_a_reason(client, facilitator, plan):
