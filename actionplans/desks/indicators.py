@@ -26,12 +26,16 @@ from persian.pairs import in_language
 
 @dataclass
 class IndicatorLine:
-    """``last``: the newest reading that counts on the day. ``returned``: the latest that awaits correction."""
+    """``last``: the newest reading that counts on the day. ``awaiting``: those that await correction, by date."""
 
     indicator: Indicator
     last: dict[str, Any] | None = None
-    returned: dict[str, Any] | None = None
+    awaiting: list[dict[str, Any]] = field(default_factory=list)
     sent: list[LeadReport] = field(default_factory=list)
+
+    @property
+    def returned(self) -> dict[str, Any] | None:
+        return self.awaiting[-1] if self.awaiting else None
 
     @property
     def title(self) -> str:
@@ -68,7 +72,7 @@ def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadRe
         row: dict[str, Any] = dict(found)
         line = lines[row["indicator"]]
         if row["waits"]:
-            line.returned = row
+            line.awaiting.append(row)
         if row["verdict"] != Verification.Verdict.RETURNED and row["as_of"] <= day:
             line.last = row
     return list(lines.values())

@@ -91,12 +91,13 @@ def test_closed_year_takes_the_correction(desk, plan, returned, report, staff):
 
 def test_readings_wait_alike(desk, plan, supervisor):
     indicator = build.indicator(plan)
-    reading = build.reading(indicator, 5, JULY)
-    build.reading(indicator, 3, JUNE)
+    readings = [build.reading(indicator, 5, day) for day in (AUGUST, JULY, JUNE)]
 
-    services.return_reading(reading=reading, by=supervisor, reason="Count again")
+    for reading in readings[:2]:
+        services.return_reading(reading=reading, by=supervisor, reason="Count again")
 
-    assert Backlog().returned == {plan.year_id: 1}
+    assert Backlog().returned == {plan.year_id: 2}
+    assert "2 returned" in desk.get(url("progress_desk")).text
     assert open_in(plan.year).returned == [indicator]
     assert "Count again" in desk.get(url("actionplan_progress", plan.pk)).text
 
