@@ -209,7 +209,6 @@ class ReportDates:
     """The dates behind the figures of a plan or a year."""
 
     activities: tuple[ActivityFigures, ...]
-    is_final: bool
 
     @cached_property
     def verified_up_to(self) -> dt.date | None:
@@ -220,17 +219,6 @@ class ReportDates:
     def reported_up_to(self) -> dt.date | None:
         """The date of the newest report that was not returned."""
         return max((row.reported_entry.as_of for row in self.activities if row.reported_entry), default=None)
-
-    @cached_property
-    def comparison_dates(self) -> tuple[dt.date, dt.date] | None:
-        """The first and last date by which ``expected`` was planned. After its finish, any date fits an activity."""
-        rows = [row for row in self.activities if row.verified_entry or row.expected]
-        if not rows:
-            return None
-        open_dates = [row.compared_on for row in rows if row.expected < 100 or self.is_final]
-        finishes = [row.facts.finish for row in rows if row.expected == 100]
-        last = max(*open_dates, *finishes, self.verified_up_to or dt.date.min)
-        return min(open_dates, default=last), last
 
 
 @dataclass(frozen=True)

@@ -126,7 +126,7 @@ def round_of(year):
 
 
 def read_year(year, years, *, user, day=None):
-    """The rows of a yearly page. Five queries: plans, baselines, entries, decisions, obstacles."""
+    """The rows of a yearly page. Six queries: plans, baselines, entries, decisions, obstacles, what is withheld."""
     progress = year_progress(year, user=user, day=day)
     return YearRows(
         progress=progress,
@@ -137,7 +137,7 @@ def read_year(year, years, *, user, day=None):
 
 
 def read_year_page(year, years, *, user, day=None):
-    """The same with the year's money. Six queries."""
+    """The same with the year's money. Seven queries."""
     rows = read_year(year, years, user=user, day=day)
     rows.money = year_money(year, user=user, day=rows.day)
     rows.progress.rewind(line.funding.plan for line in rows.money)

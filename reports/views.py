@@ -8,7 +8,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
 from actionplans import money
-from actionplans.figures import default_day
+from actionplans.figures import default_day, year_progress
 from actionplans.money import day_of_money
 from actionplans.past_values import rewind
 from core import governance
@@ -102,7 +102,7 @@ def year_money(request, year, years, day):
 
 @of_a_day_without_counts
 def year_csv(request, year, years, day):
-    return year_csv_response(reading.read_year(year, years, user=request.user, day=day).progress)
+    return year_csv_response(year_progress(year, user=request.user, day=day))
 
 
 @of_a_day_without_counts

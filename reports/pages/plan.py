@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from django.utils.html import format_html
+
 from actionplans.facts import Status
 from actionplans.figures import PlanProgress
 from actionplans.headline import headline_of
@@ -13,6 +15,7 @@ from reports.pages.addresses import Addresses, open_graph
 from reports.pages.money import paid_of_budget
 from reports.pages.plan_list import columns, finished, stopped_by
 from reports.pages.records import readable
+from reports.pages.units import unit_for
 from reports.pages.words import Words
 from reports.plan_summary import PlanSummary
 
@@ -78,6 +81,9 @@ def results(rows: PlanSummary, addresses: Addresses, words: Words) -> list[Block
     for result in rows.results:
         row = card(result, addresses, words) | {"plan": "", "stopped_on": ""}
         row["url"] = addresses.history(result.plan.number, f"#indicator-{result.indicator.number}")
+        if result.value is None:
+            unit = words.name(result.indicator.unit, unit_for(result.target, result.indicator.unit_en))
+            row["goal"] = format_html("{} {}", row["goal"], unit)
         found.append(row if result.is_met or (figures and figures.is_final) else row | {"status": ""})
     return found
 

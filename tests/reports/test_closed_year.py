@@ -11,7 +11,7 @@ from reports.pages.words import Words
 from tests import build
 from tests.market.build_findings import closed, give_back
 from tests.reports.build_courses import ended
-from tests.reports.build_year import at, day, even_year
+from tests.reports.build_year import at, day
 from tests.reports.shown import bar_of, section, sections, shown, texts
 from tests.trainings import build_trainings as make
 
@@ -88,7 +88,7 @@ def test_nine_heaviest_of_38_plans(client, django_assert_num_queries):
 
     assert featured(response) == ["1", "31", "32", "33", "34", "35", "36", "37", "38"]
     assert "each of the nine plans with the most weight" in section(response, "achieved").text
-    assert key_figures(response)[1] == "38 of 38 targets met None missed"
+    assert key_figures(response)[1] == "38 of 38 targets met"
     assert [len(rows.all("li")) for rows in section(response, "money-plans").all("ul")] == [3, 7, 28]
 
 
@@ -133,7 +133,7 @@ def test_values_match_plan_page(client):
     (card,) = cards(client.get(PAGE))
 
     assert card.one(class_="figure").text == "17 jobs (target 20)"
-    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["17 of 20 jobs"]
+    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="figure") == ["17 jobs (target 20)"]
 
 
 def test_latest_verdict_and_correction_count(client):
@@ -146,7 +146,7 @@ def test_latest_verdict_and_correction_count(client):
     (card,) = cards(client.get(PAGE))
 
     assert card.one(class_="figure").text == "0 jobs (target 20)"
-    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["0 of 20 jobs"]
+    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="figure") == ["0 jobs (target 20)"]
 
 
 def test_stopped_plan_says_so(client):
@@ -156,7 +156,7 @@ def test_stopped_plan_says_so(client):
     (card,) = cards(client.get(PAGE))
 
     assert card.text == "Jobs 3 jobs (target 20) 17 short The plan was stopped on 21 November 2024. 1. Plan"
-    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="lead") == ["3 of 20 jobs"]
+    assert texts(section(client.get(card.links()[0][1]), "indicators"), class_="figure") == ["3 jobs (target 20)"]
 
 
 def test_near_miss_is_not_rounded_to_target(client):
@@ -216,7 +216,7 @@ def test_retired_indicator_is_not_counted(client):
 
     assert [card.text for card in cards(response)][1:] == ["Old 1 job (target 20) Retired 1. Plan"]
     assert texts(section(response, "achieved"), "summary") == ["One more indicator"]
-    assert key_figures(response)[1] == "1 of 1 target met None missed"
+    assert key_figures(response)[1] == "1 of 1 target met"
 
 
 def test_titles_stay_text(client):
@@ -246,22 +246,20 @@ def test_unknown_is_not_zero(client):
     response = client.get(PAGE)
 
     assert key_figures(response) == [
-        "— No work was verified 1 plan not verified Reported 40.0%",
+        (
+            "40.0% reported by the secretariat, not verified Last report 21 September 2024 "
+            "1 plan has no verified final report."
+        ),
         "— target met 1 with no data",
     ]
-    assert "last verified" not in section(response, "figures").text
+    assert "Last verified" not in section(response, "figures").text
 
 
-def test_date_is_last_verification(client):
+def test_date_is_that_of_the_report(client):
     plan = build.plan()
     build.verification(build.entry(build.activity(plan)), percent=50, at=at(day(1, 4, 1404)))
-    reading = build.reading(build.indicator(plan), 5)
     build.approve(plan)
-    assert section(client.get(PAGE), "figures").text.endswith("on 24 March 2025")
-
-    Verification.objects.create(reading=reading, verdict="verified", value=5, by=build.user(), at=at(day(1, 6, 1404)))
-
-    assert section(client.get(PAGE), "figures").text.endswith("on 26 March 2025")
+    assert "Last verified 21 September 2024" in section(client.get(PAGE), "headline").text
 
 
 def test_one_course_and_one_gap(client):
@@ -290,39 +288,22 @@ def test_empty_blocks_are_omitted(client):
 
     response = client.get(PAGE)
 
-    assert sections(response) == ["figures", "plans", "scurve", "decisions"]
-    assert key_figures(response) == ["100% of the work done and verified 1 plan completed"]
-
-
-def test_reported_shows_only_when_different(client):
-    activity = plan_with().activities.get()
-    same = client.get(PAGE)
-    build.entry(activity, 100, day(8, 1), verified=90)
-    different = client.get(PAGE)
-
-    for response, expected in ((same, False), (different, True)):
-        assert ("Reported" in section(response, "figures").text) is expected
-        assert ("Reported" in section(response, "plans").text) is expected
-        assert ("Reported" in texts(section(response, "scurve"), "text")) is expected
-        assert "Reported" in section(response, "months").rows()[0]
-
-
-@pytest.mark.parametrize(("verified", "folded"), [([100, 97, 99, 100], 4), ([100, 97, 85, 100], 3), ([50] * 4, 1)])
-def test_phone_shows_three_shortfalls(client, verified, folded):
-    even_year([25] * 4, verified)
-
-    assert len(section(client.get(PAGE), "plans").one("details").all("li")) == folded
+    assert sections(response) == ["plans", "decisions"]
+    assert key_figures(response) == [
+        "100% of the work done Last verified 21 September 2024",
+        "1 of 1 activity finished",
+    ]
 
 
 def test_past_day_and_reopened_year(client):
     build.funding(plan_with({"value": 20}), approved=MILLION)
-    running = ["figures", "plans", "paid", "decisions", "scurve", "money"]
-    assert sections(client.get(PAGE)) == ["figures", "achieved", "money", "plans", "scurve", "decisions"]
+    running = ["plans", "decisions", "money"]
+    assert sections(client.get(PAGE)) == ["achieved", *running]
     assert sections(client.get(f"{PAGE}?as_of=1403-08-30")) == running
 
-    ProgramYear.objects.update(state="running")
+    ProgramYear.objects.update(state="running", reopened_at=at(day(2, 1, 1404)))
 
-    assert sections(client.get(PAGE)) == running
+    assert sections(client.get(PAGE)) == ["achieved", *running]
 
 
 @pytest.mark.parametrize(("unit", "name"), [(MILLION, "billion"), (1000, "million")])
@@ -353,7 +334,7 @@ def test_midyear_report_is_not_final(year, state):
 def test_zero_budget_has_no_percentage(client):
     build.funding(plan_with(), approved=0)
 
-    assert key_figures(client.get(PAGE))[1] == "0 rials paid The approved budget is zero"
+    assert key_figures(client.get(PAGE))[-1] == "0 rials paid The approved budget is zero"
     assert "—%" not in section(client.get(f"{PAGE}plans/1/"), "money").text
 
 

@@ -42,11 +42,11 @@ def test_each_year_has_the_figures_of_its_own_page(client, years):
     table = cells(client, "/en/progress/compare/")
 
     page = client.get("/en/progress/1403/plans/").context["made"]["totals"]
-    assert table["Planned"] == ["—", "100.0", page["planned"]]
+    assert table["Expected"] == ["—", "100.0", "—"]  # the last year is overdue
     assert table["Reported"] == ["—", "50.0", page["reported"]]
     assert table["Verified"] == ["—", "40.0", page["verified"]]
     assert table["All"] == ["9", "1", "2"]
-    assert table["Fell far short"][:2] == ["—", "1"]
+    assert table["Partly done"][:2] == ["—", "1"]
     assert table["People trained"] == ["—", "—", "—"]
     assert table["Jobs in these firms"] == ["—", "—", "—"]
 
@@ -76,12 +76,8 @@ def test_the_chart_has_a_title_a_description_and_a_table_with_its_numbers(client
     response = client.get("/en/progress/compare/")
 
     card = section(response, "curves").all("li")[1]
-    assert card.one("h3").text.endswith("ended the year 60.0 points short")
-    assert (
-        card.one("svg", role="img")
-        .attributes["aria-label"]
-        .startswith("Planned 100.0%, reported 50.0%, verified 40.0%")
-    )
+    assert card.one("h3").text == "40.0% of the work done"
+    assert card.one("svg", role="img").attributes["aria-label"].startswith("Done and verified 40.0%")
     last = response.context["months"][-1]
     assert (last["month"], last["cells"][:4]) == ("Esfand", ["—", "—", "100.0", "40.0"])
 

@@ -25,13 +25,13 @@ def test_a_decision_of_a_later_year_bears_its_year_on_the_page_of_the_earlier_on
     assert "۲۶ آذر ۱۴۰۳" not in text
 
 
-def test_every_day_of_an_english_page_bears_its_year(client):
+def test_english_days_of_a_past_year_bear_it(client):
     small_year()
 
     for address in ("/en/", "/en/progress/1403/", "/en/progress/1403/plans/1/"):
         page = shown(client.get(address))
-        for plot in page.all(class_="plot"):  # its axis names the year once
-            assert "2024/25" in plot.text
+        for plot in page.all(class_="plot"):  # the page's title names the year
+            assert "2024/25" in page.one("title").text
             plot.children = []
         text = page.text
         assert re.search(r"\d (?:May|March|July|June|September) 202[45]", text), address

@@ -24,21 +24,16 @@ def test_a_figure_can_be_followed_to_report_verifier_decision_and_minutes(client
     small_year(supervisor=supervisor)
     home = shown(client.get(SHAHRIVAR))
 
-    answer = home.one("section", id="figures")
-    headline = answer.one("p", class_="figure").text.removesuffix("\u200f٪")
-    year_sum = section(client.get(link(answer, "این رقم چگونه محاسبه می‌شود؟")), "made")
-    plan_address = link(year_sum, "برنامه یکم")
-    plan = client.get(plan_address)
-    activity = section(plan, "activity-1")
-    entry = link(activity, "۳۰٫۰").lstrip("#")
-    report = activity.one("li", id=entry)
-    decision_address = link(shown(plan).one("dl", class_="kv"), "مصوبه ۱۴۰۳/۰۱-۰۱")
-    minutes_address = link(shown(plan).one("dl", class_="kv"), "صورت‌جلسه شماره ۱")
+    headline = last_number([home.one(class_="answer-figures").text])
+    year_sum = section(client.get(home.one(id="gantt").attributes["href"]), "made")
+    plan = client.get(link(year_sum, "برنامه یکم"))
+    history = client.get(section(plan, "activity-1").links()[-1][1])
+    report = section(history, "activity-1")
+    decision_address, minutes_address = (address for _words, address in section(history, "story").links())
 
     assert last_number(year_sum.rows()[-1]) == headline == "۹٫۰"
     assert year_sum.rows()[1][-1] == "۹٫۰ ۶۰ × ۱۵٫۰"
-    assert section(plan, "made").one("span", class_="leaf__val").text == "۱۵٫۰"
-    assert activity.rows()[-1][-1] == "۱۵٫۰ ۵۰ × ۳۰٫۰"
+    assert "۱۵٫۰" in section(plan, "headline").text
     assert "تأییدشده با ۳۰٫۰ مشاور-ناظر فنی" in report.text
     assert "۱۴۰۳/۰۱-۰۱" in shown(client.get(decision_address)).one("h1").text
     assert client.get(minutes_address).status_code == 200

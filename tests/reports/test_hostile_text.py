@@ -12,6 +12,7 @@ from tests.reports.build_year import evidence, small_year
 pytestmark = pytest.mark.django_db
 EVIL = "<script>alert(1)</script>\"onx='{{ 1 }}"
 PAGES = ["/", "/progress/", "/progress/1403/", "/progress/1403/plans/1/", "/council/decisions/1403-01-01/",
+         "/progress/1403/plans/1/history/",
          "/council/institutions/evil/"]  # fmt: skip
 
 

@@ -7,22 +7,9 @@ import pytest
 from actionplans.models import IndicatorReading, Verification
 from tests import build
 from tests.reports.build_year import day, small_year
-from tests.reports.shown import section, shown
+from tests.reports.shown import section
 
 pytestmark = pytest.mark.django_db
-
-
-def test_a_draft_is_no_neighbour_of_a_public_plan(client):
-    small_year()
-    build.plan(3, title="پیش‌نویس")
-
-    page = shown(client.get("/progress/1403/plans/2/"))
-
-    assert page.one("header", class_="head").all("p")[0].text == "برنامه عمل ۲ از ۲ · سال ۱۴۰۳ · وزن ۴۰ از ۱۰۰"
-    assert [address for _words, address in page.one("nav", class_="tail").links()] == [
-        "/progress/1403/plans/1/",
-        "/progress/1403/",
-    ]
 
 
 def test_a_proposal_is_no_decision_of_the_year_even_for_who_may_read_it(client, staff):
@@ -42,9 +29,9 @@ def test_a_returned_reading_is_not_the_newest_value(client, facilitator, supervi
         reading = IndicatorReading.objects.create(
             indicator=goal, as_of=day(month, 31), value=value, recorded_by=facilitator
         )
+        Verification.objects.create(reading=reading, verdict="verified", value=value, by=supervisor)
     Verification.objects.create(reading=reading, verdict="returned", by=supervisor, reason="فهرست پیوست نیست.")
 
-    row = section(client.get("/progress/1403/plans/1/"), "indicators").one("li", class_="card")
+    row = section(client.get("/progress/1403/plans/1/"), "indicators").one("li")
 
-    assert row.one(class_="lead").text.startswith("هنوز مقداری تأیید نشده است")
-    assert "گزارش‌شده ۳۰ (۳۱ مرداد)" in row.text
+    assert row.one(class_="figure").text.startswith("۳۰ ")

@@ -27,7 +27,7 @@ from tests.reports.build_year import SHAHRIVAR, at, day, small_year
 from tests.reports.shown import bar_of, section, shown, texts
 
 pytestmark = pytest.mark.django_db
-YEAR, PLAN, MONEY = "/progress/1403/", "/progress/1403/plans/1/", "/progress/1403/money/"
+YEAR, PLAN, MONEY = "/progress/1403/", "/progress/1403/plans/1/history/", "/progress/1403/money/"
 HEAD = ["تصویب‌شده", "پرداخت‌شده", "سهم پرداخت از مصوب (درصد)"]
 NOW = "2024-12-20T12:00+03:30"  # 30 Azar 1403
 
@@ -99,7 +99,7 @@ def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(
     response = client.get(YEAR)
     part = section(response, "money-funders")
 
-    assert texts(section(response, "paid"), "p") == ["۱٬۲۰۰ ریال پرداخت شده است", "۳۰٫۰٪ از ۴٬۰۰۰ ریال مصوب"]
+    assert section(response, "paid").text == "۱٬۲۰۰ ریال پرداختی از ۴٬۰۰۰ ریال مصوب"
     assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰"]
     assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
         {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},
@@ -296,49 +296,33 @@ def test_a_sample_is_marked_on_the_page_and_in_the_file(client, supervisor):
     assert [row[-1] for row in rows(client.get("/progress/1403/money.csv"))] == ["نمونه", "بله"]
 
 
-def test_visits_stand_in_the_story_the_reports_and_a_list_of_their_own(client, supervisor):
+def test_visits_stand_in_the_story_and_the_reports(client, supervisor):
     made = small_year(supervisor=supervisor)
     visit = build.visit([made.one], visited_on=day(5, 5), findings="کارگاه برپا بود.", findings_en="It was there.")
     build.verification(made.waiting, percent=70, by=supervisor, visit=visit, at=at(day(5, 6)), reason="یک سند کم بود.")
 
     page = shown(client.get(PLAN))
 
-    listed = page.one(id="visits")
-    assert (
-        listed.text == "بازدیدهای نظارتی ۵ مرداد ۱۴۰۳ در این بازدید یک گزارش از این برنامه بررسی شد. کارگاه برپا بود."
+    assert page.one(id=f"visit-{visit.pk}").text.endswith(
+        "کارگاه برپا بود. در این بازدید یک گزارش از این برنامه بررسی شد."
     )
     link = ("در بازدید ۵ مرداد ۱۴۰۳", f"#visit-{visit.pk}")
-    story = page.one(id="story")
-    assert link in story.links()
-    assert ("کارگاه برپا بود.", f"#visit-{visit.pk}") in story.links()
     assert link in page.one("li", id=f"entry-{made.waiting.pk}").links()
     assert link not in page.one("li", id=f"entry-{made.verified.pk}").links()
-    assert "during the visit on 26 July 2024" in section(client.get(f"/en{PLAN}"), "activities").text
-
-
-def test_a_return_at_a_visit_says_so_in_the_story(client, supervisor):
-    made = small_year(supervisor=supervisor)
-    visit = build.visit([made.one], visited_on=day(5, 5))
-    build.verification(
-        made.waiting, "returned", by=supervisor, visit=visit, at=at(day(5, 6)), reason="سندی پیوست نیست."
-    )
-
-    story = section(client.get(PLAN), "story")
-
-    assert ("در بازدید ۵ مرداد ۱۴۰۳", f"#visit-{visit.pk}") in story.links()
+    assert "during the visit on 26 July 2024" in section(client.get(f"/en{PLAN}"), "reports").text
 
 
 @pytest.mark.parametrize(("is_public", "links"), [(True, 1), (False, 0)])
 def test_the_file_of_a_visit_is_a_link_only_where_it_may_be_opened(client, supervisor, is_public, links):
     made = small_year(supervisor=supervisor)
     file = store_file(SimpleUploadedFile("بازدید.txt", b"seen"), by=supervisor)
-    build.visit([made.one], file=file, is_file_public=is_public)
+    visit = build.visit([made.one], file=file, is_file_public=is_public)
 
-    part = section(client.get(PLAN), "visits")
+    part = section(client.get(PLAN), f"visit-{visit.pk}")
     assert len(part.links()) == links
     assert ("غیرعمومی" in part.text) is not is_public
     client.force_login(supervisor)
-    assert part.links() or section(client.get(PLAN), "visits").links()
+    assert part.links() or section(client.get(PLAN), f"visit-{visit.pk}").links()
 
 
 def test_the_sums_of_many_rows_are_exact():

@@ -75,14 +75,15 @@ def money(plans, decision, user):
 
 
 QUERIES = {
-    "/progress/1403/": 10,
-    "/en/progress/1403/?as_of=1403-06-31": 10,
-    "/progress/1403/report.csv": 6,
+    "/progress/1403/": 12,
+    "/en/progress/1403/?as_of=1403-06-31": 11,
+    "/progress/1403/report.csv": 4,
     "/progress/1403/money.csv": 2,
-    "/progress/1403/plans/": 7,
-    "/progress/1403/money/": 8,
-    "/": 15,
-    PLAN: 23,
+    "/progress/1403/plans/": 8,
+    "/progress/1403/money/": 9,
+    "/": 18,
+    PLAN: 12,
+    f"{PLAN}history/": 22,
 }
 
 

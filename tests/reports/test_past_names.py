@@ -17,5 +17,5 @@ def test_a_renamed_seat_does_not_rename_the_verifier_of_the_past(client, facilit
     seat.person = "ناظر تازه"
     seat.save()
 
-    page = client.get("/progress/1403/plans/1/").text
+    page = client.get("/progress/1403/plans/1/history/").text
     assert ("ناظر پیشین" in page, "ناظر تازه" in page) == (True, False)

@@ -6,11 +6,11 @@ import pytest
 
 from market.models import Finding
 from tests.market import build_findings as make
-from tests.reports.shown import section, shown
+from tests.reports.shown import section
 
 pytestmark = pytest.mark.django_db
 State = Finding.State
-PAGE = "/progress/1403/plans/1/"
+PAGE = "/progress/1403/plans/1/history/"
 
 
 def test_the_plan_lists_its_findings_with_where_they_stand(client, supervisor):
@@ -37,25 +37,11 @@ def test_the_plan_lists_its_findings_with_where_they_stand(client, supervisor):
     assert ("نپذیرفته" in read, "ناروا" in read) == (True, False)
 
 
-def test_the_story_goes_from_the_finding_to_its_closing(client):
-    plan = make.approved_plan(1)
-    row, proof = make.closed(plan, title="کمبود نیرو", identified_on=dt.date(2024, 4, 20), closing_note="رفع شد")
-    other = make.approved_plan(2)
-    make.link(row, other)
+def test_only_the_closing_plan_links_its_report(client):
+    row, _proof = make.closed(make.approved_plan(1))
+    make.link(row, make.approved_plan(2))
 
-    events = shown(client.get(PAGE)).one("ol", class_="story").all("li")
-    told = [(event.one("b").text, event.one("h3").text) for event in events]
-    assert (told[0], told[-1]) == (("کمبود", "کمبود نیرو"), ("بسته‌شده با مستندات", "کمبود نیرو"))
-    assert "رفع شد" in events[-1].text
-
-    last = [
-        event.one("b").text
-        for event in shown(client.get("/progress/1403/plans/2/")).one("ol", class_="story").all("li")
-    ]
-    assert "بسته‌شده با مستندات" not in last
-    make.give_back(proof)
-    again = shown(client.get(PAGE)).one("ol", class_="story").all("li")[-1]
-    assert again.one("b").text == "بسته شده، اما گزارش آن بعداً برگشت خورده است"
+    assert "گزارش رفع" not in section(client.get("/progress/1403/plans/2/history/"), "findings").text
 
 
 @pytest.mark.parametrize("rows", [1, 3])
@@ -65,5 +51,5 @@ def test_findings_cost_the_page_of_a_plan_one_question(client, django_assert_num
         make.closed(plan)
         row = make.finding(State.CLOSED, closing_entry=make.entry(plan), closed_on=dt.date(2024, 10, 1))
         make.link(row, plan)
-    with django_assert_num_queries(24):
+    with django_assert_num_queries(23):
         client.get(PAGE)

@@ -26,6 +26,7 @@ GROWING = {
 }  # fmt: skip
 PAGES = [
     "/", "/progress/", "/progress/1403/", "/progress/1403/plans/1/", "/progress/1403/feed.atom", "/council/",
+    "/progress/1403/plans/1/history/",
     "/council/meetings/", "/council/meetings/1403-01/", "/council/decisions/", "/council/decisions/?q=متن",
     "/council/decisions/1403-01-01/", "/council/institutions/host/", "/members/", "/members/?q=شبکه", "/trainings/",
     "/search/?q=شبکه", "/search/?q=شبکه&kind=decision",

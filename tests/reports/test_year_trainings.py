@@ -101,7 +101,7 @@ def test_many_courses_ask_no_more(client, django_assert_num_queries):
 
     with django_assert_num_queries(5):
         client.get(TRAININGS)
-    with django_assert_num_queries(10):
+    with django_assert_num_queries(12):
         client.get(YEAR)
 
 

@@ -79,7 +79,7 @@ def test_the_history_the_decision_and_the_public_page_show_the_reduction(editor,
     events = {title: rows for title, _note, rows in history(editor, plan)}
     told = text_of(editor.get(reverse("council:decision_detail", args=[decision.slug])), "#main")
     editor.logout()
-    [row] = rows_in(elements(editor.get("/en/progress/1403/plans/1/"), ".tbl--money")[0])
+    [row] = rows_in(elements(editor.get("/en/progress/1403/plans/1/history/"), ".tbl--money")[0])
 
     assert events["Amended by the council"] == [LOWERED]
     assert "1,000,000" in events["Approved by the council"][0][2]

@@ -36,14 +36,13 @@ def test_the_page_shows_progress_budget_and_deadline(editor, reported):
     page = editor.get(url(reported))
 
     assert text_of(page, ".figures") == (
-        "Verified progress 51.0% 10.1 points behind plan Planned by 5 August 2024 – 1 October 2024: 61.1% "
-        "The latest verified update leaves out 1 activity. "
+        "Progress At risk 51.0% done, 61.1% expected Last verified 1 October. Covers 1 of 2 activities. "
         "Budget paid 1.5 of 4 million rials 2.5 million rials outstanding "
         "Next deadline 20 December 2024 in 40 days Internships The plan ends on 20 December 2024"
     )
     assert [row[3:] for row in rows_in(elements(page, "#activities")[0])] == [
-        ("60%", "70% (1 October 2024)", "85%", "On track"),
-        ("40%", "85%", "—", "Update overdue"),
+        ("60%", "70.0%", "85%", "On track"),
+        ("40%", "—", "—", "Update overdue"),
     ]
     assert ("Interns 14 of 20 people" in text_of(page, "#indicators"), "Late term" in page.text) == (True, True)
 

@@ -28,7 +28,7 @@ def test_return_keeps_the_history(editor, plan, entry):
     submit_form(editor, page, {"row": f"activity-{entry.pk}", "reason": "Wrong workshop"}, twice=True)
 
     assert list(entry.verifications.values_list("verdict", flat=True)) == ["returned", "verified"]
-    assert "Wrong workshop" in Client().get("/en/progress/1403/plans/1/").text
+    assert "Wrong workshop" in Client().get("/en/progress/1403/plans/1/history/").text
     assert list(plan.activities.returned()) == [entry.activity]
 
 

@@ -55,9 +55,10 @@ def test_a_new_unit_retires_the_indicator_with_its_readings_until_it_is_revoked(
 
     page = text_of(Client().get(PLAN), "#indicators")
     assert "is retired with its readings" in text_of(review, "#council")
-    assert "Nothing verified yet. Target: 9 billion rials" in page
-    assert "25 of 20 people" in page
-    assert "Retired" in page
+    assert page.endswith("No data (target 9 billion rials)")
+    history = text_of(Client().get(f"{PLAN}history/"), "#indicator-1")
+    assert "Target: 20 people Retired" in history
+    assert "25 ·" in history
     assert indicators() == [(1, "people", "20.00", True, None), (2, "billion rials", "9.00", False, 1)]
     assert listed("redefined_indicators") == 0
 
@@ -118,12 +119,12 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
 
 def test_an_earlier_days_story_names_an_indicator_as_it_was_called(editor, plan, staff):
     build_plans.decide(plan.year, (plan, "amend", {"targets": {"1": "30"}}), by=staff, day=EARLIER)
-    before = text_of(Client().get(PLAN, {"as_of": EARLIER}), "#story")
+    before = text_of(Client().get(f"{PLAN}history/", {"as_of": EARLIER}), "#story")
     amend(editor, plan, "same", indicators__0__title_en="Students placed")
     adopt(staff)
 
     assert "changed from 20 to 30" in before
-    assert text_of(Client().get(PLAN, {"as_of": EARLIER}), "#story") == before
+    assert text_of(Client().get(f"{PLAN}history/", {"as_of": EARLIER}), "#story") == before
 
 
 def test_an_older_amendment_is_rewound_and_described_from_its_baselines(editor, plan, staff):
@@ -156,7 +157,7 @@ def test_every_reader_sees_the_budget_in_force_after_any_series_of_amendments(ed
         amend(editor, plan, budget__0__pledged=typed)
         adopt(staff)
 
-        expected = f"of the {budget:,} rials approved" if budget else "The approved budget is zero"
+        expected = f"of {budget:,} approved" if budget else "The approved budget is zero"
         for path, card in ((YEAR, "#paid"), (PLAN, "#money")):
             assert expected in text_of(Client().get(path), card)
         assert sum(row["approved"] for row in Client().get("/api/v1/funding").json()["rows"]) == budget

@@ -25,11 +25,11 @@ def test_longest_titles_pass_through_amendments(editor, plan, meeting, staff):
 
 
 def test_pillar_is_shown_only_if_chosen(editor, plan):
-    assert "Pillar" not in Client().get(PUBLIC).text
+    assert "Pillar" not in Client().get(f"{PUBLIC}history/").text
 
     confirm(editor, edit(editor, plan, pillar="services"))
 
-    assert "Service providers" in Client().get(PUBLIC).text
+    assert "Service providers" in Client().get(f"{PUBLIC}history/").text
 
 
 def test_responsible_needs_no_decision(editor, plan):
