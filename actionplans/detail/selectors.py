@@ -103,7 +103,7 @@ def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone:
         "title": in_language(facts.title, facts.title_en),
         "done_when": in_language(activity.done_when, activity.done_when_en),
         "responsible": activity.responsible,
-        "start": facts.start,
+        "start": None if plan.is_draft and activity.is_start_blank else facts.start,
         "finish": facts.finish,
         "is_milestone": is_milestone,
         "weight": share(facts.weight),

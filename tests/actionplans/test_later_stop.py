@@ -44,7 +44,10 @@ def test_api_and_pages_agree(client, staff, stopping, days_left):
     assert client.get("/api/v1/plans", {"state": other}).json()["rows"] == []
     assert f"<span>{'in progress' if days_left else 'stopped'}</span>" in institution
     assert ["Will stop on" in text for text in (page.text, institution)] == [bool(days_left)] * 2
-    assert (page.context["status"] == "stopped", bool(page.context["topic"])) == (not days_left, bool(days_left))
+    assert (page.context["headline"].status == "stopped", bool(page.context["topic"])) == (
+        not days_left,
+        bool(days_left),
+    )
     client.force_login(staff)
     listed = client.get(reverse("admin:actionplans_actionplan_changelist"), {"state__exact": state})
     assert [plan.current_state for plan in listed.context["cl"].result_list] == [state]

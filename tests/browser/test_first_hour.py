@@ -1,7 +1,5 @@
 """From an empty portal to a first verified figure on the public page: by links alone, counted, and never refused."""
 
-import re
-
 from django.test import Client
 
 from accounts.models import User
@@ -9,6 +7,7 @@ from council.models import Invitation
 from persian.jalali import today
 from tests.accounts.test_proof import link_sent_to
 from tests.browser.counting import Hand
+from tests.support.newcomer import REFUSALS, Newcomer
 
 MOST = 130
 SECTORS = ["Weaving", "Dyeing", "Sales"]
@@ -32,34 +31,6 @@ PLANS = {
     "Design training": ("30", ["Find a trainer", "Hold the course"]),
     "Export fair": ("20", ["Book a stand", "Attend the fair"]),
 }
-REFUSALS = ".errornote, .errorlist, .err, .notice.bad, .messagelist :is(.error, .warning)"
-
-
-class Newcomer(Hand):
-    """Uses only what the page shows, and fails at the first refusal. Opening a menu counts too."""
-
-    def press(self, words, within="body"):
-        super().press(re.compile(rf"^\W*(\d+ )?{re.escape(words)}( \d+)?\W*$"), within)
-        assert self.page.locator(REFUSALS).locator("visible=true").all_inner_texts() == [], words
-
-    def menu(self, group, entry):
-        summary = self.page.locator("#nav-sidebar details:not([open]) > summary", has_text=group)
-        if summary.count():
-            self.count += 1
-            summary.click()
-        self.press(entry, "#nav-sidebar")
-
-    def dashboard(self, words):
-        self.press("Dashboard", "#nav-sidebar")
-        self.press(words, "main")
-
-    def save(self, *, is_last=True):
-        self.press("Save" if is_last else "Save and add another", "main")
-
-    def pick(self, name, label):
-        """One of Django's autocomplete lists: open it, then choose."""
-        self.tick(f".field-{name} #id_{name} + .select2")
-        self.tick(f".select2-results__option:text-is('{label}')")
 
 
 def describe_the_cluster(owner):
@@ -67,7 +38,7 @@ def describe_the_cluster(owner):
     owner.write("#id_name", "Fars Carpet Cluster")
     owner.write("#id_province", "Fars")
     owner.save()
-    owner.press("Add sectors")
+    owner.later("Add your sectors")
     for name in SECTORS:
         owner.write("#id_name", name)
         owner.save(is_last=name == SECTORS[-1])
@@ -80,7 +51,7 @@ def seat_the_council(owner):
         owner.write("#id_name", name)
         owner.choose("#id_kind", kind)
         owner.save(is_last=place == len(INSTITUTIONS))
-    owner.dashboard("Add seats")
+    owner.later("Add council seats")
     for place, (person, role, institution) in enumerate(SEATS, 1):
         owner.write("#id_person", person)
         owner.choose("#id_role", role)
@@ -88,13 +59,13 @@ def seat_the_council(owner):
             owner.pick("institution", institution)
         owner.write("#id_mobile", f"0912000000{place}")
         owner.save(is_last=place == len(SEATS))
-    owner.press("Set quorum")
+    owner.later("Set the quorum")
     owner.choose("#id_quorum", "at least two thirds")
     owner.save()
 
 
 def invite_colleagues(owner):
-    owner.press("Invite people")
+    owner.later("Invite colleagues")
     for name, email, role in COLLEAGUES:
         owner.write("#id_full_name", name)
         owner.write("#id_email", email)
@@ -111,27 +82,24 @@ def accept_the_invitation(visit, email):
 
 
 def draft_the_plans(facilitator):
-    facilitator.press("Start planning")
-    facilitator.tick("main form button:has-text('Open the year')")
-    facilitator.page.wait_for_url("**/begin/")
+    facilitator.press("Add a plan")
     for place, (title, (weight, activities)) in enumerate(PLANS.items()):
         if place:
             facilitator.tick("summary:has-text('Add plans')")
-        facilitator.press("New plan")
+            facilitator.press("New plan")
         facilitator.write("#plan-form [name$=title] >> nth=0", title)
         facilitator.write("#plan-form [name$=weight] >> nth=0", weight)
         facilitator.tick("[name=add][value=activities]")
         for row, activity in enumerate(activities):
             facilitator.write(f"[name=activities-{row}-title]", activity)
         facilitator.save()
-    facilitator.press("Scale to 100")
     facilitator.press("Propose to the council")
     facilitator.write("#id_held_on", today().isoformat())
     facilitator.press("Propose", "main")
 
 
 def hold_the_meeting(facilitator):
-    facilitator.press("Run the meeting")
+    facilitator.way("Hold a meeting")
     facilitator.press("Enter the start time and the place first")
     facilitator.write("#id_starts_at", "10:00")
     facilitator.write("#id_place", "Town hall")
@@ -144,10 +112,11 @@ def hold_the_meeting(facilitator):
 
 
 def start_the_year_and_report(facilitator):
-    facilitator.press("Start the year")
+    facilitator.way("Hold a meeting")
     facilitator.press("Approve the year")
     facilitator.press("Start the year")
-    facilitator.press("Record progress")
+    facilitator.dashboard("Record progress")
+    facilitator.press("Start recording")
     facilitator.write("[name$=-percent] >> nth=0", "40")
     facilitator.write("[name$=-narrative] >> nth=0", "Twelve suppliers have been listed.")
     if facilitator.page.get_by_text("Both are required").first.is_visible():  # late in the year, 40% is behind plan
@@ -159,12 +128,10 @@ def start_the_year_and_report(facilitator):
 
 
 def verify(supervisor):
-    supervisor.press("Setup checklist")
-    supervisor.press("Review reports")
+    supervisor.press("Verification", "main")
     supervisor.tick("[name$=-decision][value=v]")
     supervisor.press("Review and record", ".send")
     supervisor.press("Record the decisions")
-    assert supervisor.page.locator("#step-verified .done").is_visible()
 
 
 def test_a_new_cluster_reaches_its_first_verified_figure(visit, record_property):

@@ -114,10 +114,13 @@ def test_the_figures_and_plans_are_those_of_the_running_year(client, facilitator
     page = client.get("/en/admin/")
 
     assert words(page, '<div class="module figures">', '<div id="next-meeting">') == (
-        "Verified progress, 1403 40.0% Update overdue Planned by 20 March 2025: 100.0% "
+        "Progress in 1403 Update overdue 40.0% done Last verified 21 September 2024. "
         "Budget paid 0.5 of 2 billion rials 25.0% of the budget approved from 1 institution"
     )
-    assert words(page, "<tbody>", "</tbody>") == "1 Skills 40.0% Update overdue"
+    assert (
+        words(page, "<tbody>", "</tbody>")
+        == "1 Skills Last verified 21 September 2024. Last known status: At risk. 40.0% Update overdue"
+    )
     assert page.context["daily_work"].view == "admin:actionplans_progress_desk"
     assert first_page(client, supervisor).context["daily_work"].view == "admin:actionplans_verify_desk"
 

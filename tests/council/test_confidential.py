@@ -54,7 +54,7 @@ def test_the_public_sees_that_it_exists_and_until_when_it_is_closed(client):
     assert f"1403/02-02,۱۴۰۳/۰۲/۲۶,2024-05-15,1403-02,{CLOSED},," in client.get("/council/decisions.csv").text
     assert CLOSED in client.get("/feed.atom").text
     assert page(client, "/progress/1403/").count(CLOSED) == 1
-    assert CLOSED in page(client, "/progress/1403/plans/1/")
+    assert CLOSED in page(client, "/progress/1403/plans/1/history/")
 
 
 def test_council_readers_see_everything_and_that_others_do_not(client, council_member):
@@ -72,7 +72,7 @@ def test_council_readers_see_everything_and_that_others_do_not(client, council_m
         "فقط شماره و تاریخ آن برای عموم قابل مشاهده است",
     ]:
         assert words in decision
-    assert SECRET in page(client, "/progress/1403/plans/1/")
+    assert SECRET in page(client, "/progress/1403/plans/1/history/")
     assert SECRET in page(client, "/progress/1403/")
 
 

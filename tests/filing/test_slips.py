@@ -136,7 +136,7 @@ def test_the_title_of_an_approved_plan_is_corrected_beside_what_was_approved(cli
     plan.refresh_from_db()
     assert (plan.title, plan.baselines.get().words.title) == (right, before)
     client.logout()
-    public = client.get(reverse("reports:plan_detail", args=[1403, 1])).content.decode()
+    public = client.get(reverse("reports:plan_history", args=[1403, 1])).content.decode()
     assert right in public
     assert before in public
 
@@ -165,7 +165,7 @@ def test_the_title_of_an_approved_activity_is_corrected_on_every_page(client, fa
     assert plan.baselines.get().activities.get().title == before
     [row] = client.get("/api/v1/activities").json()["rows"]
     assert row["title"] == right
-    public = client.get(reverse("reports:plan_detail", args=[1403, 1])).content.decode()
+    public = client.get(reverse("reports:plan_history", args=[1403, 1])).content.decode()
     assert right in public
     assert "فعالیت ۱، عنوان" in public  # beside it, with the former value
 

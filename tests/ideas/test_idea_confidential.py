@@ -29,7 +29,7 @@ def places():
         "list": "/ideas/",
         "call": f"/ideas/calls/{call.slug}/",
         "page": f"/ideas/{idea.pk}/",
-        "plan": "/progress/1403/plans/7/",
+        "plan": "/progress/1403/plans/7/history/",
         "decision": f"/council/decisions/{decision.slug}/",
     }
     return paths, until

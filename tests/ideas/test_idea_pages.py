@@ -91,7 +91,7 @@ def test_the_plans_page_says_from_which_idea_it_came(client):
     build.approve(plan)
     idea = build_ideas.idea(state="converted", plan=plan, title="بازار مشترک")
     build.plan(number=8)
-    page = client.get("/progress/1403/plans/7/")
+    page = client.get("/progress/1403/plans/7/history/")
 
     assert ("بازار مشترک", f"/ideas/{idea.pk}/") in shown(page).links()
     assert "برگرفته از ایده" in shown(page).text

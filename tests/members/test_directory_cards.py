@@ -108,7 +108,7 @@ def test_partners_and_filters_in_english_order(client, english):
     assert texts(decisions, "option")[1:] == ENGLISH_ORDER
     assert texts(courses, "option")[1:] == [f"{name} (1)" for name in ENGLISH_ORDER]
     assert [str(partner) for partner in read_partners()] == ENGLISH_ORDER
-    assert order_on(client, "/en/progress/1403/plans/1/") == ENGLISH_ORDER
+    assert order_on(client, "/en/progress/1403/plans/1/history/") == ENGLISH_ORDER
 
 
 @pytest.mark.engines

@@ -56,7 +56,7 @@ def rebuilt(client):
 
 def test_the_api_gives_every_figure_of_a_plan_page(client):
     figures = rebuilt(client)
-    text = strip_tags(client.get("/en/progress/1403/plans/1/", {"as_of": DAY}).text.replace("<", " <"))
+    text = strip_tags(client.get("/en/progress/1403/plans/1/history/", {"as_of": DAY}).text.replace("<", " <"))
     on_page = {Decimal(number.replace(",", "")) for number in re.findall(r"\d[\d,]*(?:\.\d+)?", text)}
 
     assert figures == {

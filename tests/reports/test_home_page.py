@@ -10,7 +10,7 @@ from council.models import Meeting, ProgramYear, Section
 from persian.jalali import format_day
 from tests import build
 from tests.images import home_picture
-from tests.market import build_needs
+from tests.market import build_cases, build_needs
 from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
@@ -138,3 +138,26 @@ def test_the_list_of_years_begins_with_the_newest(client):
         "سال دوم ۱۴۰۲ پایان‌یافته",
     ]
     assert years.links() == [("۱۴۰۳", "/progress/1403/"), ("۱۴۰۲", "/progress/1402/")]
+
+
+def test_no_button_to_an_empty_page(client):
+    build.year()
+    assert {url for _text, url in shown(client.get("/")).one("main").links()} <= {
+        "/members/register/", "/council/institutions/host/",
+    }  # fmt: skip
+    build_firms.firm()
+    assert "/members/" in dict(section(client.get("/"), "join").links()).values()
+
+
+def test_purchases_on_home_and_their_year(client):
+    build.year()
+    build.year(1404)
+    build_firms.firm()
+    for number in range(5):
+        build_cases.row(decided_on=build.APPROVAL_DAY, buyer_name=f"Buyer {number}")
+    for url in ("/en/", "/en/progress/1403/"):
+        text = section(client.get(url), "purchases").text
+        assert "5 of 5 recorded purchases went outside the province" in text
+        assert "Not all purchases are recorded" in text
+    for url in ("/en/progress/1404/", "/en/progress/1403/?as_of=1403-06-31"):
+        assert "recorded purchases" not in client.get(url).text
