@@ -34,6 +34,8 @@ def baseline_faults(plans, year):
         for row in plan["activities"]:
             said = (row["title"], row["weight"], row["start"], row["finish"])
             now = activities.get((plan["number"], in_force, row["number"]))
+            if now and row["start"] in slips.get((f"{plan['key']}/b{in_force}/{row['number']}", "start"), []):
+                now = (*now[:2], row["start"], now[3])  # a blank start followed the corrected date of its decision
             if now and is_right(row, now[0], slips):
                 now = (row["title"], *now[1:])
             yield from compared(f"activity {row['key']} of baseline {in_force}", said, now)
@@ -72,7 +74,7 @@ def words_of(year):
 
 def slips_of(year):
     """The corrected and translated values of the year's plans, activities and baselines, by key and column."""
-    models = ("actionplans.actionplan", "actionplans.activity", "actionplans.baseline")
+    models = ("actionplans.actionplan", "actionplans.activity", "actionplans.baseline", "actionplans.baselineactivity")
     rows = ValueCorrection.objects.filter(model__in=models, object_key__startswith=f"{year.year}/")
     found = {}
     for row in rows:
