@@ -1,28 +1,30 @@
-"""A closed year that an edition tells of stays closed."""
+"""Reopening a year whose annual report is published."""
 
 import pytest
 from django.core.exceptions import ValidationError
 
 from actionplans import services
+from council import effects
 from council.models import ProgramYear
 from tests.editions import build_editions as build_here
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 
 
-def test_a_year_is_reopened_until_an_edition_of_the_closed_year_is_published():
+def test_published_year_is_reopened(client):
     made = build_here.ready_year()
     ProgramYear.objects.filter(pk=made.year.pk).update(state="running")
     services.close_year(year=made.year, by=made.facilitator)
-    edition = build_here.frozen(made)
+    build_here.publish(build_here.frozen(made))
 
-    services.take_back_step(year=made.year, by=made.facilitator, why="گزارشی جا مانده بود")
-    services.close_year(year=made.year, by=made.facilitator)
-    build_here.publish(edition)  # frozen before this closing: it says nothing of it
-    services.take_back_step(year=made.year, by=made.facilitator, why="گزارشی جا مانده بود")
-    services.close_year(year=made.year, by=made.facilitator)
-    build_here.publish(build_here.frozen(made, erratum="یک گزارش افزوده شد."))
+    year = services.take_back_step(year=made.year, by=made.facilitator, why="A report is missing")
 
-    with pytest.raises(ValidationError) as caught:
-        services.take_back_step(year=made.year, by=made.facilitator, why="باز هم")
-    assert caught.value.code == "published"
+    assert year.is_reopened
+    assert "/progress/1403/editions/1/" in client.get("/progress/1403/").text
+    with pytest.raises(ValidationError) as refusal:
+        effects.undo_all(year.plans.first().approved_by, made.facilitator, "Wrong plans")
+    assert refusal.value.code == "published"
+
+    services.close_year(year=year, by=made.facilitator)
+    build_here.publish(build_here.frozen(made, erratum="A report was added."))
+    assert "/progress/1403/editions/2/" in client.get("/progress/1403/").text
