@@ -39,7 +39,7 @@ STATUS_FIELDS = {  # new in schema 6
 }  # fmt: skip
 CHANGED_IN_7 = {  # new or removed fields, and those that follow the new status rules
     "purchases", "response", "is_running", "lacks_final_report", "compared_from", "compared_to", "status",
-    "display_status", "plans_by_status", "update_overdue", "withdrawn",
+    "display_status", "plans_by_status", "update_overdue", "withdrawn", "activities_left_out",
 }  # fmt: skip
 TEXTS = {"narrative", "fall_reason", "obstacle", "corrective_action", "note", "reason", "progress_word"}
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}

@@ -41,6 +41,8 @@ def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
     year, month, _day = jalali.to_jalali(day)
     salt, ends_the_year = (year, activity.plan.number, activity.start), jalali.to_jalali(activity.finish)[1] == 12
     late_start, late_finish = pick(-7, 21, "start", *salt), pick(-20, 0 if ends_the_year else 40, "finish", *salt)
+    if pace < ON_TIME:  # a plan that reports an obstacle is not early
+        late_start, late_finish = max(late_start, 0), max(late_finish, 0)
     worked = (day - activity.start).days + 1 - late_start + pick(-9, 9, month, *salt)
     elapsed = Fraction(worked, max((activity.finish - activity.start).days + 1 - late_start + late_finish, 1))
     most = min(100, 10 * pick(8, 11, year, activity.plan.number)) if ends_the_year else 100  # not all gets done

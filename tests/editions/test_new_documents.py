@@ -178,3 +178,11 @@ def test_frozen_report_keeps_withdrawn_figures(client):
     ReturnRound.objects.update(jobs_withdrawn_on=made.year.end)
     assert "4,430" in client.get(PAGE).text
     assert "4,430" not in client.get("/en/progress/compare/").text
+
+
+def test_new_status_rules_are_no_correction():
+    build_editions.ready_year()
+    new, added = today_document(), {"headline", "purchases", "lacks_final_report", "withheld"}
+    old = json.loads(json.dumps(new), object_hook=lambda row: {key: row[key] for key in row.keys() - added})
+    old["plans"][0] |= {"display_status": "behind", "activities_left_out": 9, "weight": "1.00"}
+    assert [change.field for change in differences(old, new)] == ["weight"]

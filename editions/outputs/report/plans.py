@@ -46,7 +46,7 @@ def headline_table(reader, name_cell):
             "#",
             _("Action plan"),
             _("Weight"),
-            _("Progress"),
+            _("Progress bar"),
             pgettext("progress", "Done"),
             pgettext("progress", "Expected"),
         ],

@@ -11,6 +11,7 @@ from editions import services as editions
 from editions.models import YearEdition
 from editions.todo import tasks_of
 from filing import corrections
+from filing.frozen import reports_naming
 from tests import build
 from tests.actionplans.editing import changed
 from tests.simulation.council.decisions import split_weight
@@ -308,18 +309,25 @@ class PlanActions:
 
     @action(weight=8)
     def freeze_annual_report(self):
-        years = ProgramYear.objects.filter(state="closed").exclude(editions__state__in=["frozen", "published"])
+        standing = YearEdition.objects.frozen().filter(taken_back=None)
+        years = ProgramYear.objects.filter(state="closed").exclude(editions__in=standing)
         unpublished = Meeting.objects.filter(state__in=["called", "held", "confirmed"])
         year = self.year(years.exclude(meetings__in=unpublished))
-        edition = editions.begin_edition(year=year, by=self.facilitator)
+        edition = editions.begin_edition(year=year, by=self.facilitator, erratum="Again" * year.editions.exists())
         for task in tasks_of(edition):
             note = {"kind": task.kind, "subject": task.subject, "reason": "Late", "corrective_action": "Hurry"}
             editions.write_note(edition=edition, by=self.facilitator, **note)
         editions.freeze_edition(edition=edition, by=self.facilitator)
         self.reach("frozen annual report")
 
+    @action(weight=1)
+    def withdraw_annual_report(self):
+        edition = self.pick(YearEdition.objects.to_publish().filter(decision=None))
+        editions.take_back_edition(edition=edition, by=self.facilitator, why="Too early")
+        assert str(edition) not in reports_naming(edition.year)
+
     @action(weight=12)
     def propose_annual_report(self):
         waiting = Decision.objects.undecided().filter(editions__isnull=False).values("editions")
-        edition = self.pick(YearEdition.objects.filter(state="frozen").exclude(pk__in=waiting))
+        edition = self.pick(YearEdition.objects.to_publish().exclude(pk__in=waiting))
         editions.propose_edition(edition=edition, decision=self.new_proposal(), by=self.facilitator)
