@@ -25,7 +25,12 @@ SHARED_PAGES = {
         "market:purchase_correct",
         "market:purchase_won",
     ),
-    "admin:trainings_vacancy_changelist": ("trainings:job_desk", "trainings:job_edit", "trainings:job_close"),
+    "admin:trainings_vacancy_changelist": (
+        "trainings:job_desk",
+        "trainings:job_edit",
+        "trainings:job_close",
+        "trainings:job_reopen",
+    ),
     "ideas:scoring_list": ("ideas:scoring_list", "ideas:scoring_idea"),
     "notices:list": (
         "notices:list",

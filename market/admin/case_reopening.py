@@ -14,6 +14,7 @@ from core.admin.pages import for_who_may
 from market.models import ProcurementCase
 from market.services.case_reopening import reopen_case, reopening_permission, require_reopenable
 from market.services.cases import CHECK
+from post.outcome import NOT_SENT, if_sent
 
 
 def is_reopenable(case: ProcurementCase, user: User) -> bool:
@@ -27,7 +28,7 @@ def case_reopen(request: Any, pk: int) -> HttpResponse:
     if case.is_released:
         consequences.append(_("Its names are no longer public."))
     if not case.is_open:
-        consequences.append(_("The reporter is notified."))
+        consequences.append(if_sent(_("The reporter is notified."), NOT_SENT))
     return confirm_step(
         request,
         model=ProcurementCase,

@@ -75,7 +75,7 @@ def plan_of_gap(*, row: Finding, year: ProgramYear, by: User) -> ActionPlan:
         title_en=row.title_en,
         objective=row.text,
         objective_en=row.text_en,
-        weight=0,
+        is_weight_blank=True,
         is_sample=row.is_sample,
     )
     [plan] = write_drafts(year=year, drafts=[Draft(plan, [row.section] if row.section else [])], by=by)

@@ -17,6 +17,7 @@ from council.office.views import throttle
 from market.needs.mine.views import buyers_of
 from market.services.buyer_applications import apply_as_buyer
 from persian.forms import NormalisedCharField
+from post.outcome import if_sent
 
 
 class BuyerAccountForm(WriteForm):
@@ -45,7 +46,13 @@ def buyer_account(request: HttpRequest) -> HttpResponse:
     if form.is_valid():
         if throttle.may(request, "begin", key=form.cleaned_data["contact"]):
             apply_as_buyer(**form.cleaned_data, author=request.user if isinstance(request.user, User) else None)
-            messages.success(request, _("Your application was sent. You will get a message with the decision."))
+            messages.success(
+                request,
+                if_sent(
+                    _("Your application was sent. You will get a message with the decision."),
+                    _("Your application was saved. Ask the secretariat for the decision."),
+                ),
+            )
             return redirect("market:buyer_account")
         form.add_error(None, _("You have sent several messages in a short time. Wait a few minutes and try again."))
     context = {"room": "market", "form": form}

@@ -11,7 +11,7 @@ from market.needs.matching import matching_firms
 from market.services.needs import UNASKED, WANTS
 from members.recipients import Topic, audience_of
 from persian.digits import localised
-from post.outcome import Outcome
+from post.outcome import NOT_SENT, Outcome, if_sent
 
 
 def report_announcement(request: Any, need: Need) -> None:
@@ -49,8 +49,11 @@ def report_change(request: Any, need: Need) -> None:
     if need.is_state_purchase:
         need.delivery.report(request)
         return
-    text = _(
-        "Messages queued for firms that received the announcement: %(count)s. Other firms that bid or asked a "
-        "question will be notified if they can be reached. They are not counted here because the bids are sealed."
+    text = if_sent(
+        _(
+            "Messages queued for firms that received the announcement: %(count)s. Other firms that bid or asked a "
+            "question will be notified if they can be reached. They are not counted here because the bids are sealed."
+        ),
+        NOT_SENT,
     )
     messages.info(request, text % {"count": localised(need.delivery.queued)})

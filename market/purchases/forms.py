@@ -21,6 +21,7 @@ from market.purchases.notice_deadline import LAST_MINUTE
 from market.services.purchases import CORRECTABLE
 from members.models import Capability
 from persian.forms import NormalisedCharField
+from post.outcome import if_sent_lazy
 
 LONGEST_NOTICE = 20_000
 
@@ -64,7 +65,7 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
         }
         help_texts = {
             "buyer_name": _("As shown in the notice."),
-            "capabilities": _("Firms with any of these capabilities will be notified."),
+            "capabilities": if_sent_lazy(_("Firms with any of these capabilities will be notified.")),
             "notice_url": _("A link to the notice. If left empty, messages link to Setad itself."),
         }
 

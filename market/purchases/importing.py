@@ -23,6 +23,7 @@ from persian.identifiers import canonical_code
 from persian.jalali import format_moment
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, released
+from post.outcome import if_sent_lazy
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet
 from spreadsheets.importing.records import PassedOver, Records, importer_of
 from spreadsheets.importing.rows import Line, words_of
@@ -67,10 +68,15 @@ COLUMNS = (
     Column("city", gettext_lazy("City of delivery"), ("شهر", "محل تحویل", "شهر محل تحویل", "City")),
 )
 PURCHASES = Kind("purchases", gettext_lazy("Tenders"), COLUMNS)
-ABOUT = gettext_lazy(
-    "Use one row per tender: its Setad number, what is being bought, the buyer and the deadline for bids. If there is "
-    "no column for capabilities, they are taken from the title. Matching firms are notified immediately. Tenders that "
-    "have already been announced are skipped."
+ABOUT = if_sent_lazy(
+    gettext_lazy(
+        "Use one row per tender: its Setad number, what is being bought, the buyer and the deadline for bids. If "
+        "there is no column for capabilities, they are taken from the title. Matching firms are notified immediately. "
+        "Tenders that have already been announced are skipped."
+    ),
+    gettext_lazy(
+        "Use one row per tender: its Setad number, what is being bought, the buyer and the deadline for bids."
+    ),
 )
 LAST_MINUTE = dt.time(23, 59)
 
@@ -173,8 +179,11 @@ class UndoPurchases(Undo[User]):
     """Staff see every import of tenders; a buyer sees their own, and undoes it while they act for its institution."""
 
     kind = "purchases"
-    effect = gettext_lazy(
-        "Each tender will be withdrawn with your reason, and the firms that were told about it will be notified."
+    effect = if_sent_lazy(
+        gettext_lazy(
+            "Each tender will be withdrawn with your reason, and the firms that were told about it will be notified."
+        ),
+        gettext_lazy("Each tender will be withdrawn with your reason."),
     )
 
     def __init__(self, user: User, tellers: Sequence[Institution]) -> None:

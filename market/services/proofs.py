@@ -3,9 +3,10 @@
 from functools import cache
 from typing import NamedTuple
 
-from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import pgettext
 
+from actionplans.indicator_results import target_is_met, with_verified
 from actionplans.models import Evidence, Indicator, IndicatorReading, ProgressEntry, Verification
 from core.governance import gettext as _
 from market.models import Finding, FindingPlan
@@ -75,10 +76,10 @@ def _ready_to_close():
     linked = FindingPlan.objects.filter(finding=OuterRef(OuterRef("pk"))).values("plan")
     since = Q(as_of__gte=OuterRef("identified_on"), is_proved=True)
     done = with_evidence(ProgressEntry, "entry").verified().filter(since, activity__plan__in=linked)
-    newest = Verification.objects.filter(reading=OuterRef("pk")).order_by("-pk")
-    reached = with_evidence(IndicatorReading, "reading").verified().filter(since, indicator__plan__in=linked)
-    reached = reached.annotate(verified_value=Subquery(newest.values("value")[:1]))
-    up = Q(indicator__direction=Indicator.Direction.UP, verified_value__gte=F("indicator__target"))
-    down = Q(indicator__direction=Indicator.Direction.DOWN, verified_value__lte=F("indicator__target"))
-    shown = Q(Exists(done.filter(verified_percent=FULL))) | Q(Exists(reached.filter(up | down)))
+    indicators = with_verified(Indicator.objects.filter(plan__in=linked), None, "verified_reading")
+    proved = Evidence.objects.exclude(reading=None).values("reading")
+    reached = indicators.filter(
+        target_is_met(), verified_as_of__gte=OuterRef("identified_on"), verified_reading__in=proved
+    )
+    shown = Q(Exists(done.filter(verified_percent=FULL))) | Q(Exists(reached))
     return Finding.objects.closable().filter(shown)

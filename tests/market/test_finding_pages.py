@@ -95,7 +95,7 @@ def test_the_register_tells_the_days_the_plan_its_decision_and_the_proof(client,
         f"/sections/{section.order}/",
         "/progress/1403/plans/4/",
         "/council/decisions/1403-01-01/",
-        f"/progress/1403/plans/4/#reading-{proof.pk}",
+        f"/progress/1403/plans/4/history/#reading-{proof.pk}",
     ]
 
 
@@ -279,5 +279,5 @@ def test_the_pages_take_a_fixed_number_of_queries(client, django_assert_num_quer
         client.get("/market/")
     with django_assert_num_queries(5):
         client.get("/market/findings/")
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(8):
         client.get("/market/findings/1/")

@@ -18,6 +18,7 @@ from market.needs.mine.reading import works_in_admin
 from market.needs.mine.views import for_buyers, own_need
 from market.services import need_reopening as services
 from market.services.need_cases import has_case
+from post.outcome import NOT_SENT, if_sent
 
 
 class DeadlineReasonForm(ReasonForm, DeadlineForm):
@@ -30,9 +31,9 @@ def need_reopen(request: Any, number: int) -> HttpResponse:
     need = own_need(request, number)
     consequences = [_("The outcome will be recorded again. Bids stay as they are and cannot be changed.")]
     if not need.is_state_purchase:
-        consequences.append(_("The firms that bid are notified, and read your reason."))
+        consequences.append(if_sent(_("The firms that bid are notified, and read your reason."), NOT_SENT))
     elif need.outcome == Need.Outcome.CANCELLED:
-        consequences.append(_("The firms that were told of the cancellation are notified."))
+        consequences.append(if_sent(_("The firms that were told of the cancellation are notified."), NOT_SENT))
     if has_case(need):
         consequences.append(_("Case %(case)s is rejected, so the purchase is not counted twice.") % {"case": need.case})
     return _confirm(
@@ -52,7 +53,7 @@ def need_restore(request: Any, number: int) -> HttpResponse:
     need = own_need(request, number)
     consequences = [_("The request becomes a draft again.")]
     if need.opened_at:
-        consequences = [_("The firms that were told of the cancellation are notified.")]
+        consequences = [if_sent(_("The firms that were told of the cancellation are notified."), NOT_SENT)]
         if not need.is_state_purchase:
             consequences.append(_("Earlier bids are valid again, and can be changed or withdrawn until the deadline."))
     return _confirm(
@@ -77,7 +78,10 @@ def need_deadline(request: Any, number: int) -> HttpResponse:
         services.correct_deadline,
         title=_("Correct the deadline"),
         consequences=[
-            _("The new deadline and your reason are published as an addendum, and the firms are notified."),
+            if_sent(
+                _("The new deadline and your reason are published as an addendum, and the firms are notified."),
+                _("The new deadline and your reason are published as an addendum."),
+            ),
             _("An earlier deadline must leave the firms at least three days."),
         ],
         form_class=DeadlineReasonForm,
