@@ -139,3 +139,17 @@ def test_the_pages_are_accessible(look_over, person_in, course):
     ]
 
     look_over(*pages, user=person_in("facilitator"), height=3000)
+
+
+def test_rest_keeps_a_colleagues_mark(visit, client, person_in, course):
+    browser = visit(**PHONE)
+    browser.sign_in(client, person_in("facilitator"))
+    page = browser.page
+    page.goto(door(course))
+    course.sessions.first().attendances.create(enrolment=course.enrolments.first(), is_present=True)
+
+    page.get_by_role("button", name="بقیه غایب").click()
+    state_of(page, "زهرا").get_by_text("ذخیره شد").wait_for()
+
+    assert marks(course) == {"زهرا احمدی": True, "علی رضایی": False, "مریم موسوی": False}
+    assert page.locator(".who", has_text="زهرا").get_by_label("حاضر", exact=True).is_checked()
