@@ -164,4 +164,5 @@ def read(request, idea, name, form):
         "scores": scores,
         "result": result_of(scores, idea.weights),
         "barred": barred,
+        "may_handle": may_handle,
     }

@@ -144,7 +144,7 @@ def test_an_author_still_forgets_a_person_and_makes_the_plan(client, facilitator
     assert [f'value="{act}"' in page for act in ("plan", "activity", "erase")] == [True] * 3
 
 
-def test_only_ideas_of_others_are_offered_to_be_put_to_the_council(client, facilitator, proposed):
+def test_only_ideas_of_others_are_offered_to_be_put_to_the_council(client, facilitator, staff, proposed):
     own, other = build_ideas.idea(state="shortlisted", user=facilitator), build_ideas.idea(state="shortlisted")
     client.force_login(facilitator)
     page = f"/admin/ideas/idea/propose/{proposed.pk}/"

@@ -2,11 +2,14 @@
 
 import datetime as dt
 
+from django.contrib.auth.models import Group
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
+from accounts.roles import STAFF
 from filing.uploads import store_file
 from members.models import Firm, FirmDocument, FirmReview, ReviewReason
+from tests import build
 from tests.members import build_firms
 from tests.papers import PDF
 
@@ -22,6 +25,12 @@ def application(name=None, *, user=None, days=0, **fields):
     if user:
         build_firms.representative(firm, user)
     return firm
+
+
+def clerk(**fields):
+    user = build.user(is_staff=True, **fields)
+    user.groups.add(Group.objects.get(name=STAFF))
+    return user
 
 
 def document(firm, *, by=None, name="آگهی.pdf", kind=FirmDocument.Kind.REGISTRATION):

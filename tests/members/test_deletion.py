@@ -4,7 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import connection
 from django.db.models import Q
-from django.utils import timezone
+from django.utils import timezone, translation
 
 from accounts import mistakes
 from filing import frozen
@@ -85,7 +85,7 @@ def test_refused_by_name(staff, firm, case):
         with case(name=name):
             make()
             assert name in preview(staff, firm)
-            with pytest.raises(ValidationError, match=name):
+            with translation.override("en"), pytest.raises(ValidationError, match=name):
                 delete_firm(firm=firm, by=staff, why="A trial")
             assert Firm.objects.filter(pk=firm.pk, entry__isnull=False).exists()
 
@@ -102,7 +102,7 @@ def test_preview_hides_sealed_rows(staff, firm, monkeypatch):
     before = preview(staff, firm)
     build_reach.visit(firm)
     assert preview(staff, firm) == before
-    with pytest.raises(ValidationError, match="confidential"):
+    with translation.override("en"), pytest.raises(ValidationError, match="confidential"):
         delete_firm(firm=firm, by=staff, why="A trial")
 
 

@@ -147,7 +147,11 @@ def test_query_count(get, firms, django_assert_num_queries):
 def test_member_page_offers_next_step(get):
     page = get(f"{firm(confirmed_until=EXPIRED, is_listed=False).pk}/change/")
     assert texts(page, "//main//*[@class='button default']") == ["Confirm the details"]
-    assert texts(page, "//main//*[@class='deletelink']") == ["Suspend membership", "End membership"]
+    assert texts(page, "//main//*[@class='deletelink']") == [
+        "Suspend membership",
+        "End membership",
+        "Delete: entered by mistake",
+    ]
     assert "Confirmed until 1 Jan 2020" in page.text_content()
 
 

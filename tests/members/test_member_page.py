@@ -128,6 +128,7 @@ def test_an_open_form_does_not_bring_back_a_consent_that_was_withdrawn_meanwhile
     assert (page.status, firm.is_listed, firm.city) == (200, False, "یزد")
 
 
+@pytest.mark.usefixtures("second_clerk")
 def test_only_staff_who_never_represented_the_firm_can_edit_it(office, staff, facilitator):
     firm = build_firms.firm()
     values = page_of(office, firm).form("row_version").values | {"city": "یزد"}

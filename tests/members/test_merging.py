@@ -285,6 +285,7 @@ def test_a_conflict_that_arose_after_the_preview_is_shown_before_anything_is_mer
     assert form.submit({"seen": "again"}).status == 409
 
 
+@pytest.mark.usefixtures("second_clerk")
 def test_who_may_merge_which_records(office, staff, facilitator, keep, duplicate):
     address, sample, own = (
         url("admin:members_firm_merge", keep.pk),

@@ -89,6 +89,7 @@ def test_the_facilitator_reads_a_change_but_does_not_decide(client, facilitator,
 
 
 @pytest.mark.parametrize("act", ["accept", "refuse"])
+@pytest.mark.usefixtures("second_clerk")
 def test_nobody_decides_a_change_of_their_own_firm(client, staff, firm, change, act):
     build_firms.representative(firm, staff)
 

@@ -53,7 +53,7 @@ def test_the_queue_costs_the_same_with_one_and_three(client, facilitator, django
     client.force_login(facilitator)
     client.get(reverse("admin:members_review_queue"))
 
-    with django_assert_num_queries(9):
+    with django_assert_num_queries(10):
         client.get(reverse("admin:members_review_queue"))
 
 
@@ -175,6 +175,7 @@ def test_erasing_one_of_two_newcomers_leaves_their_name_in_no_message(client, st
     assert Message.objects.filter(to=firm_a.email, body__contains="سارا نوری").count() == 1
 
 
+@pytest.mark.usefixtures("second_clerk")
 def test_nobody_is_added_to_a_firm_that_is_another_one_or_one_s_own(client, staff, firm_b):
     twin, own = application("رایان", user=firm_b), build_firms.firm("رایان")
     stranger = build_firms.firm("کارون")
@@ -313,6 +314,7 @@ def test_a_rejection_needs_a_reason_and_is_told(client, staff, firm_a):
 
 @pytest.mark.parametrize("verdict", ["approve", "reject", "ask"])
 @pytest.mark.parametrize("has_left", [False, True])
+@pytest.mark.usefixtures("second_clerk")
 def test_nobody_reviews_a_firm_for_which_they_act_or_acted(client, staff, verdict, has_left):
     firm = application(user=staff)
     reason("outside", use="reject")

@@ -42,6 +42,7 @@ def test_a_step_that_is_not_allowed_is_refused_on_its_page(client, staff, state,
     assert (firm.state, firm.reviews.count()) == (state, 0)
 
 
+@pytest.mark.usefixtures("second_clerk")
 def test_a_step_needs_its_reason_and_another_person_than_the_firms_own(client, staff):
     firm = build_firms.firm()
     assert standing(client, staff, firm, "suspend", " ").status_code == 422

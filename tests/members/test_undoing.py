@@ -20,7 +20,7 @@ from tests import build
 from tests.forms import submit_form
 from tests.images import image
 from tests.members import build_firms
-from tests.members.build_review import ALL_RIGHT, application
+from tests.members.build_review import ALL_RIGHT, application, clerk
 from tests.members.staff_pages import browser_of, page_of, url
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -51,8 +51,8 @@ def waiting_subjects():
     return list(Message.objects.filter(state="waiting").values_list("subject", flat=True))
 
 
-def test_reopen_rejection(staff, firm_a, person_in):
-    person_in("staff", email="second@example.org")
+def test_reopen_rejection(staff, firm_a):
+    clerk()
     firm = rejected(staff, name="Karun", user=firm_a, language="en")
 
     correct(staff, firm, "reopen")
@@ -185,10 +185,10 @@ def test_withdraw_invitation(staff):
     assert waiting_subjects() == ["The invitation to represent Karun was withdrawn"]
 
 
-def test_only_clerk_decides_twice(staff, facilitator, person_in):
+def test_only_clerk_decides_twice(staff, facilitator):
     firm = rejected(staff)
-    person_in("staff", email="gone@example.org", is_active=False)
-    build_firms.representative(firm, person_in("staff", email="owner@example.org"))
+    clerk(is_active=False)
+    build_firms.representative(firm, clerk())
     Firm.objects.update(state="applied", round=2)
     assert decide(review.approve_firm, firm, staff).state == "active"
 
@@ -199,8 +199,8 @@ def test_only_clerk_admits_own_firm(staff_client, staff):
     assert Firm.objects.get().state == "active"
 
 
-def test_colleague_corrects_own_firm(staff, person_in):
-    firm = rejected(person_in("staff", email="second@example.org"), user=staff)
+def test_colleague_corrects_own_firm(staff):
+    firm = rejected(clerk(), user=staff)
     with pytest.raises(ValidationError, match="someone else"):
         corrections.reopen_application(firm=firm, by=staff, **REASON)
 

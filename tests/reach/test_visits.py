@@ -100,6 +100,14 @@ def test_a_form_that_was_open_during_a_merge_records_the_visit_for_the_retained_
     assert [visit.firm for visit in Visit.objects.all()] == [firm, firm]
 
 
+def test_only_clerk_visits_own_firm(office, firm, facilitator):
+    build_firms.representative(firm, facilitator)
+    build_reach.visit(firm, note="By a predecessor")
+    visit_form(office, firm).submit({"note": "Mine"}).accepted()
+    assert [visit.note for visit in Visit.objects.visible_to(facilitator)] == ["Mine"]
+
+
+@pytest.mark.usefixtures("staff")
 def test_staff_do_not_read_or_write_notes_on_their_own_firm(office, firm, supervisor):
     visit, form = build_reach.visit(firm, note="Frank words"), visit_form(office, firm)
     build_firms.representative(firm, office.user)
