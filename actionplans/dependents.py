@@ -55,6 +55,7 @@ def dependents(decision: Decision) -> Iterator[tuple[ActionPlan, Decision]]:
     Everything about a plan builds on its approval. A pledge that still waits builds on nothing.
     """
     standing = (Decision.objects.adopted() | Decision.objects.undecided()).exclude(pk=decision.pk)
+    standing = standing.filter(paper_minutes=None)  # corrections of a paper entry are revoked with it
     for plan in plans_of(decision):
         named = Q(pk__in=plan.proposals.values("decision")) | Q(pk__in=plan.fundings.approved().values("decision"))
         own, is_approval = parts_changed(decision, plan), plan.approved_by_id == decision.pk

@@ -17,6 +17,7 @@ TITLES = ("title", "title_en")
 def amendments_after(day: dt.date) -> QuerySet[PlanProposal]:
     """Those in force that were adopted after the day, newest first."""
     rows = PlanProposal.objects.filter(act=PlanProposal.Act.AMEND, decision__adopted_on__gt=day)
+    rows = rows.filter(decision__paper_minutes=None)  # a corrected paper entry says what held all along
     return rows.filter(decision__revocation=None).order_by("-decision__adopted_on", "-decision__recorded_at", "-pk")
 
 

@@ -5,14 +5,14 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
-from django.db.models import Count, Sum
+from django.db.models import Count, OuterRef, Subquery, Sum
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 
 from accounts.current_user import signed_in_user
 from accounts.models import User
 from actionplans.defaults import plan_weights
-from actionplans.models import Funding
+from actionplans.models import Funding, PlanProposal
 from actionplans.paper.scan_form import ScanForm
 from actionplans.planning.asking import zero_weights
 from actionplans.services import earlier_approval
@@ -84,6 +84,7 @@ def earlier_decision(request: HttpRequest) -> HttpResponse:
     if form.is_valid():
         with refusal_in(form, at_fields=True):
             return record(request, year, form.paper)
+    years = PlanProposal.objects.filter(decision=OuterRef("decision")).values("plan__year__year")
     context = framed(Decision)(
         request,
         title=_("Record an earlier decision"),
@@ -92,7 +93,7 @@ def earlier_decision(request: HttpRequest) -> HttpResponse:
         subject=subject,
         obstacle=earlier_approval.obstacle(year) if year else subject and earlier_handover.obstacle(cluster),
         form=form,
-        recorded=PaperMinutes.objects.select_related("decision__revocation"),
+        recorded=PaperMinutes.objects.select_related("decision__revocation").annotate(plan_year=Subquery(years[:1])),
         **(year_summary(year) if year else {"is_ready": bool(subject)}),
     )
     return render(request, "admin/earlier_decision.html", context, status=REFUSED if form.errors else 200)

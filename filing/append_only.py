@@ -28,7 +28,7 @@ class AppendOnlyQuerySet(models.QuerySet):
     delete.queryset_only = True
 
     def erase_sample(self):
-        """Delete the rows for good. Only ``remove_sample`` calls this, on rows that hang on sample content."""
+        """Delete the rows for good. Only for sample content, and the versions of a plan that was never approved."""
         return super().delete()
 
     erase_sample.alters_data = True

@@ -8,7 +8,7 @@ from actionplans.planning.beginnings import Beginning
 from council.effects import Kind
 from council.models import Decision
 from ideas.models import Idea, IdeaProposal
-from ideas.services.converting import convert_to_plan, free_ideas
+from ideas.services.converting import convert_to_plan, free_activity_ideas, free_ideas
 
 
 def idea_kind():
@@ -25,7 +25,9 @@ def beginning_of_plans():
     def take(*, row, year, by):
         return convert_to_plan(idea=row, year=year, by=by)
 
-    return Beginning(_("Adopted ideas"), "ideas.convert_idea", rows, take, free_ideas)
+    return Beginning(
+        _("Adopted ideas"), "ideas.convert_idea", rows, take, free_ideas, give_back_activity=free_activity_ideas
+    )
 
 
 def propose_url(decision):

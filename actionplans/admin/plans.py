@@ -2,12 +2,14 @@
 
 from django.contrib import admin
 from django.contrib.admin.options import IS_POPUP_VAR
+from django.db import transaction
 from django.db.models import Value
 from django.db.models.functions import Coalesce, NullIf
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import get_language
 
+from accounts.mistakes import Deletion
 from accounts.replaced_forms import lead_to
 from actionplans.admin import closing, pages
 from actionplans.admin.plan_list import PlanList, ProgressFilter, StageFilter, YearFilter
@@ -18,9 +20,11 @@ from actionplans.detail.predecessors import plan_predecessor
 from actionplans.detail.verified import plan_verified
 from actionplans.editing import views as editing
 from actionplans.importing import views as importing
-from actionplans.models import ActionPlan, Activity, Funding, Indicator
+from actionplans.models import ActionPlan
+from actionplans.paper import views as paper
 from actionplans.planning import views as planning
-from actionplans.planning.beginnings import draft_links
+from actionplans.planning.dropping import drop_draft, removal_refusals
+from actionplans.planning.removal_page import draft_delete
 from actionplans.planning.year_page import old_sheet, year_page
 from actionplans.stale_indicators import stale_list
 from core.admin.admin import ListedAdmin, column
@@ -56,6 +60,9 @@ class ActionPlanAdmin(ListedAdmin):
         path("<int:pk>/withdraw/", amending.plan_withdraw, name="actionplans_withdraw"),
         path("<int:pk>/predecessor/", plan_predecessor, name="actionplans_predecessor"),
         path("<int:pk>/verified/", plan_verified, name="actionplans_plan_verified"),
+        path("<int:pk>/paper/", paper.add_or_strike, name="actionplans_paper_plan"),
+        path("paper/<int:year>/", paper.corrections_page, name="actionplans_paper"),
+        path("paper/<int:year>/date/", paper.correct_date, name="actionplans_paper_date"),
         path("stale-indicators/", stale_list, name="actionplans_stale_indicators"),
         path("planning/", planning.planning, name="actionplans_planning"),
         path("planning/<int:year>/", old_sheet, name="actionplans_sheet"),
@@ -85,11 +92,24 @@ class ActionPlanAdmin(ListedAdmin):
         is_free = obj is None or (obj.is_draft and not obj.is_under_ballot)
         return is_free and super().has_delete_permission(request, obj)
 
-    def parts_of(self, rows):
-        """A draft takes its own rows with it, but not a pledge that is linked to a decision."""
-        drafts = [plan.pk for plan in rows if plan.is_draft]
-        own = [model.objects.filter(plan__in=drafts) for model in (Activity, Indicator)]
-        return [*own, *draft_links(drafts), Funding.objects.filter(plan__in=drafts, decision=None)]
+    def can_be_deleted(self, request, row):
+        return self.has_delete_permission(request, row)
+
+    def delete_view(self, request, object_id, extra_context=None):
+        plan = self.get_object(request, object_id)
+        if plan is None or not self.has_delete_permission(request, plan):
+            return super().delete_view(request, object_id, extra_context)
+        return draft_delete(request, plan)
+
+    def get_deleted_objects(self, objs, request):
+        refusals = [text for plan in objs for text in removal_refusals(plan, request.user)]
+        going = [] if refusals else [line for plan in objs for line in Deletion(plan).summary(request.user)]
+        return going, {self.opts.verbose_name_plural: len(objs)}, set(), refusals
+
+    @transaction.atomic
+    def delete_queryset(self, request, queryset):
+        for plan in queryset:
+            drop_draft(plan=plan, by=request.user)
 
     def get_changelist(self, request, **kwargs):
         return PlanList

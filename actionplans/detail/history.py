@@ -7,13 +7,16 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from django.db.models import Q
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import escape
 
 from accounts.models import User
 from actionplans.change_lines import Describer, Line
 from actionplans.detail.edits import edits_of
 from actionplans.detail.proposals import agenda_name, decision_url
 from actionplans.models import ActionPlan, Baseline, BaselineActivity, BaselineTarget, Funding, PlanProposal
+from actionplans.paper.history import plan_corrections
 from actionplans.snapshots import (
     ACTIVITIES,
     BUDGET,
@@ -54,6 +57,7 @@ class Event:
     note: str = ""
     url: str = ""
     day: dt.date | None = None
+    is_paper_correction: bool = False
     changes: list[Change] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
 
@@ -65,11 +69,29 @@ def history_of(plan: ActionPlan, user: User) -> list[Event]:
     events = [*edit_events(plan, recorded), *budget_events(plan), *recorded]
     if user.has_perm("council.view_decision"):
         events = [*council.proposal_events(), *council.outcome_events(), *events]
+    if any(decision.paper for decision in council.decisions.values()):
+        events = [*(event for event in events if not event.is_paper_correction), *paper_events(plan, user)]
     events.sort(key=lambda event: (event.icon != "plus", event.at))
     describer = Describer()
     for event in events:
-        event.lines = describer.lines(event.changes)
+        event.lines = event.lines or describer.lines(event.changes)
     return events[::-1]
+
+
+def paper_events(plan: ActionPlan, user: User) -> Iterator[Event]:
+    """They replace the proposal and the adoption through which a paper correction is recorded."""
+    for one in plan_corrections(plan):
+        decision: Any = one.decision
+        lines = [
+            Line(row.what, row.where, escape(row.before), escape(row.after), row.before, row.after, row.note)
+            for row in one.lines
+        ]
+        title, url = _("Corrected by the office"), decision_url(decision, user)
+        yield Event(decision.recorded_at, title, "edit", "run", decision.recorded_by, one.reason, url=url, lines=lines)
+
+
+def corrects_paper(decision: Decision | None) -> bool:
+    return bool(decision and decision.paper and "corrects" in decision.paper)
 
 
 def edit_events(plan: ActionPlan, recorded: list[Event]) -> Iterator[Event]:
@@ -221,6 +243,7 @@ class CouncilHistory:
             url=decision_url(decision, self.user),
             day=decision.adopted_on,
             changes=changes + lines,
+            is_paper_correction=corrects_paper(decision),
         )
 
     def proposal_events(self) -> Iterator[Event]:
@@ -242,6 +265,9 @@ class CouncilHistory:
             )
             event = self.proposal_event(record, decision, at, record.history_user)
             if record.history_type == "-":
+                if record.act == Act.AMEND and self.user.has_perm("actionplans.propose_plan"):
+                    event.note = _("Edit and propose again")
+                    event.url = reverse("admin:actionplans_edit", args=[self.plan.pk], query={"again": record.id})
                 yield replace(event, title=_("Proposal withdrawn"), tone="", why="", changes=[])
             elif record.history_type == "~":
                 yield replace(event, title=_("Proposal revised"))
@@ -259,7 +285,18 @@ class CouncilHistory:
         }
         title = titles[proposal.act] % {"count": number(len(changes))}
         note, url = (agenda_name(decision), decision_url(decision, self.user)) if decision else ("", "")
-        return Event(at, title, "council", "risk", by, proposal.reason, note, url, changes=changes)
+        return Event(
+            at,
+            title,
+            "council",
+            "risk",
+            by,
+            proposal.reason,
+            note,
+            url,
+            changes=changes,
+            is_paper_correction=corrects_paper(decision),
+        )
 
     def outcome_events(self) -> Iterator[Event]:
         """Proposals that were rejected, deferred, withdrawn or moved, from the audit log."""

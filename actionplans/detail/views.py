@@ -17,7 +17,7 @@ from actionplans.detail import selectors
 from actionplans.detail.history import history_of
 from actionplans.detail.proposals import agenda_link, decision_url, last_proposal
 from actionplans.detail.selectors import Badge
-from actionplans.editing.workspace import Mode, may_edit, mode_of
+from actionplans.editing.workspace import Mode, council_can_amend, may_edit, mode_of
 from actionplans.figures import plan_progress
 from actionplans.models import ActionPlan, Payment
 from core.admin.pages import framed
@@ -64,7 +64,7 @@ def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
         "record": is_running and user.has_perm("actionplans.record_progress"),
         "read": is_running and user.has_perm("actionplans.add_indicatorreading"),
         "propose": may_propose and plan.is_draft and not pending,
-        "stop": mode == Mode.AMEND and not pending and not plan.stopped_on,
+        "stop": mode == Mode.AMEND and not pending and not plan.stopped_on and council_can_amend(plan),
         "withdraw": user.has_perm("actionplans.propose_plan") and not plan.is_under_ballot,
         "copy_to": copy_target(plan.year, user) if plan.approved_by_id else None,
     }
@@ -91,6 +91,7 @@ def page_context(request: HttpRequest, pk: int, tab: str) -> dict[str, Any]:
         budget=selectors.budget(plan, user),
         today_x=selectors.length(selectors.position(plan.year, today())) if is_in_year else "",
         proposal=proposal,
+        correction=plan.paper_corrections.last() if plan.approved_by and plan.approved_by.paper else None,
         proposal_link=proposal and agenda_link(proposal.decision, user),
         can=actions(plan, proposal, user) | {"delete": plan_admin.can_be_deleted(request, plan)},
     )

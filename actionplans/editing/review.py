@@ -9,8 +9,9 @@ from accounts.models import User
 from actionplans.editing.agenda import AgendaForm
 from actionplans.editing.routes import Routes
 from actionplans.editing.workspace import Workspace
-from actionplans.editing.year_weights import YearWeightsForm
 from actionplans.figures import plan_progress
+from actionplans.models import ActionPlan
+from actionplans.paper.forms import CorrectionForm
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import ACTIVITIES, PLAN, REMOVED, amended, id_of, keys_of
 from core.governance import gettext_lazy as _
@@ -19,7 +20,7 @@ from persian.forms import NormalisedCharField
 from persian.numbers import rounded_percent
 
 
-class ReviewForm(AgendaForm, YearWeightsForm):
+class ReviewForm(AgendaForm, CorrectionForm):
     prefix = "review"
 
     def __init__(
@@ -30,6 +31,7 @@ class ReviewForm(AgendaForm, YearWeightsForm):
         user: User,
         decision: str,
         again: int | None = None,
+        is_paper: bool = False,
         **kwargs: Any,
     ) -> None:
         """``decision``: the id of the proposal from whose meeting the user came. ``again``: the one proposed again."""
@@ -39,6 +41,13 @@ class ReviewForm(AgendaForm, YearWeightsForm):
             self.fields["correction_reason"] = NormalisedCharField(
                 label=_("Reason for the correction"), max_length=1000, widget=forms.TextInput({"dir": "auto"})
             )
+        self.is_paper = is_paper
+        self.proposed: list[ActionPlan] = []
+        if is_paper:
+            self.add_correction_fields(user)
+            if "weight" in routes.payload:
+                self.add_paper_weights(self.plan, Decimal(routes.payload["weight"]))
+            return
         if routes.sent_count:
             self.fields["council_reason"] = NormalisedCharField(
                 label=_("Reason for the council"),
@@ -59,7 +68,8 @@ class ReviewForm(AgendaForm, YearWeightsForm):
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
         self.require_balance()
-        self.require_consent([*self.proposed, *self.reweighted])
+        if not self.is_paper:
+            self.require_consent([*self.proposed, *self.reweighted])
         return cleaned
 
 

@@ -6,11 +6,11 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import ProtectedError
 from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans import services
+from actionplans.amendment_texts import following_amendments
 from actionplans.approval_texts import following_plans
 from actionplans.budget_lines import RAISED_FROM
 from actionplans.correcting import TRANSLATED, follow_title
@@ -21,6 +21,7 @@ from actionplans.editing.routes import AT_ONCE, Routes
 from actionplans.editing.workspace import Workspace, open_plan, pending_proposal
 from actionplans.indicator_links import cut_links, keeping_links
 from actionplans.models import ActionPlan, Funding, PlanProposal
+from actionplans.planning.dropping import drop_row
 from actionplans.services.amendments import drop_empty_proposal, proposal_texts
 from actionplans.services.baselines import save_changed
 from actionplans.services.drafts import Draft, write_drafts
@@ -80,8 +81,9 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: User, review: ReviewF
             correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
     if decision is None or review is None:
         return None
-    send_to_council(plan, decision, routes.payload, answers.get("council_reason", ""), by)
-    reweigh(decision, review.weights, by)
+    with following_amendments(decision, plan):
+        send_to_council(plan, decision, routes.payload, answers.get("council_reason", ""), by)
+        reweigh(decision, review.weights, by)
     if not routes.payload:
         drop_empty_proposal(decision=decision, plan=plan, by=by)
         return None
@@ -167,10 +169,9 @@ def add_row(plan: ActionPlan, kind: str, values: Row) -> Any:
 def remove_row(row: Any, by: User) -> None:
     if isinstance(row, Funding) and row.decision_id:
         row = services.withdraw_funding(funding=row, by=by)
-    try:
-        row.delete()
-    except ProtectedError as error:
-        raise ValidationError(_("“%(row)s” cannot be removed: other records refer to it.") % {"row": row}) from error
+    if not row.plan.is_draft and row.payments.exists():
+        raise ValidationError(_("“%(row)s” cannot be removed: other records refer to it.") % {"row": row})
+    drop_row(row, by)
 
 
 def note_translation(row: Any, change: Change, by: User) -> None:

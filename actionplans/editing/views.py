@@ -20,6 +20,7 @@ from actionplans.change_lines import Describer, Line
 from actionplans.detail.proposals import agenda_link
 from actionplans.editing.editor import Editor, Seen
 from actionplans.editing.identity import IdentityForm, with_answers
+from actionplans.editing.paper_route import paper_route, save_paper_edit
 from actionplans.editing.review import ReviewForm, progress_effect
 from actionplans.editing.routes import Routes, sort_changes
 from actionplans.editing.saving import add_plan, save_edit
@@ -35,6 +36,7 @@ from actionplans.editing.workspace import (
     reopened,
 )
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.paper import views as paper_views
 from actionplans.proposal_changes import amendment_lines
 from actionplans.snapshots import PLAN, REPLACED, Change, Snapshot, diff
 from core.admin.pages import for_who_may, framed
@@ -162,11 +164,15 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
 def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, changes_meaning: bool) -> HttpResponse:
     """Saves only if the page that was confirmed showed exactly these changes."""
     fingerprint, is_confirmed = routes.fingerprint(workspace), request.POST.get("step") == "save"
+    paper = paper_route(workspace, routes, signed_in_user(request), is_ticked=f"{REVIEW}paper" in request.POST)
+    fingerprint += "-paper" * paper.is_chosen
     is_same = request.POST.get("reviewed") == fingerprint
     answers = {name.removeprefix(REVIEW): text for name, text in request.POST.items() if name.startswith(REVIEW)}
     form = ReviewForm(
         request.POST if is_confirmed and is_same else None,
-        initial=answers,
+        request.FILES if is_confirmed and is_same else None,
+        initial={"paper_reason": answers.get("council_reason")} | answers,
+        is_paper=paper.is_chosen,
         workspace=workspace,
         routes=routes,
         user=signed_in_user(request),
@@ -175,9 +181,13 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
     )
     if form.is_valid():
         with refusal_in(form):
+            if paper.is_chosen:
+                save_paper_edit(workspace=workspace, routes=routes, review=form, by=signed_in_user(request))
+                messages.success(request, paper_views.outcome(workspace.plan.year))
+                return redirect(PLAN_PAGE, workspace.plan.pk)
             decision = save_edit(workspace=workspace, routes=routes, review=form, by=signed_in_user(request))
             return saved(request, workspace.plan, routes, decision)
-    describer, asked = Describer(), {field.html_name for field in form} | {f"{REVIEW}meaning"}
+    describer, asked = Describer(), {field.html_name for field in form} | {f"{REVIEW}meaning", f"{REVIEW}paper"}
     context = frame(
         request,
         title=_("Review your changes"),
@@ -194,7 +204,9 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
         is_outdated=is_confirmed and not is_same,
         fingerprint=fingerprint,
         carried=[pair for pair in posted(request) if pair[0] not in asked],
-        button=button_label(routes),
+        button=_("Save the correction") if paper.is_chosen else button_label(routes),
+        paper=paper,
+        paper_effects=" ".join(paper_views.effects_of(workspace.plan.year)) if paper.is_chosen else "",
     )
     return render(request, "admin/actionplans/plan/review.html", context)
 
@@ -272,11 +284,13 @@ def fresh_editor(workspace: Workspace, values: Snapshot | None = None) -> Editor
 
 
 def earlier_values(request: HttpRequest, workspace: Workspace) -> Snapshot | None:
-    """``?again=`` names an amendment that was not adopted, to start from."""
+    """``?again=`` names an amendment that was withdrawn or not adopted, to start from."""
     if workspace.mode != Mode.AMEND or workspace.pending or "again" not in request.GET:
         return None
     amendments = workspace.plan.proposals.filter(act=PlanProposal.Act.AMEND)
     proposal = amendments.filter(pk=sent_number(request.GET["again"])).first()
+    withdrawn = PlanProposal.history.filter(plan_id=workspace.plan.pk, act=PlanProposal.Act.AMEND, history_type="-")
+    proposal = proposal or withdrawn.filter(id=sent_number(request.GET["again"])).first()
     return reopened(workspace, proposal) if proposal else None
 
 

@@ -11,6 +11,7 @@ from accounts.models import User
 from actionplans.budget_lines import LOWERED_FROM, RAISED_FROM, is_same_line
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided, undecided
+from actionplans.paper.rules import may_correct
 from actionplans.services.drafts import next_number
 from actionplans.snapshots import (
     ACTIVITIES,
@@ -106,7 +107,11 @@ def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
         return Mode.DETAILS
     if pending:
         return Mode.AMEND if pending.act == PlanProposal.Act.AMEND else Mode.DETAILS
-    return Mode.AMEND if today() <= last_day(plan) or open_meetings(plan).exists() else Mode.DETAILS
+    return Mode.AMEND if council_can_amend(plan) or may_correct(plan, user) else Mode.DETAILS
+
+
+def council_can_amend(plan: ActionPlan) -> bool:
+    return today() <= last_day(plan) or open_meetings(plan).exists()
 
 
 def can_add_rows(kind: str, mode: Mode) -> bool:

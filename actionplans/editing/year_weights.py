@@ -1,6 +1,6 @@
 """The weights of a year's other plans, for a proposal that must keep their total at 100."""
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from decimal import Decimal
 
 from django import forms
@@ -24,7 +24,13 @@ class YearWeightsForm(DeferredChangesForm):
     fixed: Decimal = Decimal(0)
     must_balance = False
 
-    def add_weight_fields(self, year: ProgramYear, own: Mapping[int, Decimal], decision: int | None) -> None:
+    def add_weight_fields(
+        self,
+        year: ProgramYear,
+        own: Mapping[int, Decimal],
+        decision: int | None,
+        only: Container[ActionPlan] | None = None,
+    ) -> None:
         """A plan that waits for a decision keeps its weight, unless it is only reweighted by this very proposal."""
         waiting = {row.plan_id: row for row in PlanProposal.objects.filter(undecided(), plan__year=year)}
         self.must_balance, self.fixed, others = True, sum_of(own.values()), {}
@@ -33,7 +39,7 @@ class YearWeightsForm(DeferredChangesForm):
             payload = proposal.payload if proposal and proposal.decision_id == decision else None
             weight = Decimal((payload or {}).get("weight", plan.weight))
             is_free = proposal is None or (proposal.act == PlanProposal.Act.AMEND and set(payload or ()) == {"weight"})
-            if is_free and (plan.is_in_progress or plan.stopped_on):
+            if is_free and (only is None or plan in only) and (plan.is_in_progress or plan.stopped_on):
                 name = f"weight_{plan.pk}"
                 self.fields[name] = PercentField(label=str(plan), initial=weight, widget=FigureInput)
                 others[name] = plan

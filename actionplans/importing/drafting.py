@@ -4,12 +4,11 @@ from collections import Counter
 from functools import partial
 from typing import Any
 
-from django.contrib.admin.utils import NestedObjects
 from django.core.exceptions import ValidationError
-from django.db import DEFAULT_DB_ALIAS
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.mistakes import Deletion
 from accounts.models import User
 from actionplans.defaults import typed_weight
 from actionplans.importing.columns import KINDS
@@ -21,6 +20,7 @@ from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
 from actionplans.shares import filled
 from council.models import ProgramYear
+from filing.frozen import reports_naming
 from persian.digits import localised
 from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
@@ -206,9 +206,8 @@ def refuse_losses(plan: ReadPlan) -> None:
     for stored, said in parts:
         titles = {head_key(row.title) for _line, row in said}
         for row in [row for row in stored.all() if head_key(row.title) not in titles] if said else ():
-            collector = NestedObjects(using=DEFAULT_DB_ALIAS)
-            collector.collect([row])
-            if collector.protected:
+            deletion = Deletion(row)
+            if deletion.protected or deletion.obstacles or reports_naming(row):
                 plan.line.refuse(
                     "", _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": row}
                 )

@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from accounts.models import User
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, Activity
 
 
 @dataclass(frozen=True)
@@ -18,6 +18,7 @@ class Beginning:
     ``inherit(plan=, by=)``: the plan takes over what its ``copied_from`` was linked to.
     ``disinherit(plan=, by=)``: it gives that up, because its ``copied_from`` was wrong.
     ``links(draft_ids)``: the rows that are deleted with these drafts.
+    ``give_back_activity(activity=, by=)``: like ``give_back``, for one activity of a draft.
     """
 
     title: Any
@@ -28,6 +29,7 @@ class Beginning:
     inherit: Callable[..., None] | None = None
     links: Callable[[list[int]], QuerySet[Any]] | None = None
     disinherit: Callable[..., None] | None = None
+    give_back_activity: Callable[..., None] | None = None
 
 
 _kinds: dict[str, Beginning] = {}
@@ -47,6 +49,12 @@ def give_back(plan: ActionPlan, by: User) -> None:
     for kind in _kinds.values():
         if kind.give_back:
             kind.give_back(plan=plan, by=by)
+
+
+def give_back_activity(activity: Activity, by: User) -> None:
+    for kind in _kinds.values():
+        if kind.give_back_activity:
+            kind.give_back_activity(activity=activity, by=by)
 
 
 def inherit(plan: ActionPlan, by: User) -> None:

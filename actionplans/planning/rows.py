@@ -32,7 +32,6 @@ class PlanRow:
     activities: int
     is_locked: bool
     awaits_decision: bool
-    is_removable: bool
     problems: list[Badge] = field(default_factory=list)
 
     @property
@@ -65,7 +64,6 @@ def plan_rows(weights: YearWeights) -> list[PlanRow]:
             activities=activities.get(plan.pk, {}).get("count", 0),
             is_locked=plan.pk in weights.locked,
             awaits_decision=bool(undecided_counts.get(plan.pk)),
-            is_removable=plan.state == ActionPlan.State.DRAFT and plan.pk not in undecided_counts,
         )
         if plan.is_draft:
             row.problems = blockers(plan, activities.get(plan.pk)) + advice(row, has_reached=plan.pk in reached)

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import F
 from django.utils.translation import gettext as _
 
 from actionplans.defaults import share_weights, typed_weight
@@ -46,7 +47,9 @@ class YearWeights:
 
     def __init__(self, year: ProgramYear, data: Any = None, *, is_editable: bool = True) -> None:
         self.year = year
-        self.plans: list[ActionPlan] = list(year.plans.select_related("lead").order_by("number"))
+        rows = year.plans.select_related("lead").annotate(paper=F("approved_by__paper_minutes")).order_by("number")
+        self.plans: list[ActionPlan] = list(rows)
+        self.is_from_paper = any(plan.paper for plan in rows)
         drafts = {plan.pk for plan in self.plans if plan.is_draft}
         self.locked = drafts and drafts & set(year.plans.under_ballot().values_list("pk", flat=True))
         editable = drafts - self.locked if is_editable else set()

@@ -4,7 +4,6 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -21,7 +20,6 @@ from actionplans.planning.dropping import drop_draft
 from actionplans.planning.rows import PlanRow, plan_rows
 from actionplans.planning.weights_form import YearWeights
 from actionplans.planning.years import year_switch
-from actionplans.services.drafts import hold_open_year
 from actionplans.services.earlier_approval import may_record_for
 from actionplans.services.opening import copied_into
 from actionplans.services.taking_back import has_progress
@@ -56,6 +54,8 @@ def old_sheet(request: HttpRequest, year: int) -> HttpResponse:
 def year_page(request: HttpRequest, year: int) -> HttpResponse:
     of_year = get_object_or_404(ProgramYear, year=year)
     may_edit = request.user.has_perm(MAY_EDIT)
+    if may_edit and (key := sent_number(request.GET.get("remove", "")[:18])):
+        return redirect("admin:actionplans_actionplan_delete", key)
     if request.method != "POST":
         return show(request, YearWeights(of_year, is_editable=may_edit and of_year.state != State.CLOSED), [])
     if not may_edit:
@@ -76,8 +76,7 @@ def year_page(request: HttpRequest, year: int) -> HttpResponse:
 
 
 def remove_draft(request: HttpRequest, year: ProgramYear) -> None:
-    with refusal_told(request), transaction.atomic():
-        hold_open_year(year)
+    with refusal_told(request):
         if plan := year.plans.filter(pk=sent_number(request.POST.get("remove", "")[:18]) or 0).first():
             drop_draft(plan=plan, by=signed_in_user(request))
             messages.success(request, _("The draft plan was removed."))
@@ -177,7 +176,7 @@ def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> Htt
         activities=sum(row.activities for row in rows),
         drafts=len(drafts),
         ready=sum(not row.problems for row in drafts),
-        removing=next((row for row in drafts if row.form and str(row.plan.pk) == request.GET.get("remove")), None),
+        may_correct_paper=may_amend and weights.is_from_paper and user.has_perm("council.add_paperminutes"),
         step=next_step(year, user, approved),
         sources=sources(year, user) if may_add else [],
         may_add=may_add,

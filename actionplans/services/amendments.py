@@ -4,11 +4,9 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import translation
-from django.utils.text import Truncator
-from django.utils.translation import gettext_lazy
 
 from accounts.models import User
+from actionplans.amendment_texts import QUOTED_TITLE_LENGTH, TEXTS, following_amendments, proposal_texts
 from actionplans.approval_texts import following_plans
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
@@ -19,31 +17,16 @@ from core.governance import gettext as _
 from council import subjects
 from council.models import AgendaItem, Decision, Meeting
 from council.services import drop_item, lock, raise_version, settle_decision
-from persian.digits import localised
 from persian.text import normalise
 
-QUOTED_TITLE_LENGTH = 200  # so that the title of an agenda item can hold it
-TEXTS: dict[str, Any] = {
-    PlanProposal.Act.AMEND: (
-        gettext_lazy("Amendment of plan %(number)s: %(title)s"),
-        gettext_lazy("Action plan %(number)s of %(year)s is amended as proposed."),
-    ),
-    PlanProposal.Act.STOP: (
-        gettext_lazy("Stopping plan %(number)s: %(title)s"),
-        gettext_lazy("Action plan %(number)s of %(year)s is stopped."),
-    ),
-}
-
-
-def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
-    """The agenda title and the decision text, in both languages. The changes themselves are its linked items."""
-    texts = {}
-    for language, suffix in (("fa", ""), ("en", "_en")):
-        with translation.override(language):
-            names = {"number": localised(plan.number), "year": localised(plan.year.year)}
-            names["title"] = Truncator((suffix and plan.title_en) or plan.title).chars(QUOTED_TITLE_LENGTH)
-            texts[f"title{suffix}"], texts[f"text{suffix}"] = (text % names for text in TEXTS[act])
-    return texts
+__all__ = [
+    "QUOTED_TITLE_LENGTH",
+    "TEXTS",
+    "drop_empty_proposal",
+    "proposal_texts",
+    "revise_amendment",
+    "withdraw_with_budget",
+]
 
 
 @transaction.atomic
@@ -65,7 +48,7 @@ def withdraw_with_budget(*, proposal: PlanProposal, by: User) -> None:
     """Take a plan off its proposal, with the budget lines that were proposed with it. New ones stay as pledges."""
     decision, plan = proposal.decision, proposal.plan
     lines = [line.get("id") for line in proposal.payload.get(BUDGET, [])]
-    with following_plans(decision):
+    with following_plans(decision), following_amendments(decision, plan):
         withdraw_proposal(proposal=proposal, by=by)
     own = decision.fundings.filter(plan=plan)
     for funding in own if proposal.act == PlanProposal.Act.APPROVE else own.filter(pk__in=lines):

@@ -4,17 +4,19 @@ from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import transaction
-from django.db.models import Max, ProtectedError
+from django.db.models import Max
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
 from accounts.models import User
 from actionplans.defaults import fill_blanks, share_activities, share_weights
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
+from actionplans.planning.dropping import drop_row
 from core.db.validation import validate
 from council.models import Institution, ProgramYear, Section
 from filing.services import record_change
@@ -105,7 +107,7 @@ def named_errors(plan: ActionPlan, row: ActionPlan | Activity | Indicator | Fund
 def replace_draft(plan: ActionPlan, draft: Draft, by: User) -> ActionPlan:
     """Merge the draft into the plan. Omitted values are retained, and rows with the same title are reused.
 
-    Raises ValidationError if the plan was proposed meanwhile, or an adopted idea depends on a row to be deleted.
+    Raises ValidationError if the plan was proposed meanwhile, or a row cannot be removed.
     """
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=plan.pk)
     if plan.state != ActionPlan.State.DRAFT:
@@ -115,16 +117,23 @@ def replace_draft(plan: ActionPlan, draft: Draft, by: User) -> ActionPlan:
     for name, rows in (("sections", draft.sections), ("partners", draft.partners)):
         if rows:
             getattr(plan, name).set(rows)
-    rest = Draft(plan)
-    rest.activities = merged(plan.activities.all(), draft.activities, lambda row: head_key(row.title))
-    rest.indicators = merged(plan.indicators.all(), draft.indicators, lambda row: head_key(row.title))
+    rest, remove = Draft(plan), partial(drop_row, by=by)
+    rest.activities = merged(plan.activities.all(), draft.activities, lambda row: head_key(row.title), remove=remove)
+    rest.indicators = merged(plan.indicators.all(), draft.indicators, lambda row: head_key(row.title), remove=remove)
     pledges = plan.fundings.filter(decision=None)
     rest.fundings = merged(pledges, draft.fundings, lambda row: (row.institution_id, row.kind, row.subject), keeps=True)
     write_parts(plan, rest, by)
     return plan
 
 
-def merged(there: Iterable[Any], rows: list[Any], key: Callable[[Any], Any], *, keeps: bool = False) -> list[Any]:
+def merged(
+    there: Iterable[Any],
+    rows: list[Any],
+    key: Callable[[Any], Any],
+    *,
+    keeps: bool = False,
+    remove: Callable[[Any], object] = lambda row: row.delete(),
+) -> list[Any]:
     """Update matching rows, delete the others unless ``keeps``, and return the new ones."""
     new: dict[Any, deque[Any]] = defaultdict(deque)
     for row in rows:
@@ -133,12 +142,7 @@ def merged(there: Iterable[Any], rows: list[Any], key: Callable[[Any], Any], *, 
         if new[key(row)]:
             take_over(row, new[key(row)].popleft(), KEPT)
         elif not keeps:
-            try:
-                row.delete()
-            except ProtectedError as error:
-                raise ValidationError(
-                    _("“%(row)s” has related records and cannot be removed. Keep it in the file.") % {"row": row}
-                ) from error
+            remove(row)
     left = {id(row) for queue in new.values() for row in queue}
     return [row for row in rows if id(row) in left]
 

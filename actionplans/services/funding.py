@@ -4,6 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.amendment_texts import following_amendments
 from actionplans.budget_lines import require_amount
 from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.models.undecided import is_undecided
@@ -56,7 +57,8 @@ def withdraw_funding(*, funding, by):
         raise ValidationError(_("%(funding)s is not included in any decision.") % {"funding": funding})
     if funding.decision != decision:
         raise ValidationError(_("%(funding)s has since been added to another decision.") % {"funding": funding})
-    tie(funding, None)
+    with following_amendments(decision, funding.plan):
+        tie(funding, None)
     raise_version(meeting)
     record_change(funding, by=by, old=PROPOSED, new=PLEDGED if funding.raised_from is None else "withdrawn")
     if funding.raised_from is not None:

@@ -1,9 +1,12 @@
 """Plans on their way to the council."""
 
+from contextlib import nullcontext
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.amendment_texts import following_amendments
 from actionplans.defaults import fit_activities, share_weights
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import undecided
@@ -103,13 +106,12 @@ def save_proposal(proposal, by):
 @transaction.atomic
 def propose_weights(*, decision, weights, by):
     """Put new weights of approved plans to a proposed decision: ``{plan: percent of the year}``."""
-    return [
-        proposal
-        for plan, weight in weights.items()
-        for proposal in propose_plans(
-            decision=decision, plans=[plan], act=Act.AMEND, by=by, payload={"weight": str(weight)}
-        )
-    ]
+    proposals = []
+    with following_amendments(decision, next(iter(weights))) if weights else nullcontext():
+        for plan, weight in weights.items():
+            payload = {"weight": str(weight)}
+            proposals += propose_plans(decision=decision, plans=[plan], act=Act.AMEND, by=by, payload=payload)
+    return proposals
 
 
 @transaction.atomic

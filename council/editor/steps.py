@@ -10,6 +10,7 @@ from council.editor.acts import MAY_MOVE
 from council.editor.board import Board
 from council.models import AgendaItem, Meeting
 from persian.jalali import today
+from post.outcome import NOT_SENT, if_sent_lazy
 
 State = Meeting.State
 LABELS = {
@@ -19,10 +20,13 @@ LABELS = {
     State.PUBLISHED: _("Publish the minutes"),
 }
 EFFECTS = {
-    State.CALLED: _("All seat holders will be sent an invitation."),
+    State.CALLED: if_sent_lazy(_("All seat holders will be sent an invitation."), NOT_SENT),
     State.HELD: _("You can then record decisions. This can be undone."),
     State.CONFIRMED: _("The minutes will be finalised. You can reopen them until they are published."),
-    State.PUBLISHED: _("The minutes will be permanently public and will be sent to members."),
+    State.PUBLISHED: if_sent_lazy(
+        _("The minutes will be permanently public and will be sent to members."),
+        _("The minutes will be permanently public."),
+    ),
 }
 NEEDS = {  # the editor's script watches “attendance”, which can be met without loading the page
     "details": _("Enter the start time and the place first."),

@@ -14,6 +14,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import translation
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from accounts import roles
@@ -29,6 +30,7 @@ from filing.uploads import store_file
 from persian.digits import to_latin
 from persian.jalali import format_day
 
+TITLE_LENGTH = 200
 PERMISSION = "council.add_paperminutes"
 
 
@@ -50,14 +52,28 @@ def record_paper_decision(
     """
     if not by.has_perm(PERMISSION):
         raise PermissionDenied
+    return adopt_paper(paper=paper, year=year, wording=wording, link=link, by=by)
+
+
+def adopt_paper(
+    *,
+    paper: Paper,
+    year: ProgramYear,
+    wording: Callable[[], str],
+    link: Callable[[Decision], object],
+    by: User,
+    corrects: Decision | None = None,
+) -> Decision:
+    """``record_paper_decision`` for a caller that has checked permissions. ``corrects``: the paper's first entry."""
     require_before_setup(paper.decided_on)
     texts = {}
     for language in LANGUAGES:
         with translation.override(language):
             texts[language] = wording()
     meeting = Meeting.rows.get_or_create(year=year, number=Meeting.BETWEEN, defaults={"held_on": year.start})[0]
+    titles = {language: Truncator(text).chars(TITLE_LENGTH) for language, text in texts.items()}
     decision = add_proposal(
-        meeting=meeting, title=texts["fa"], title_en=texts["en"], text=texts["fa"], text_en=texts["en"]
+        meeting=meeting, title=titles["fa"], title_en=titles["en"], text=texts["fa"], text_en=texts["en"]
     )
     link(decision)
     scan = store_scan(paper.scan, by)
@@ -65,6 +81,8 @@ def record_paper_decision(
     role = roles.STAFF if by.groups.filter(name=roles.STAFF).exists() else roles.ADMINISTRATOR
     office = in_both_languages(roles.word(role))
     decision.snapshot = {"paper": {"number": to_latin(paper.number), "office": office, "scan_sha256": scan.sha256}}
+    if corrects:
+        decision.snapshot["paper"]["corrects"] = corrects.number
     freeze(decision, meeting, by=by, why=f"{decision.paper_note}. SHA-256 {scan.sha256}", day=paper.decided_on)
     effects.run_all(decision, by)
     return decision
@@ -108,5 +126,5 @@ def store_scan(upload: UploadedFile | StoredFile, by: User) -> StoredFile:
 @transaction.atomic
 def release_scan(*, minutes: PaperMinutes, is_public: bool, by: User) -> None:
     """Show the scan to the public, or hide it again. Idempotent."""
-    if PaperMinutes.objects.filter(pk=minutes.pk, is_public=not is_public).update(is_public=is_public):
+    if PaperMinutes.objects.filter(scan=minutes.scan_id, is_public=not is_public).update(is_public=is_public):
         record_change(minutes.decision, by=by, old="", new="scan released" if is_public else "scan hidden")

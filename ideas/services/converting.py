@@ -41,8 +41,17 @@ def convert_to_plan(*, idea, year, by):
 @transaction.atomic
 def free_ideas(*, plan, by):
     """The draft plan is dropped: ideas that became it, or an activity of it, can become another one."""
-    for idea in Idea.objects.select_for_update(of=("self",)).filter(plan=plan):
-        move_idea(idea, Idea.State.ADOPTED, by=by, why=plan.key, plan=None, activity=None, converted_at=None)
+    free_all(Idea.objects.filter(plan=plan), by=by, why=plan.key)
+
+
+@transaction.atomic
+def free_activity_ideas(*, activity, by):
+    free_all(Idea.objects.filter(activity=activity), by=by, why=activity.key)
+
+
+def free_all(ideas, *, by, why):
+    for idea in ideas.select_for_update(of=("self",)):
+        move_idea(idea, Idea.State.ADOPTED, by=by, why=why, plan=None, activity=None, converted_at=None)
 
 
 @transaction.atomic

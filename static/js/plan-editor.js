@@ -15,6 +15,7 @@
     });
   }
 
-  const meaning = document.querySelector("#review-form [name=review-meaning]");
-  meaning?.addEventListener("change", () => meaning.form.submit());
+  for (const box of document.querySelectorAll("#review-form :is([name=review-meaning], [name=review-paper])")) {
+    box.addEventListener("change", () => box.form.submit());
+  }
 })();

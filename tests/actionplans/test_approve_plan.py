@@ -86,16 +86,6 @@ def test_weights_changed_after_the_proposal_are_checked_again_at_adoption(facili
     assert Baseline.objects.count() == 0
 
 
-def test_a_plan_without_activities_is_not_proposed(facilitator):
-    year = build_plans.planning_year()
-    plan = build.plan(1, year=year)
-    decision = build_plans.proposed_decision(year)
-
-    messages = refusal_messages(services.propose_plans, decision=decision, plans=[plan], by=facilitator)
-
-    assert messages == [f"{plan} has no activities. Add them first."]
-
-
 def test_a_plan_is_approved_by_an_adopted_decision_only(facilitator):
     year = build_plans.planning_year()
     decision = build_plans.proposed_decision(year)

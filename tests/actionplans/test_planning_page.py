@@ -66,14 +66,13 @@ def test_plan_approved_meanwhile_keeps_its_weight(desk, plans):
 
 
 def test_only_drafts_are_removed(desk, plans):
-    draft, proposed = plans
+    draft, approved = plans
     build.indicator(draft)
     build.funding(draft)
-    ActionPlan.objects.filter(pk=proposed.pk).update(state="proposed")
-    for plan in plans:
-        page = submit_form(desk, f"{URL}?remove={plan.pk}", button="Remove the plan")
-    assert "no longer a draft" in page.text
-    assert list(ActionPlan.objects.all()) == [proposed]
+    build.approve(approved)
+    submit_form(desk, f"{URL}?remove={draft.pk}", button="Delete this draft")
+    assert "no longer a draft" in desk.post(URL, {"remove": approved.pk}, follow=True).text
+    assert list(ActionPlan.objects.all()) == [approved]
 
 
 def test_readers_cannot_edit(client, supervisor, plans):
@@ -91,7 +90,7 @@ def test_readiness_and_budget(desk, plans):
     assert [[badge.label for badge in row.problems] for row in rows] == [
         [],
         ["Activity weights total 110", "No budget"],
-        ["No activities", "No weight", "No budget"],
+        ["No weight", "No budget"],
     ]
 
 

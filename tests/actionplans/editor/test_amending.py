@@ -65,7 +65,8 @@ def test_one_button_saves_corrects_and_puts_the_proposal_on_the_next_agenda(edit
     assert proposal.payload == {"activities": [{"number": 1, "finish": "2025-01-14"}, {"number": 2}]}
     assert (decision.agenda_item.meeting, decision.text_en) == (
         meeting,
-        "Action plan 1 of 1403 is amended as proposed.",
+        "Action plan 1 of 1403, “Cooperation with universities”, is amended: Finish date (Activity 1: Internships) "
+        "from “20 December 2024” to “14 January 2025”.",
     )
     assert "reason: The term ends later" in str(subjects.display(subjects.snapshot(decision))[0])
     assert plan.activities.get(number=1).finish == FINISH
@@ -251,7 +252,7 @@ WRONG = [
     ({"activities__0__finish": "2025-03-21"}, "within the year 1403"),
     ({"activities__0__finish": "2024-03-25"}, "before the start date"),
     ({"activities__0__start": ""}, "Enter the start date"),
-    ({"activities__2__title": "Unfinished"}, "New activity"),
+    ({"activities__2__weight": "5"}, "New activity"),
     ({"lead": "999999"}, "Lead institution"),
 ]
 

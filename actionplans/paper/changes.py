@@ -1,0 +1,101 @@
+"""The old and new values of a correction, as ``PaperCorrection.changes`` stores them.
+
+Each part has ``plans`` (whose history shows it), a ``digest`` of the values, and a title and lines in each language.
+"""
+
+import datetime as dt
+import hashlib
+import json
+from collections.abc import Callable
+from dataclasses import astuple
+from typing import Any
+
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from actionplans.amendment_texts import in_words
+from actionplans.change_lines import share
+from actionplans.models import ActionPlan, PaperCorrection
+from actionplans.paper.history import corrected_plan
+from actionplans.proposal_changes import amendment_changes, amendment_lines, as_row
+from actionplans.snapshots import BUDGET, PLAN, REPLACED, Change, Row, diff, plain, snapshot_of, values_of
+from council.subjects import ShownDifference
+from council.subjects.values import LANGUAGES
+from persian.digits import localised
+from persian.jalali import format_day, today
+from persian.numbers import DASH
+
+Kind = PaperCorrection.Kind
+
+
+def changes_of(correction: PaperCorrection) -> list[Row]:
+    """What applying the correction now would change."""
+    if correction.plan is None:
+        return [date_part(correction)]
+    is_amendment = correction.kind == Kind.AMEND
+    own = amended_part(correction.plan, correction.payload) if is_amendment else whole_part(correction.plan)
+    others = correction.year.plans.filter(pk__in=list(correction.weights)).order_by("number")
+    return [own, *(amended_part(plan, {"weight": correction.weights[str(plan.pk)]}) for plan in others)]
+
+
+def part(subject: object, plans: list[int], values: Any, lines: Callable[[], list[ShownDifference]]) -> Row:
+    found: Row = {"plans": plans, "digest": hashlib.sha256(json.dumps(values, sort_keys=True).encode()).hexdigest()}
+    for language in LANGUAGES:
+        with translation.override(language):
+            found[language] = {"title": str(subject), "lines": [astuple(line) for line in lines()]}
+    return found
+
+
+def values_in(changes: list[Change]) -> list[Any]:
+    return [(change.key, change.field, change.before, change.after) for change in changes]
+
+
+def amended_part(plan: ActionPlan, payload: Row) -> Row:
+    changes, retired = amendment_changes(plan.pk, snapshot_of(plan), payload), payload.get(REPLACED, [])
+    return part(plan, [plan.pk], values_in(changes), lambda: list(map(as_row, amendment_lines(changes, retired))))
+
+
+def whole_part(plan: ActionPlan) -> Row:
+    """Every row of a plan that is added or struck, so that striking and adding it again hides no old deadline."""
+    rows = snapshot_of(plan)
+    own = rows.pop(PLAN) | {"weight": plain(plan.weight)}
+    for line in plan.fundings.pending().pledged_only() if plan.is_draft else plan.fundings.approved():
+        rows[f"{BUDGET}:{line.pk}"] = values_of(BUDGET, line)
+    changes = diff({}, rows) if plan.is_draft else diff(rows, {})
+
+    def lines() -> list[ShownDifference]:
+        weight = _("Weight %(weight)s") % {"weight": share(plan.weight)}
+        if plan.is_draft:
+            first = ShownDifference(str(Kind.ADD.label), "", DASH, weight)
+        else:
+            first = ShownDifference(str(Kind.STRIKE.label), "", weight, DASH)
+        return [first, *map(as_row, amendment_lines(changes, ()))]
+
+    return part(plan, [plan.pk], [own, values_in(changes)], lines)
+
+
+def date_part(correction: PaperCorrection) -> Row:
+    old, new = correction.original.decided_on, dt.date.fromisoformat(correction.payload["decided_on"])
+    plans = correction.year.plans.filter(approved_by__paper_minutes__isnull=False).values_list("pk", flat=True)
+    return part(
+        correction.year,
+        list(plans),
+        [plain(old), plain(new)],
+        lambda: [ShownDifference(_("Date of the decision"), "", format_day(old), format_day(new))],
+    )
+
+
+def wording(correction: PaperCorrection) -> str:
+    """The text of the second paper entry, in the active language."""
+    parts = [corrected_plan(correction, one) for one in correction.changes]
+    sentences = [f"{one.title}: {in_words(one.lines)}." for one in parts]
+    if correction.kind in (Kind.ADD, Kind.STRIKE):
+        sentences[0] = f"{correction.get_kind_display()}: {parts[0].title}."
+    return _(
+        "Corrected by the office on %(day)s, in the entry of decision %(number)s. %(changes)s Reason: %(reason)s"
+    ) % {
+        "day": format_day(today()),
+        "number": localised(correction.original.number),
+        "changes": " ".join(sentences),
+        "reason": correction.reason,
+    }

@@ -1,0 +1,47 @@
+"""An amendment's decision names the plan and the change."""
+
+import datetime as dt
+
+import pytest
+
+from council.models import Decision
+from tests import build
+from tests.actionplans import editing
+from tests.support.paper import approve_on_paper, drafts
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
+PROPOSED = Decision.objects.filter(state="proposed")
+
+
+@pytest.fixture
+def plan(staff, staff_client):
+    [plan] = drafts(build.year(state="planning"), None)
+    build.funding(plan, pledged=500, institution=build.institution(name="Bank"))
+    approve_on_paper(plan.year, staff)
+    build.meeting(held_on=dt.date(2024, 9, 1))
+    editing.amend(staff_client, plan, activities__0__finish="1403/08/30")
+    return plan
+
+
+def test_text_follows_a_revision(plan, staff_client):
+    editing.amend(staff_client, plan, activities__0__finish="1403/09/30", budget__0__pledged="700")
+    assert PROPOSED.get().text_en == (
+        "Action plan 1 of 1403, “Plan 1”, is amended: Finish date (Activity 1: Plan 1) from “20 March 2025” to "
+        "“20 December 2024”; Amount (rials) (Budget: Bank) from “500” to “700”."
+    )
+    assert "۳۰ آذر ۱۴۰۳" in PROPOSED.get().text
+
+
+def test_reworded_text_stays(plan, staff_client):
+    PROPOSED.update(text_en="The deadline moves.")
+    editing.amend(staff_client, plan, activities__0__finish="1403/09/30")
+    assert PROPOSED.get().text_en == "The deadline moves."
+
+
+def test_withdrawn_is_proposed_again(plan, staff_client):
+    text, again = PROPOSED.get().text_en, f"?again={plan.proposals.get(act='amend').pk}"
+    staff_client.post(editing.url(plan, "withdraw"), {"decision": PROPOSED.get().pk})
+    assert not PROPOSED.exists()
+    assert again in staff_client.get(editing.url(plan, "actionplan_history")).text
+    editing.amend(staff_client, plan, query=again)
+    assert PROPOSED.get().text_en == text
