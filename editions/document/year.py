@@ -47,7 +47,7 @@ def decision_row(row, upto):
 
 def votes(row):
     if row.paper:
-        return {"paper": row.paper}
+        return {"paper": {name: row.paper[name] for name in ("number", "office", "scan_sha256")}}
     if row.by_consensus:
         return "consensus"
     if row.votes_for is None:
