@@ -6,6 +6,7 @@ from django.contrib import admin
 from django.db.models import Count
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
@@ -37,12 +38,16 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
     years, start = year_summaries(user), Start(request)
     pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
     shows_start = start.is_pending and not request.session.get(HIDDEN)
+    is_setup = shows_start and not years and not (start.facts and start.facts.has_started)
+    if is_setup:  # planning is the first step, and not overdue on day one
+        planning = reverse("admin:actionplans_planning")
+        pending[Kind.LATE] = [item for item in pending[Kind.LATE] if not item.url.startswith(planning)]
     return {
         "menu": menu,
         "badges": menu.badges(items),
         "start": start if shows_start else None,
         "has_hidden_start": start.is_pending and not shows_start,
-        "is_setup": shows_start and not years and not (start.facts and start.facts.has_started),
+        "is_setup": is_setup,
         "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
         "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
         "own_pages": waiting.desks_for(user),

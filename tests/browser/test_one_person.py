@@ -70,6 +70,7 @@ def apply_online(applicant):
 def announce_course(owner):
     owner.dashboard("Add a course")
     owner.write("#id_title", "Natural dyes")
+    owner.write("#id_summary", "How to dye wool with plants.")
     owner.write("#id_provider", "Crafts House")
     owner.page.select_option("#id_kind", index=1)
     owner.write("#id_place", "Town hall")

@@ -132,6 +132,10 @@ def test_first_backup_waits_for_data(owner, year):
     assert "There is no backup" in owner.get("/en/admin/").text
 
 
+def test_planning_is_not_overdue_yet(owner, year):
+    assert "Plan the year" not in owner.get("/en/admin/").text
+
+
 def test_note_goes_with_sms(owner, year, no_messages, settings):
     assert "sends nothing" in owner.get("/en/admin/").text
     settings.SMS_GATEWAY = "tests.gateway.SilentSms"

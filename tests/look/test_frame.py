@@ -115,19 +115,18 @@ def test_the_frame_names_the_cluster_and_its_host(client, db):
     assert "<b>Meybod tile cluster</b>" in not_found(client, "/en").text
 
 
-def test_the_menu_has_six_entries_and_progress_opens_the_current_year(client, db):
+def test_progress_opens_the_current_year(client, db):
     build.cluster()
-    assert shown(not_found(client, "/en")).one("nav", class_="nav").links()[0] == ("Progress", "/en/progress/")
+    assert "Progress" not in shown(not_found(client, "/en")).one("nav", class_="nav").text
 
     build.year(1403)
+    build.seat()
     menu = shown(client.get("/en/council/")).one("nav", class_="nav")
 
     assert menu.links()[0] == ("Progress", "/en/progress/1403/")
     assert [label for label, _url in menu.links()][1:] == [
-        "Results",
-        "Requests and tenders",
-        "Members",
-        "Courses and jobs",
+        "Post a request",
+        "Join the cluster",
         "Council",
     ]
     assert menu.one("a", **{"aria-current": "true"}).text == "Council"
@@ -162,7 +161,22 @@ def test_a_first_visit_asks_for_four_files(client, db):
 def test_every_icon_that_a_page_uses_is_in_its_sprite():
     sprite = set(re.findall(r'<symbol id="([\w-]+)"', render_to_string("includes/sprite.html")))
 
-    assert sprite == {"s-done", "s-ok", "s-risk", "s-late", "s-stop", "s-none", "s-ret", "i-info", "i-lock", "i-find"}
+    assert sprite == {
+        "s-done",
+        "s-ok",
+        "s-risk",
+        "s-late",
+        "s-stop",
+        "s-none",
+        "s-ret",
+        "i-info",
+        "i-lock",
+        "i-find",
+        "s-glass",
+        "s-wait",
+        "s-half",
+        "s-most",
+    }
 
 
 def test_a_forged_form_is_refused_on_a_page_of_ours(db):

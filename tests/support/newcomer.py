@@ -28,7 +28,8 @@ class Newcomer(Hand):
     def follow(self, words, within):
         """Like ``press``, by a part of the label."""
         super().press(words, within)
-        assert self.page.locator(REFUSALS).locator("visible=true").all_inner_texts() == [], words
+        refusals = self.page.locator(REFUSALS).locator("visible=true").all_inner_texts()
+        assert not refusals, f"{words}: {refusals}"
 
     def menu(self, group, entry):
         summary = self.page.locator("#nav-sidebar details:not([open]) > summary", has_text=group)
@@ -46,7 +47,8 @@ class Newcomer(Hand):
         self.follow(words, ".start-ways")
 
     def later(self, words):
-        self.press("Dashboard", "#nav-sidebar")
+        if not self.page.locator("#start").count():
+            self.press("Dashboard", "#nav-sidebar")
         self.tick(".later > summary")
         self.press(words, ".later ul")
 
