@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.test import Client
 from django.urls import reverse
@@ -10,7 +11,7 @@ from django.urls import reverse
 from accounts import roles
 from accounts.models import User
 from actionplans import services
-from actionplans.models import ActionPlan, PaperCorrection
+from actionplans.models import ActionPlan, PaperCorrection, ProgressEntry
 from actionplans.paper.history import plan_corrections, struck_plans
 from actionplans.paper.registration import waiting_items
 from actionplans.paper.services import confirm_correction, submit_correction, withdraw_correction
@@ -18,10 +19,12 @@ from actionplans.past_values import amendments_after
 from actionplans.planning.dropping import drop_draft
 from council.models import Decision, ProgramYear
 from council.services import revoke_decision
+from editions.document.records import Records
 from filing.services import record_change
 from persian.jalali import today
 from tests import build
 from tests.actionplans import build_plans, editing
+from tests.conftest import make_person
 from tests.forms import submit_form
 from tests.support.paper import approve_on_paper, drafts, scan, weights
 
@@ -154,7 +157,7 @@ def test_what_counts_is_not_struck(plan, staff, case):
     ):
         with case():
             add()
-            with pytest.raises(ValidationError, match="cannot be struck"):
+            with pytest.raises(ValidationError, check=lambda error: error.code == "reported"):
                 correct(plan, staff, "strike")
 
 
@@ -274,3 +277,14 @@ def test_revoked_only_with_the_first_entry(plan, staff, staff_client):
     assert weights(plan.year.plans.approved()) == [40, 24, 16, 20]
     assert plan.activities.get().title == "Fair"
     assert sum(plan.fundings.values_list("approved", flat=True)) == 7000
+
+
+def test_struck_plan_leaves_no_public_rows(plan, staff_client):
+    build.entry(plan.activities.get(), returned="Wrong plan", narrative="Misfiled")
+    build.visit(list(plan.year.plans.all()))
+    submit_form(staff_client, editing.url(plan, "paper_plan"), REASON)
+    confirm_correction(correction=PaperCorrection.objects.get(), by=make_person("supervisor"))
+    assert not ProgressEntry.objects.visible_to(AnonymousUser()).exists()
+    assert not Records(plan.year, plan.year.end).entry_rows()
+    for url in ("/en/progress/1403/", "/en/progress/1403/plans/2/history/", "/en/council/decisions/1403-00-01/"):
+        assert "/progress/1403/plans/1/" not in Client().get(url).text

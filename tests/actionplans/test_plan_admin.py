@@ -125,7 +125,7 @@ def test_an_activity_with_reports_is_not_deleted_and_the_form_says_so(desk, faci
 
     response = edit(desk, draft, activities__0__DELETE="on", title="نام تازه")
 
-    assert "قابل حذف نیست" in text_of(response, "#errors")
+    assert "حذف ممکن نیست" in text_of(response, "#errors")
     assert (Activity.objects.count(), ActionPlan.objects.get().title) == (1, draft.title)
 
 

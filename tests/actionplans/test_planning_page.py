@@ -116,4 +116,4 @@ def test_new_activity_needs_only_a_title(desk):
     url = f"/en/admin/actionplans/actionplan/add/?year={year.pk}&planning"
     page = submit_form(desk, url, {"title": "Fair", "weight": "10", "activities-0-title": "Stand"}, button="Save")
     assert page.url == URL
-    assert list(year.plans.get().activities.values_list("start", "finish", "weight")) == [(year.start, year.end, 0)]
+    assert list(year.plans.get().activities.values_list("start", "finish", "weight")) == [(year.start, year.end, 100)]

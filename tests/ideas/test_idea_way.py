@@ -278,7 +278,7 @@ def test_an_adopted_idea_becomes_an_activity_of_a_draft_plan(facilitator):
     idea = build_ideas.idea(state="adopted", title="کارگاه")
     activity = services.convert_to_activity(idea=idea, plan=plan, by=facilitator)
 
-    assert (activity.number, activity.title, activity.weight) == (2, "کارگاه", 0)
+    assert (activity.number, activity.title, activity.weight) == (2, "کارگاه", 50)
     assert (fresh(idea).state, fresh(idea).plan, fresh(idea).activity) == ("converted", plan, activity)
 
 
