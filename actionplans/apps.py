@@ -48,6 +48,8 @@ class ActionplansConfig(AppConfig):
         from actionplans import subjects as linked
         from actionplans.decision_links import plan_links
         from actionplans.dependents import refuse_dependents
+        from actionplans.paper import registration as paper_corrections
+        from actionplans.planning import dropping
         from actionplans.services import accept_fundings, run_plan_proposals
         from actionplans.services.earlier_approval import undo_earlier_approval
         from actionplans.services.redating import follow_date
@@ -78,3 +80,5 @@ class ActionplansConfig(AppConfig):
             order=20,
         )
         redating.register("plans", follow_date)
+        paper_corrections.register()
+        dropping.register_rules()

@@ -83,16 +83,13 @@ def accept_the_invitation(visit, email):
 
 def draft_the_plans(facilitator):
     facilitator.press("Add a plan")
-    for place, (title, (weight, activities)) in enumerate(PLANS.items()):
-        if place:
-            facilitator.tick("summary:has-text('Add plans')")
-            facilitator.press("New plan")
+    for place, (title, (weight, activities)) in enumerate(PLANS.items(), 1):
         facilitator.write("#plan-form [name$=title] >> nth=0", title)
         facilitator.write("#plan-form [name$=weight] >> nth=0", weight)
         facilitator.tick("[name=add][value=activities]")
         for row, activity in enumerate(activities):
             facilitator.write(f"[name=activities-{row}-title]", activity)
-        facilitator.save()
+        facilitator.save(is_last=place == len(PLANS))
     facilitator.press("Propose to the council")
     facilitator.write("#id_held_on", today().isoformat())
     facilitator.press("Propose", "main")

@@ -203,7 +203,7 @@ class FigureInvariants:
             assert counted("Overdue activities") == len(list(self.overdue_activities()))
 
     def overdue_activities(self):
-        for plan in ActionPlan.objects.approved().filter(year__state="running"):
+        for plan in ActionPlan.objects.approved().filter(year__state="running", year__reopened_at=None):
             day = min(self.today, plan.year.end)
             for row in (
                 [] if plan.stopped_on and plan.stopped_on <= day else baseline_on(plan, dt.date.max).activities.all()
