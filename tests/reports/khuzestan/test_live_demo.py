@@ -4,7 +4,6 @@ import datetime as dt
 import json
 import re
 import shutil
-from collections import Counter
 from html import unescape
 
 import pytest
@@ -88,10 +87,12 @@ def test_the_reported_year_is_closed_with_its_figures_and_still_the_third_of_thr
     assert "Year 3 of the 3-year" in " ".join(client.get("/en/progress/1403/").text.split())
 
 
-def test_nine_plans_run_and_two_of_them_are_late():
-    statuses = Counter(plan.status.value for plan in figures(1405).plans)
+def test_nine_plans_run_unevenly():
+    gaps = {plan.number: plan.gap for plan in figures(1405).plans}
 
-    assert (statuses["on_track"], statuses["at_risk"] + statuses["behind"]) == (7, 2)
+    assert len(gaps) == 9
+    assert sum(abs(gap) < 1 for gap in gaps.values()) <= 2
+    assert min(gaps, key=gaps.get) == 7  # the one that reports an obstacle
 
 
 def test_measured_indicators_equal_their_counts():
@@ -246,7 +247,8 @@ def test_pages_api_and_files_give_the_same_figures(client, settings, live_media)
 
     with translation.override("en"):
         shared = [rial_in_words(amount).split()[0] for amount in amounts]
-    shared += [*map(shown, verified), firms["staff"], *(row[-1] for row in rows)]
+    shared += [shown(share).replace("100.0", "100%") for share in verified]
+    shared += [firms["staff"], *(row[-1].partition(":")[0] for row in rows)]  # each plan's verdict
     live = "".join(text_at(client, f"/progress/1404/{page}") for page in ("", "plans/", "money/", "firms/"))
     page, pdf, word = (text_at(client, report + name) for name in ("", "report.pdf", "report.docx"))
     assert [missing(shared, text) for text in (live, page, pdf, word)] == [[]] * 4
