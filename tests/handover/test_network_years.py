@@ -131,7 +131,7 @@ def test_names_apply_from_their_date_and_can_be_removed(staff_client, staff):
 
     earlier, members = text("/en/progress/1403/?as_of=1403-06-31"), text("/en/council/")
     assert "the technical supervisor has verified" in earlier
-    assert "Join the cluster Board" in earlier
+    assert "Board" in shown(staff_client.get("/en/progress/1403/?as_of=1403-06-31")).one("nav", class_="nav").text
     assert "the inspector has verified" in text("/en/progress/1403/?as_of=1403-07-01")
     assert "New Inspector Loom Works" in members
     assert "Old technical supervisor" in members

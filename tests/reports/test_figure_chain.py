@@ -54,7 +54,8 @@ def test_every_link_to_a_place_in_a_page_finds_it_there(client):
         return {node.attributes["id"] for node in opened(path).all() if "id" in node.attributes}
 
     found = []
-    for page in ["/", "/progress/", SHAHRIVAR, PLANS, "/progress/1403/plans/1/", "/en/progress/1403/plans/2/"]:
+    plans = ["/progress/1403/plans/1/", "/progress/1403/plans/1/history/", "/en/progress/1403/plans/2/"]
+    for page in ["/", "/progress/", SHAHRIVAR, PLANS, *plans, "/progress/1403/plans/1/?as_of=1403-06-31"]:
         for words, address in opened(page).links():
             path, _hash, place = address.partition("#")
             found += [(page, words, address, place in places(path or page))] if place else []

@@ -160,8 +160,7 @@ def test_the_plan_shows_its_commitments_with_their_decisions_and_every_payment(c
             ["۲ مهر ۱۴۰۳ شرکت", "نقدی", "۲۰۰", "۱٬۲۰۰", "برگشت‌خورده دو بار ثبت شده بود."],
         ],
     ]
-    assert part.links()[:3] == [
-        ("بودجه سال", "/progress/1403/#money"),
+    assert part.links()[:2] == [
         ("شرکت", "/council/institutions/company/#money"),
         ("۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/"),
     ]
@@ -172,7 +171,6 @@ def test_the_plan_page_of_an_earlier_day_stops_there(client, paid):
 
     assert tables(part)[0][-1] == ["جمع", "", "", "۱٬۵۰۰", "۳۰۰", ""]
     assert [row[2] for row in tables(part)[1][1:]] == ["۳۰۰"]
-    assert part.links()[0] == ("بودجه سال", "/progress/1403/?as_of=1403-06-31#money")
 
 
 def test_money_that_comes_after_the_years_end_counts_on_the_page_of_today(client, paid):

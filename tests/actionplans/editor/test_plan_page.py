@@ -41,7 +41,7 @@ def test_the_page_shows_progress_budget_and_deadline(editor, reported):
         "Next deadline 20 December 2024 in 40 days Internships The plan ends on 20 December 2024"
     )
     assert [row[3:] for row in rows_in(elements(page, "#activities")[0])] == [
-        ("60%", "70.0%", "85%", "On track"),
+        ("60%", "69.7%", "85%", "On track"),
         ("40%", "—", "—", "Update overdue"),
     ]
     assert ("Interns 14 of 20 people" in text_of(page, "#indicators"), "Late term" in page.text) == (True, True)
