@@ -116,9 +116,7 @@ def test_the_yearly_page_counts_a_new_act_and_a_new_indicator_at_once(client, mo
 def test_umbrella_network_is_not_counted(networks):
     before = set(joint_acts.active(today(), today()))
     purchase(
-        Network.objects.create(
-            kind="business", key="all", name="فراگیر", kind=Network.Kind.INCLUSIVE, founded_on=today()
-        ),
+        Network.objects.create(key="all", name="فراگیر", kind=Network.Kind.INCLUSIVE, founded_on=today()),
         today(),
     )
     assert set(joint_acts.active(today(), today())) == before
