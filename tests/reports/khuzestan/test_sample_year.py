@@ -324,7 +324,7 @@ def test_half_way_through_the_year_the_figures_are_plausible():
 
     shown = [round(float(figure), 2) for figure in (half.planned, half.reported, half.verified)]
     assert shown == [38.88, 35.24, 34.91]
-    assert set(statuses(1403, HALF_YEAR).values()) == {"on_track", "at_risk"}
+    assert set(statuses(1403, HALF_YEAR).values()) == {"on_track"}
     assert set(statuses(1403, to_gregorian(1403, 2, 27)).values()) == {"not_started"}
 
 
