@@ -225,13 +225,18 @@ def confirm_deletion(
     ``perform(why=…)``: a service that wraps ``delete_mistake()``. ``check`` and ``notes``: its refusals and effects.
     """
     deletion = Deletion(row)
+
+    def check_all() -> None:
+        check()
+        deletion.check(request.user)
+
     return confirm_step(
         request,
         model=type(row),
         title=TITLE,
         subject=name or row,
         consequences=[_("“%(record)s” is deleted.") % {"record": name or row}, *deletion.summary(request.user), *notes],
-        check=lambda: (check(), deletion.check(request.user)),
+        check=check_all,
         perform=perform or (lambda why: delete_mistake(row, by=request.user, why=why)),
         back=back,
         success_url=success_url,

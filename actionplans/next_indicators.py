@@ -2,6 +2,7 @@
 
 import datetime as dt
 from decimal import Decimal
+from typing import Any
 
 from actionplans import measures
 from actionplans.indicator_results import meets_target, verdicts_in_force
@@ -21,7 +22,7 @@ def next_start(indicator: Indicator) -> Start:
     if counts_per_year(indicator):
         return Decimal(0), indicator.plan.year.end
     # Read the column itself: SQLite returns the decimal of a subquery with up to 15 digits, which no field accepts.
-    newest = verdicts_in_force(indicator).values_list("value", "reading__as_of").first()
+    newest: Any = verdicts_in_force(indicator).values_list("value", "reading__as_of").first()
     return newest or (indicator.baseline_value, indicator.baseline_on)
 
 

@@ -30,7 +30,7 @@ def own_actions(_subject: None, user: User) -> dict[str, Any] | None:
 
 
 def _card(summary: YearSummary, user: User) -> dict[str, Any]:
-    approved = [line for line in summary.plans if line.figures]
+    approved: list[Any] = [line for line in summary.plans if line.figures]
     lagging = [line for line in approved if line.figures.display_status in FIRST or line.headline.last_known]
     lagging.sort(key=lambda line: (line.look != "late", line.figures.gap))
     return {

@@ -52,7 +52,7 @@ class NewsItemAdmin(CouncilAdmin):
     search_fields = ["title", "title_en", "text", "text_en"]
     actions = None
 
-    def view_on_site(self, obj: NewsItem) -> str:  # type: ignore[override]  # Django also accepts a method
+    def view_on_site(self, obj: NewsItem) -> str:
         return obj.get_absolute_url()
 
     def get_fields(self, request: HttpRequest, obj: Any = None) -> list[Any]:

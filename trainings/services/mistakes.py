@@ -2,6 +2,7 @@
 
 import uuid
 from collections import Counter
+from typing import Any
 
 from django.conf import settings
 from django.db import transaction
@@ -54,7 +55,8 @@ def tell_of_deletion(course: Course, languages: dict[str, str], occasion: str) -
 def delete_course(*, course: Course, why: str, by: User) -> None:
     """Its learners, invited colleagues and teacher are told that it is cancelled. Raises ValidationError."""
     course = Course.objects.select_for_update(of=("self",)).filter(pk=course.pk).first() or course
-    live = course.enrolments.live().select_related("learner", "enrolled_by", "firm")
+    enrolments: Any = course.enrolments
+    live = enrolments.live().select_related("learner", "enrolled_by", "firm")
     languages = {course.teacher_contact: settings.LANGUAGE_CODE}
     languages |= dict(open_invitations(course).values_list("contact", "language"))
     languages |= {person.address: person.language for row in live for person in told_of_place(row)}
