@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import Any
 
 from django.utils import translation
@@ -48,15 +49,18 @@ def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
     return texts
 
 
+def line_in_words(line: ShownDifference) -> str:
+    what = f"{line.what} ({line.where})" if line.where else line.what
+    if line.before == DASH or line.what in [str(names[2]) for names in ROW_NAMES.values()]:
+        return f"{what}: {line.after if line.before == DASH else line.before}"
+    return _("%(what)s from “%(old)s” to “%(new)s”") % {"what": what, "old": line.before, "new": line.after}
+
+
 def in_words(lines: Sequence[ShownDifference]) -> str:
     parts = []
     for line in lines[:NAMED_CHANGES]:
-        what = f"{line.what} ({line.where})" if line.where else line.what
         old, new = (Truncator(text).chars(QUOTED_TITLE_LENGTH) for text in (line.before, line.after))
-        if old == DASH or line.what in [str(names[2]) for names in ROW_NAMES.values()]:
-            parts.append(f"{what}: {new if old == DASH else old}")
-        else:
-            parts.append(_("%(what)s from “%(old)s” to “%(new)s”") % {"what": what, "old": old, "new": new})
+        parts.append(line_in_words(replace(line, before=old, after=new)))
     if more := len(lines[NAMED_CHANGES:]):
         parts.append(ngettext("%(count)s more change", "%(count)s more changes", more) % {"count": localised(more)})
     return _("; ").join(parts)

@@ -13,7 +13,7 @@ from typing import Any
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from actionplans.amendment_texts import in_words
+from actionplans.amendment_texts import line_in_words
 from actionplans.change_lines import share
 from actionplans.models import ActionPlan, PaperCorrection
 from actionplans.paper.history import corrected_plan
@@ -85,12 +85,22 @@ def date_part(correction: PaperCorrection) -> Row:
     )
 
 
+def in_full(lines: list[ShownDifference]) -> str:
+    return _("; ").join(map(line_in_words, lines))
+
+
 def wording(correction: PaperCorrection) -> str:
-    """The text of the second paper entry, in the active language."""
+    """The text of the second paper entry, in the active language.
+
+    It has every old value, because a struck plan has no public history and can be typed again as a new one.
+    """
     parts = [corrected_plan(correction, one) for one in correction.changes]
-    sentences = [f"{one.title}: {in_words(one.lines)}." for one in parts]
+    sentences = [f"{one.title}: {in_full(one.lines)}." for one in parts]
     if correction.kind in (Kind.ADD, Kind.STRIKE):
         sentences[0] = f"{correction.get_kind_display()}: {parts[0].title}."
+    if correction.kind == Kind.STRIKE:
+        weight, *rows = parts[0].lines
+        sentences[0] += f" {weight.before}. {in_full(rows)}."
     return _(
         "Corrected by the office on %(day)s, in the entry of decision %(number)s. %(changes)s Reason: %(reason)s"
     ) % {

@@ -43,7 +43,8 @@ def plan_corrections(plan: ActionPlan) -> list[CorrectedPlan]:
 
 
 def struck_plans(year: ProgramYear) -> list[CorrectedPlan]:
-    """Plans that were struck out and not approved again. One query."""
+    """Plans that were struck out, unless they are back on the paper, when their own history says so. One query."""
     rows = PaperCorrection.objects.in_force().filter(year=year, kind=PaperCorrection.Kind.STRIKE)
-    newest = {row.changes[0]["plans"][0]: row for row in rows.filter(plan__approved_by=None).select_related("decision")}
+    rows = rows.filter(plan__approved_by__paper_minutes=None).select_related("decision")
+    newest = {row.changes[0]["plans"][0]: row for row in rows}
     return [corrected_plan(row, row.changes[0]) for row in newest.values()]

@@ -20,7 +20,6 @@ from actionplans.models import (
     Verification,
 )
 from actionplans.models.undecided import undecided
-from actionplans.services.taking_back import has_progress
 from actionplans.snapshots import ACTIVITIES, BUDGET, REDUCTIONS, Row
 from core.governance import gettext as _
 from council.models import Decision, ProgramYear, Seat
@@ -50,7 +49,10 @@ def may_correct(plan: ActionPlan, user: User) -> bool:
 
 
 def needs_confirmation(year: ProgramYear) -> bool:
-    return has_progress(year) and ever_had_supervisor()
+    """Withdrawn reports count too, because the office can withdraw them, move a deadline and enter them again."""
+    reports = ProgressEntry.objects.filter(activity__plan__year=year)
+    readings = IndicatorReading.objects.filter(indicator__plan__year=year)
+    return (reports.exists() or readings.exists() or year.visits.exists()) and ever_had_supervisor()
 
 
 def ever_had_supervisor() -> bool:

@@ -7,10 +7,13 @@ from actionplans import services
 from actionplans.models import ActionPlan, Baseline, ProgressEntry
 from actionplans.planning.dropping import drop_draft
 from council.services import revoke_decision
+from ideas.services import convert_to_activity
 from tests import build
 from tests.actionplans import build_plans, editing
 from tests.forms import submit_form
+from tests.ideas import build_ideas
 from tests.support.paper import approve_on_paper, drafts, weights
+from tests.trainings import build_trainings
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
@@ -43,6 +46,21 @@ def test_plan_goes_with_its_leftovers(plan, staff, staff_client):
 def test_rows_go_in_the_editor(plan, staff_client):
     editing.edit(staff_client, plan, activities__0__DELETE="on", indicators__0__DELETE="on", budget__0__DELETE="on")
     assert [rows.count() for rows in (plan.activities, plan.indicators, plan.fundings)] == [0, 0, 0]
+
+
+def test_course_outlives_its_plan(plan, staff):
+    course = build_trainings.course(plan=plan)
+    drop_draft(plan=plan, by=staff)
+    course.refresh_from_db()
+    assert course.plan is None
+
+
+def test_removed_activity_frees_its_idea(plan, staff, staff_client):
+    idea = build_ideas.idea("adopted")
+    convert_to_activity(idea=idea, plan=plan, by=staff)
+    editing.edit(staff_client, plan, activities__1__DELETE="on")
+    idea.refresh_from_db()
+    assert (idea.state, idea.plan, idea.activity) == ("adopted", None, None)
 
 
 def test_proposed_plan_leaves_the_agenda(plan, staff):

@@ -17,14 +17,19 @@ from actionplans.paper.registration import waiting_items
 from actionplans.paper.services import confirm_correction, submit_correction, withdraw_correction
 from actionplans.past_values import amendments_after
 from actionplans.planning.dropping import drop_draft
+from actionplans.services.returns import withdraw_report
+from actionplans.services.taking_back import take_back_step
 from council.models import Decision, ProgramYear
 from council.services import revoke_decision
 from editions.document.records import Records
+from editions.services import begin_edition, freeze_edition
+from editions.verifying import faults
 from filing.services import record_change
 from persian.jalali import today
 from tests import build
 from tests.actionplans import build_plans, editing
 from tests.conftest import make_person
+from tests.editions.build_editions import cheap_files
 from tests.forms import submit_form
 from tests.support.paper import approve_on_paper, drafts, scan, weights
 
@@ -138,6 +143,28 @@ def test_struck_plan_stays_named(plan, staff, staff_client):
     drop_draft(plan=plan, by=staff)
     assert weights(plan.year.plans) == [60, 40]
     assert "Plan 1" in Client().get("/en/progress/1403/").text
+    assert "20 March 2025" in Client().get("/en/council/decisions/1403-00-02/").text
+
+
+def test_council_approval_hides_no_strike(plan, staff_client):
+    submit_form(staff_client, editing.url(plan, "paper_plan"), REASON)
+    build.approve(ActionPlan.objects.get(pk=plan.pk))
+    assert [row.reason for row in struck_plans(plan.year)] == ["Misread"]
+
+
+def test_withdrawn_report_still_needs_the_supervisor(plan, staff, supervisor):
+    withdraw_report(row=build.entry(plan.activities.get()), reason="Mistake", by=staff)
+    assert correct(plan, staff).state == "pending"
+
+
+def test_frozen_report_survives_a_new_date(plan, staff, monkeypatch):
+    monkeypatch.setattr("editions.services.freezing.made_files", cheap_files)
+    ProgramYear.objects.update(state="closed")
+    freeze_edition(edition=begin_edition(year=ProgramYear.objects.get(), by=staff), by=staff)
+    take_back_step(year=plan.year, by=staff, why="Wrong date")
+    correct(plan, staff)
+    submit_correction(year=plan.year, kind="date", payload={"decided_on": "2024-05-21"}, reason="Misread", by=staff)
+    assert list(faults()) == []
 
 
 def test_strike_has_a_way_back(plan, staff_client):
