@@ -244,7 +244,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         left_out=count_left_out(rows, latest) if latest and shown not in (Status.STOPPED, Status.DONE) else 0,
         is_final=work.is_final,
         display_status=shown,
-        is_amended=any(one.schedule != first.schedule for one in plan.versions[1:] if one.version <= baseline.version),
+        is_amended=any(one.terms != first.terms for one in plan.versions[1:] if one.version <= baseline.version),
         first_approved=by_first_version(plan, baseline, day, verified),
     )
 

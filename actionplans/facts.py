@@ -108,9 +108,10 @@ class BaselineFacts:
     is_paper: bool = False  # entered from paper minutes, or a correction of such an entry
 
     @cached_property
-    def schedule(self) -> frozenset[tuple[Hashable, ...]]:
-        """All that the plan's own figures depend on."""
-        return frozenset((row.activity, row.weight, row.start, row.finish, row.is_milestone) for row in self.activities)
+    def terms(self) -> Hashable:
+        """All that the figures of the plan and its year depend on."""
+        rows = ((row.activity, row.weight, row.start, row.finish, row.is_milestone) for row in self.activities)
+        return self.weight, frozenset(rows)
 
     @cached_property
     def by_activity(self) -> dict[Hashable, ActivityFacts]:
@@ -237,7 +238,7 @@ class PlanFigures(ReportDates):
     left_out: int = 0  # started, unfinished activities without a verified report in the month of the newest one
     is_final: bool = False
     display_status: DisplayStatus = Status.NOT_STARTED
-    is_amended: bool = False  # in its activities, their weights or their dates
+    is_amended: bool = False  # in its weight, its activities, their weights or their dates
     first_approved: Fraction | None = None  # verified progress by the first version, where that is clearly lower
 
     @property

@@ -295,6 +295,13 @@ def test_amendment_is_named(english, weight, rows, note):
     assert headline_of(on(plan, 109)).note == ""
 
 
+def test_new_plan_weight_is_an_amendment():
+    plan = plan_of(report(50, 5))
+    plan = replace(plan, baselines=(*plan.baselines, BaselineFacts(2, day(60), Decimal(10), (activity(),))))
+    assert not on(plan, 59).is_amended
+    assert on(plan, 60).is_amended
+
+
 def test_paper_correction_is_the_first_version():
     plan = plan_of(report(50, 50), approved=60)
     correction = BaselineFacts(2, day(60), Decimal(100), (activity(last=100),), is_paper=True)

@@ -76,6 +76,14 @@ def test_old_report_is_overdue(client, english):
 
 
 @time_machine.travel(OVERDUE)
+def test_council_reads_the_last_known_status(client, council_member):
+    approved(verified=35)
+    build.seat(user=council_member)
+    client.force_login(council_member)
+    assert "Last known status: At risk." in text(client, "/en/council/desk/")
+
+
+@time_machine.travel(OVERDUE)
 def test_interval_changes_cached_status(client, staff, monkeypatch):
     monkeypatch.setattr(figures, "KEPT", facts_kept.KeptFacts())
     monkeypatch.setattr(facts_kept, "may_be_taken_back", lambda: False)
