@@ -5,7 +5,9 @@ import pytest
 from actionplans import measures
 from actionplans.models import Indicator
 from actionplans.services import take_reading
+from actionplans.services.returns import withdraw_report
 from council.models import ProgramYear
+from filing.data_checks import open_findings
 from members.models import ReturnRound
 from reports.results.figures import survey_of
 from tests import build
@@ -66,3 +68,18 @@ def test_withdrawn_jobs_are_not_counted(year, total):
     assert count(jobs) == total
     assert count(added) is None
     assert measures.breakdown_of(jobs, plan.year.end)[1] == ([[5, total]] if total else [])
+
+
+@pytest.mark.parametrize(("year", "listed"), [(1402, ["jobs-added"]), (1403, ["jobs", "jobs-added"])])
+def test_readings_of_withdrawn_jobs_are_listed(year, listed):
+    made = two_surveys(both=5, skipping=0)
+    taken = {"as_of": made.one.year.end, "by": made.facilitator}
+    rows = {
+        key: take_reading(indicator=build.indicator(made.one, measure=key), **taken) for key in ("jobs", "jobs-added")
+    }
+    assert open_findings("withdrawn-jobs") == []
+    ReturnRound.objects.filter(year__year=year).update(jobs_withdrawn_on=made.one.year.end)
+    assert {found.key for found in open_findings("withdrawn-jobs")} == {str(rows[key].pk) for key in listed}
+    for reading in rows.values():
+        withdraw_report(row=reading, reason="Mistyped survey", by=made.facilitator)
+    assert open_findings("withdrawn-jobs") == []
