@@ -18,12 +18,9 @@ def faults():
     for is_sample in (False, True):
         yield from chain_faults([row for row in editions if row.is_sample == is_sample])
     yield from dropped(editions, lines)
-    # The records of a report that was withdrawn unpublished may be revoked or deleted; its own files may not.
-    withdrawn = {row.pk for row in editions if row.state == row.State.FROZEN and hasattr(row, "taken_back")}
     for edition in editions:
         said = lines.get(edition.key, [])
-        history = () if edition.pk in withdrawn else history_faults(edition)
-        for fault in (*row_faults(edition, said), *file_faults(edition, said), *history):
+        for fault in (*row_faults(edition, said), *file_faults(edition, said), *history_faults(edition)):
             yield f"{edition.key}: {fault}"
     documents = [document for document in map(read, editions) if document is not None]
     yield from minutes_faults(documents)

@@ -6,10 +6,10 @@ So each that the document holds must stand in the tables as it stood then; what 
 from functools import partial
 
 from actionplans.correcting import TRANSLATED
-from actionplans.models import Baseline, BaselineActivity, BaselineTarget, BaselineWords
+from actionplans.models import ActionPlan, Baseline, BaselineActivity, BaselineTarget, BaselineWords
 from council.documents.canonical import in_nfc
 from council.documents.check import faults_of
-from council.models import Minutes
+from council.models import Minutes, Revocation
 from editions.document.records import Records
 from editions.document.values import amount, day, texts
 from editions.document.year import decision_rows, meeting_rows
@@ -131,6 +131,8 @@ def history_faults(edition):
     if document is None:
         return
     records = Records(edition.year, edition.as_of, is_masked=False)
+    if edition.state == edition.State.FROZEN and hasattr(edition, "taken_back"):
+        document = without_undone(document, edition.frozen_at)
     for name, live in (("entries", records.entry_rows()), ("readings", records.reading_rows())):
         there = {row["key"]: row for row in live}
         for row in document[name]:
@@ -139,6 +141,29 @@ def history_faults(edition):
     yield from decision_faults(document["decisions"], in_nfc(decision_rows(edition.year, edition.as_of)))
     yield from meeting_faults(document["meetings"], meeting_rows(edition.year, edition.as_of))
     yield from baseline_faults(document["plans"], edition.year)
+
+
+def without_undone(document, since):
+    """A report that was withdrawn unpublished blocks no revocation, so what has been undone since is no fault.
+
+    The numbers of a plan that lost an approved version may be in use again, so its reports are left out with it.
+    """
+    revoked = set(Revocation.objects.values_list("decision__number", flat=True))
+    drafts = StateChange.objects.filter(model="actionplans.actionplan", new=ActionPlan.State.DRAFT, at__gte=since)
+    undone = set(drafts.values_list("object_key", flat=True))
+    plans = [
+        plan
+        for plan in document["plans"]
+        if plan["key"] not in undone and revoked.isdisjoint(row["decision"] for row in plan["baselines"])
+    ]
+    prefixes = tuple(f"{plan['key']}/" for plan in plans)
+    return document | {
+        "plans": plans,
+        "decisions": [row for row in document["decisions"] if row["number"] not in revoked],
+        **{
+            name: [row for row in document[name] if row["key"].startswith(prefixes)] for name in ("entries", "readings")
+        },
+    }
 
 
 def report_faults(frozen, live):

@@ -3,6 +3,8 @@
 import pytest
 from django.utils import timezone, translation
 
+from actionplans.paper.services import strike
+from council.services import revoke_decision
 from editions.models import ClosingVersion
 from editions.services import take_back_edition
 from editions.verifying import faults
@@ -53,8 +55,28 @@ def test_draft_names_nothing(made):
 
 def test_withdrawn_report_releases_its_records(made):
     take_back_edition(edition=build_editions.frozen(made), by=made.facilitator, why="Too early")
-    type(made.two).objects.filter(pk=made.two.pk).update(number=7)
     assert reports_naming(made.one) == []
+
+
+def test_withdrawn_report_is_still_verified(made):
+    take_back_edition(edition=build_editions.frozen(made), by=made.facilitator, why="Too early")
+    type(made.two).objects.filter(pk=made.two.pk).update(number=7)
+    assert "1403/edition/1: baseline 1 of plan 1403/2 is missing" in faults()
+
+
+def test_plan_struck_after_withdrawal_is_no_fault(made):
+    take_back_edition(edition=build_editions.frozen(made), by=made.facilitator, why="Too early")
+    strike(made.two, by=made.facilitator, why="Not on the paper")
+    assert list(faults()) == []
+
+
+def test_revocation_after_withdrawal_is_no_fault(made):
+    meeting = build.meeting(year=made.year, source=made.meeting.source)  # needs no minutes before the report
+    decision = build.adopted_decision(build.agenda_item(meeting), source=None, snapshot={"electors": []})
+    edition = build_editions.frozen(made)
+    assert reports_naming(decision) == [TITLE]
+    take_back_edition(edition=edition, by=made.facilitator, why="Too early")
+    revoke_decision(decision=decision, by=made.facilitator, why="Entered twice")
     assert list(faults()) == []
 
 
