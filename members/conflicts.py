@@ -1,18 +1,10 @@
 """A step that concerns one's own firm is left to a colleague, if there is one."""
 
-from typing import Any
-
-from django.contrib.auth.backends import ModelBackend
-
+from accounts.colleagues import staff_with
 from accounts.models import User
 from members.models import Firm
 
 DECIDE, REVIEW = "members.approve_firm", "members.review_firm"
-
-
-def staff_with(permission: str) -> Any:
-    """The active staff whose roles grant it. Being a superuser is not a role."""
-    return ModelBackend().with_perm(permission, include_superusers=False).filter(is_staff=True)
 
 
 def has_colleague(firm: Firm, user: User, permission: str = DECIDE) -> bool:

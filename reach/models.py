@@ -8,10 +8,10 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
+from accounts.colleagues import staff_with
 from accounts.current_user import AnyUser
 from actionplans.models import ActionPlan
 from core.db.constraints import always
-from members.conflicts import staff_with
 from members.models import Firm, JointAction, Representative
 from members.services.erasure import erased_slug
 from persian.fields import NormalisedCharField, NormalisedTextField
