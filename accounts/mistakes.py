@@ -58,11 +58,22 @@ class Refuse:
 
 
 RULES: dict[str, Delete | Unlink | Refuse] = {}
+NAMES: dict[str, Callable[[Any], object] | None] = {}
 
 
 def register(label: str, rule: Delete | Unlink | Refuse) -> None:
     """``label`` names a foreign key, as ``dues.Charge.firm`` does. Call it in ``AppConfig.ready()``."""
     RULES[label] = rule
+
+
+def name_by(label: str, name: Callable[[Any], object]) -> None:
+    """How to list a model whose ``str()`` means nothing to staff. Call it in ``AppConfig.ready()``."""
+    NAMES[label] = name
+
+
+def count_only(*labels: str) -> None:
+    """Never name the rows of these models, which are anonymous or internal. Call it in ``AppConfig.ready()``."""
+    NAMES.update(dict.fromkeys(labels))
 
 
 class Deletion(Consequences):
@@ -143,7 +154,8 @@ def describe(rows: Iterable[Any], user: Any) -> list[str]:
             first = first.visible_to(user)
         elif not user.has_perm(f"{meta.app_label}.view_{meta.model_name}"):
             first = first.none()
-        names = [f"\u2068{row}\u2069" for row in first]
+        name = NAMES.get(meta.label, str)
+        names = [f"\u2068{name(row)}\u2069" for row in first] if name else []
         line = f"{capfirst(meta.verbose_name_plural)} ({number(len(ids))})"
         if names:
             line += ": " + " · ".join(names + ["…"] * (len(ids) > len(names)))

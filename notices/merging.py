@@ -45,3 +45,5 @@ def register_rules() -> None:
     has_bought = Q(is_coming=True, is_left_out=False, notice__bought_on__isnull=False)
     mistakes.register("notices.NoticeReply.firm", mistakes.Delete(unless=has_bought))
     mistakes.register("notices.Notice.from_firm", mistakes.Delete(unless=Q(state=Notice.State.SENT)))
+    mistakes.name_by("notices.NoticeReply", lambda reply: reply.notice)
+    mistakes.count_only("notices.NoticeStop")

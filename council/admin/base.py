@@ -15,6 +15,7 @@ from simple_history.template_utils import HistoricalRecordContextHelper, ObjDiff
 
 from core.admin.admin import JalaliModelAdmin, ListedAdmin
 from council.forms import WholeNumberField, WholeNumberInput
+from filing.frozen import reports_naming
 from filing.versions import VersionedAdmin, readable
 
 
@@ -29,6 +30,12 @@ class TypedAdmin(JalaliModelAdmin):
 
 class CouncilAdmin(TypedAdmin, VersionedAdmin):
     """The base of the council's rows."""
+
+    def get_deleted_objects(self, objs, request):
+        """A frozen report protects the records that it names, although no foreign key leads to them."""
+        deleted, counts, missing_permissions, protected = super().get_deleted_objects(objs, request)
+        reports = dict.fromkeys(title for row in objs for title in reports_naming(row))
+        return deleted, counts, missing_permissions, [*protected, *reports]
 
 
 class ShortenedValues(ObjDiffDisplay):

@@ -5,7 +5,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from accounts.mistakes import Delete, Refuse, delete_mistake, register
+from accounts.mistakes import Delete, Refuse, count_only, delete_mistake, register
 from accounts.models import User
 from core.refusals import BlockedError
 from filing.made import remove_made
@@ -27,6 +27,7 @@ def register_deletion_rules() -> None:
         register(f"members.{label}", Delete(is_listed=False))
     for label in ("PublishedReturn.firm", "PublishedReturn.round"):
         register(f"members.{label}", Refuse())
+    count_only("members.PublishedReturn", "members.MembershipGap")
 
 
 def require_deletable(firm: Firm) -> None:

@@ -9,19 +9,23 @@ from django.utils import timezone, translation
 from accounts import mistakes
 from filing import frozen
 from filing.models import StateChange, StoredFile
-from members.models import DirectoryCell, Firm
+from members.models import DirectoryCell, Firm, Network
 from members.notices.staff import write_to_member
 from members.services.deletion import delete_firm
 from members.services.logos import set_logo
 from members.services.merging import merge_firms
 from persian.jalali import today
 from post.models import Message
+from tests import build
 from tests.forms import submit_form
 from tests.ideas import build_ideas
 from tests.images import image
+from tests.market import build_needs
 from tests.members import build_firms, build_review
 from tests.members.staff_pages import browser_of, url
 from tests.reach import build_reach
+from tests.trainings import certifying
+from trainings.models import CourseFeedback
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
@@ -108,6 +112,27 @@ def test_preview_hides_sealed_rows(staff, firm, monkeypatch):
 
 def test_unreadable_rows_are_only_counted(administrator):
     assert mistakes.describe([build_ideas.idea()], administrator) == ["Ideas (1)"]
+
+
+def test_bid_is_named_by_its_request(staff, firm):
+    build_needs.answer(build_needs.need("closed", title="Fifty pallets"), firm)
+    assert "Fifty pallets" in preview(staff, firm)
+
+
+def test_feedback_is_only_counted():
+    enrolment, answers = certifying.taught(certifying.ended_course()), dict.fromkeys(CourseFeedback.QUESTIONS, 3)
+    feedback = CourseFeedback.objects.create(enrolment=enrolment, kind="after", **answers)
+    [line] = mistakes.describe([feedback], build.user(is_superuser=True))
+    assert line.endswith("(1)")
+
+
+def test_frozen_report_protects_a_network(staff_client, monkeypatch):
+    named, other = (Network.objects.create(key=key, name=key, kind="business") for key in ("named", "other"))
+    monkeypatch.setattr(frozen, "_finders", [lambda row: ["Report 1403"] if row == named else []])
+    refused = staff_client.post(url("admin:members_network_delete", named.pk), {"post": "yes"})
+    staff_client.post(url("admin:members_network_delete", other.pk), {"post": "yes"})
+    assert "Report 1403" in refused.text
+    assert Network.objects.get() == named
 
 
 def test_shared_file_stays(staff, firm):
