@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
+from core.governance import gettext
 from ideas.models import Idea
 from ideas.services.undoing import require_undoable, undo_step
 
@@ -53,6 +54,10 @@ def undo_page(request: Any, pk: int) -> HttpResponse:
     if not request.user.has_perm(undo.permission):
         raise PermissionDenied
 
+    consequence = undo.consequence
+    if undo is REOPEN and idea.decision_id:
+        consequence = gettext("The council’s decision and the scores stay. Only a new decision can adopt the idea.")
+
     def perform(**typed: str) -> None:
         if outcome := undo_step(idea=idea, by=request.user, **typed):
             outcome.report(request)
@@ -62,7 +67,7 @@ def undo_page(request: Any, pk: int) -> HttpResponse:
         model=Idea,
         title=undo.title,
         subject=idea,
-        consequences=[undo.consequence],
+        consequences=[consequence],
         form_class=partial(UndoForm, initial={"state": state}),
         check=lambda: require_undoable(idea, request.user, state),
         perform=perform,

@@ -27,9 +27,6 @@ def require_undoable(idea: Idea, by: User, state: str) -> None:
         raise ValidationError(text % {"state": idea.get_state_display()}, code="wrong_state")
     if state != State.CONVERTED:
         refuse_handling(idea, by)
-    if state == State.REJECTED and idea.decision_id:
-        text = _("The council declined this idea. Revoke its decision to reopen it.")
-        raise BlockedError(text, url=reverse("admin:council_decision_change", args=[idea.decision_id]), code="council")
     if idea.plan and idea.plan.state != ActionPlan.State.DRAFT:
         url = reverse("admin:actionplans_actionplan_change", args=[idea.plan_id])
         raise BlockedError(_("“%(plan)s” is no longer a draft.") % {"plan": idea.plan}, url=url, code="approved")
@@ -50,7 +47,11 @@ def undo_step(*, idea: Idea, state: str, by: User, why: str) -> Outcome | None:
         move_row(idea, State.SUBMITTED, by=by, why=why, screened_at=None)
         return None
     question = idea.question if idea.answer else ""
-    move_row(idea, _state_before(idea), by=by, why=why, question=question, reason="", decided_at=None)
+    fields = {"question": question, "reason": "", "decided_at": None}
+    if idea.decision_id:  # the decision stays on record, and only a new one can adopt the idea
+        move_row(idea, State.SCORED, by=by, why=why, decision=None, agenda_item=None, **fields)
+    else:
+        move_row(idea, _state_before(idea), by=by, why=why, **fields)
     occasion = "question_withdrawn" if state == State.ASKED else "reconsidered"
     tell_submitter(idea, occasion)
     outcome: Outcome = outcome_of(idea, occasion)

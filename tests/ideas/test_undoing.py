@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from filing.models import StateChange
 from ideas import services
 from ideas.models import QUESTIONS
+from ideas.services.deciding import decide_ideas, undo_ideas
 from ideas.services.undoing import undo_step
 from post.kinds import still_applies
 from post.models import Message
@@ -39,6 +40,17 @@ def test_reopen(desk, facilitator, case):
             assert due_subjects() == ["Your idea is being considered again: Solar"]
 
 
+def test_reopen_after_council_declined(desk, facilitator):
+    idea, decision = build_ideas.idea("shortlisted"), build.adopted_decision()
+    idea.proposals.create(decision=decision, act="reject", reason="No")
+    decide_ideas(decision, facilitator)
+    undo(desk, idea)
+    undo_ideas(decision, facilitator, "Revoked later")
+    idea.refresh_from_db()
+    assert (idea.state, idea.decision, idea.agenda_item) == ("scored", None, None)
+    assert decision.idea_proposals.get().idea == idea
+
+
 def test_withdraw_question(desk, facilitator):
     idea = services.ask_submitter(idea=build_ideas.idea(title="Solar", language="en"), by=facilitator, question="How?")
     undo(desk, idea)
@@ -65,7 +77,6 @@ def test_refusals(facilitator, staff):
     plan = build.activity().plan
     build.approve(plan)
     refusals = {
-        "Revoke its decision": ("rejected", build_ideas.idea("rejected", decision=build.adopted_decision())),
         "no longer a draft": ("converted", build_ideas.idea("converted", plan=plan)),
         "no such step": ("rejected", build_ideas.idea("screened")),
         "your own idea": ("rejected", build_ideas.idea("rejected", user=facilitator)),
