@@ -45,16 +45,15 @@ def test_an_import_puts_back_what_a_spreadsheet_took_away():
     ]
 
 
-def test_an_import_says_that_one_address_and_one_number_belong_in_a_cell():
+def test_an_import_saves_the_first_of_two_contacts():
     job = checked(
         ["https://dez.example", "dez@dez.example;2@dez.example", "061-42251234 و 42251235"],
     )
 
-    assert job.problems == [
-        [2, "ایمیل تماس", "فقط یک ایمیل وارد کنید."],
-        [2, "تلفن تماس", "فقط یک شماره تلفن وارد کنید."],
-    ]
-    assert not Firm.objects.exists()
+    assert job.problems == []
+    assert "2@dez.example" in str(job.findings["skipped"])
+    assert "42251235" in str(job.findings["skipped"])
+    assert Firm.objects.values_list("contact_email", "contact_phone").get() == ("dez@dez.example", "06142251234")
 
 
 def test_the_desk_of_a_firm_keeps_what_was_meant_and_shows_again_what_it_refuses(client, firm_a):

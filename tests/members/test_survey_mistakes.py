@@ -127,8 +127,8 @@ def test_withdraw_and_restore(desk, case):
 
 def test_withdrawn_figures_are_nowhere(client, staff, cluster):
     survey = closed(1403, members(5, sections=[build_firms.section()]), staff=17_531, local_sales=17_531)
-    paths = ["/en/", "/en/results/", "/en/progress/1403/firms/", "/api/v1/firm-returns", "/api/v1/results"]
-    paths += [url("reports:year_firms_csv", 1403)]
+    paths = ["/en/", "/en/results/", "/en/progress/1403/firms/", "/en/progress/compare/"]
+    paths += ["/api/v1/firm-returns", "/api/v1/results", url("reports:year_firms_csv", 1403)]
 
     def showing(text):
         return [path for path in paths if text in client.get(path).getvalue().decode().replace(",", "")]
@@ -137,7 +137,7 @@ def test_withdrawn_figures_are_nowhere(client, staff, cluster):
     services.withdraw_figures(survey=survey, topics=["jobs", "sales"], by=staff, **WHY)
     assert showing("87655") == []
     assert showing("Karun") == []
-    assert showing(NOTICE) == paths[1:3]
+    assert showing(NOTICE) == paths[1:4]
 
 
 def test_published_survey_stays_closed(staff):
