@@ -1,10 +1,10 @@
 """Closing a month for entries, and opening it again with a reason."""
 
-from django.contrib.auth.backends import ModelBackend
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from accounts.colleagues import staff_with
 from actionplans.models import MonthLock
 from council.models import ProgramYear
 from filing.services import record_change
@@ -41,7 +41,7 @@ def may_unlock(user):
     """Whoever closes months may also reopen them, if nobody else can."""
     if user.has_perm("actionplans.unlock_month"):
         return True
-    others = ModelBackend().with_perm("actionplans.unlock_month", include_superusers=False).filter(is_staff=True)
+    others = staff_with("actionplans.unlock_month")
     return user.has_perm("actionplans.lock_month") and not others.exists()
 
 
