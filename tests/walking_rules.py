@@ -79,6 +79,8 @@ WHEN_NEEDED |= {"admin:dues_receipt_reopen", "admin:dues_charge_mistake", "admin
 WHEN_NEEDED |= {"admin:trainings_certificate_reinstate", "admin:trainings_vacancy_mistake", "trainings:job_reopen"}
 # Linked while an indicator lacks a recent reading; from a meeting that had no quorum.
 WHEN_NEEDED |= {"admin:actionplans_stale_indicators", "admin:council_meeting_second_call"}
+# Linked in a year that was approved on paper; for those who cannot correct it, from a plan with a pending correction.
+WHEN_NEEDED |= {"admin:actionplans_paper", "admin:actionplans_paper_date", "admin:actionplans_paper_plan"}
 # Delete is linked only on a row that nothing refers to, and the world's rows of these kinds are in use.
 IN_USE = ("council_institution", "council_seat", "ideas_ideacall", "members_capability", "members_network")
 WHEN_NEEDED |= {f"admin:{name}_delete" for name in IN_USE}
