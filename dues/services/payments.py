@@ -4,12 +4,12 @@ import datetime as dt
 from collections.abc import Collection
 from typing import Any
 
-from django.contrib.auth.backends import ModelBackend
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.colleagues import staff_with
 from accounts.models import User
 from dues import notifications
 from dues.balances import Account, Subject, account_of
@@ -121,7 +121,7 @@ def may_waive(subject: Subject, user: User) -> bool:
     if not (isinstance(subject, Charge) and represents(user, subject.firm_id)):
         return True
     colleagues = Representative.objects.current().filter(firm=subject.firm_id).values("user")
-    managers = ModelBackend().with_perm("dues.add_payment", include_superusers=False).filter(is_staff=True)
+    managers = staff_with("dues.add_payment")
     return not managers.exclude(pk__in=colleagues).exists()
 
 

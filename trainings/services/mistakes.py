@@ -10,7 +10,7 @@ from django.db.models import F, Q
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
-from accounts.mistakes import Delete, Refuse, delete_mistake, register
+from accounts.mistakes import Delete, Refuse, Unlink, count_only, delete_mistake, register
 from accounts.models import User
 from council.models import Cluster
 from filing.services import record_change
@@ -27,6 +27,7 @@ from trainings.services.places import lock_course, settle_course
 
 def register_rules() -> None:
     """Payments, certificates and feedback protect their enrolment, and so refuse the deletion."""
+    register("trainings.Course.plan", Unlink())
     register("trainings.Enrolment.course", Delete())
     register("trainings.Enrolment.firm", Delete(before=tell_withdrawn, after=free_places))
     register("trainings.SessionAttendance.enrolment", Delete())
@@ -36,6 +37,8 @@ def register_rules() -> None:
     register("trainings.Vacancy.firm", Delete())
     register("trainings.Application.vacancy", Delete(unless=Q(sent_at__isnull=False), is_listed=False))
     register("trainings.PublishedHires.vacancy", Refuse())
+    for model in ("CourseFeedback", "EnrolmentRequest", "SessionAttendance", "PublishedHires"):
+        count_only(f"trainings.{model}")
 
 
 def tell_of_deletion(course: Course, languages: dict[str, str], occasion: str) -> None:
