@@ -146,6 +146,8 @@ class AccountPage:
     def respond(self, **context: Any) -> HttpResponse:
         if self.request.method == "POST" and self.act():
             return redirect(self.request.path)
+        if self.posted == "pay" and (form := self.actions["pay"][0]).has_error("split", "unconfirmed"):
+            context["pay_question"] = form.errors.pop("split")[0]  # nothing is wrong with the sum
         is_owed, can_waive = self.account.waivable > 0, may_waive(self.account.subject, signed_in_user(self.request))
         context |= self.payer_context() | {
             "account": self.account,

@@ -130,7 +130,8 @@ def confirmed_parts(account: Account, whole: Payment, key: str, by: User) -> dic
         others = other_debts(account.subject, whole.paid_on, by)
         chosen = splits_of(whole.amount, {account.subject: account.outstanding}, others).get(key)
     if not chosen:
-        raise ValidationError({"split": f"{above_balance(account)} {split_advice(splits)}"})
+        code = "unconfirmed" if proposed_split(splits) and not key else "surplus"
+        raise ValidationError({"split": ValidationError(f"{above_balance(account)} {split_advice(splits)}", code)})
     return chosen.amounts
 
 

@@ -52,6 +52,8 @@ def test_treasurer_settles_course_fees(treasurer, firm, charge):
     learners = enrol(firm, 2)
     asked = use(account_page(treasurer.user, charge), "pay", amount=2_001_800)
     assert not Payment.objects.exists()
+    assert not asked.errors
+    assert "Confirm what this sum pays" in asked.text
 
     done = use(asked, "pay").accepted()
 
