@@ -18,7 +18,12 @@ def asking_key(enrolment: Enrolment, kind: str) -> str:
 
 
 def is_closed(course: Course, kind: str) -> bool:
-    """Counts from the day the invitations were due, or were queued if that was later. Two queries at most."""
+    """Counts from the day the invitations were due, or were queued if that was later.
+
+    Published feedback stays closed when a reopened course ends again. Three queries at most.
+    """
+    if course.was_reopened and CourseFeedback.objects.published().filter(enrolment__course=course, kind=kind).exists():
+        return True
     came = course.enrolments.taught()  # with no-shows, so that a corrected result does not move the period
     people = list(came.only("course", "ended_at"))
     last_day = course.ends_on or today()

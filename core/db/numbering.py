@@ -9,10 +9,10 @@ from django.db.models import Max
 TRIES = 3
 
 
-def insert_with_next_number(row: models.Model) -> None:
-    """Insert ``row`` with the highest ``number`` of its table plus one."""
+def insert_with_next_number(row: models.Model, *, above: int = 0) -> None:
+    """Insert ``row`` with the highest ``number`` of its table, or ``above`` if that is higher, plus one."""
     rows = cast("models.Manager[models.Model]", row._meta.default_manager)  # None only for abstract models
-    insert_with_unique(row, "number", lambda: (rows.aggregate(last=Max("number"))["last"] or 0) + 1)
+    insert_with_unique(row, "number", lambda: max(rows.aggregate(last=Max("number"))["last"] or 0, above) + 1)
 
 
 def insert_with_unique(row: models.Model, field: str, next_value: Callable[[], object]) -> None:

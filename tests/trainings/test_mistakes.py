@@ -1,17 +1,24 @@
 """Ways back for courses, places, certificates and vacancies."""
 
+import datetime as dt
+
 import pytest
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.utils import translation
 
 from accounts.mistakes import delete_mistake
+from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message
+from tests import build
 from tests.dues.pages import open_page
 from tests.trainings import build_jobs, certifying
 from tests.trainings import build_trainings as make
+from trainings.feedback_period import is_closed
+from trainings.links import learner_token
 from trainings.message_kinds import DELETION
 from trainings.models import Certificate, Course, CourseFeedback, PublishedHires, Vacancy
+from trainings.notices.asking import due_after
 from trainings.services import certificates, courses, places, undo, vacancies
 from trainings.services.feedback import publish_due_feedback
 from trainings.services.mistakes import delete_course
@@ -76,6 +83,39 @@ def test_reopening_publishes_no_feedback(staff):
     publish_due_feedback()
 
     assert not CourseFeedback.objects.published().exists()
+
+
+@pytest.mark.parametrize("is_published", [True, False])
+def test_published_feedback_stays_closed(staff, is_published):
+    course = certifying.ended_course(days=(-60,))
+    row, _silent = certifying.taught(course), certifying.taught(course)
+    answers = dict.fromkeys(CourseFeedback.QUESTIONS, 3)
+    CourseFeedback.objects.create(enrolment=row, kind="after", is_withheld=not is_published, **answers)
+    undo.reopen_course(course=course, by=staff, **WHY)
+
+    course = courses.close_course(course=course, by=staff)
+
+    assert is_closed(course, "after") == is_published
+    assert due_after(today() + dt.timedelta(days=1)).exists() != is_published
+    assert not is_closed(course, CourseFeedback.Kind.FOLLOW_UP)
+
+
+def test_certified_learner_cannot_withdraw(staff):
+    row = certifying.certificate().enrolment
+    undo.reopen_course(course=row.course, by=staff, **WHY)
+    page = open_page(None, "trainings:mine_open", learner_token(row.learner), withdraw=row.pk)
+
+    refused = page.form("enrolment").submit({"do": "withdraw"})
+
+    assert "The office must revoke it first" in refused.text
+
+
+def test_restoring_logs_the_reason(staff):
+    row = places.withdraw(enrolment=places.enrol(course=make.course(), learner=make.learner(), door="staff"))
+
+    confirm(staff, "admin:trainings_course_desk", row.course_id, act="restore")
+
+    assert StateChange.objects.get(old="withdrawn", new="confirmed").why == WHY["why"]
 
 
 def test_course_is_deleted(facilitator):
@@ -180,3 +220,12 @@ def test_only_unanswered_vacancy_is_deleted(staff):
 
     assert "cannot be deleted" in refused
     assert application.full_name not in refused
+
+
+@pytest.mark.parametrize("with_firm", [False, True])
+def test_deleted_number_is_not_reused(staff, with_firm):
+    deleted = build_jobs.vacancy(build_jobs.offering_firm(build.user()))
+    delete_mistake(deleted.firm if with_firm else deleted, by=staff, **WHY)
+    retired, deleted.pk, deleted.firm = deleted.number, None, build_jobs.offering_firm(build.user())
+
+    assert vacancies.post_vacancy(vacancy=deleted, by=staff).number == retired + 1

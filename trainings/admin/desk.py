@@ -131,15 +131,15 @@ def give_seats(request, course, form):
 
 def move(request, enrolment, act):
     """Raises EnrolmentRefused."""
-    person = {"person": enrolment.learner.full_name}
+    person, why = {"person": enrolment.learner.full_name}, request.POST.get("why", "").strip()[:300]
     if act == "withdraw":
         answer = {"yes": True, "no": False}.get(request.POST.get("fee_stands"))
-        places.withdraw(enrolment=enrolment, by=request.user, why=request.POST.get("why", "")[:300], fee_stands=answer)
+        places.withdraw(enrolment=enrolment, by=request.user, why=why, fee_stands=answer)
         messages.success(request, _("%(person)s’s enrolment was withdrawn.") % person)
         if paid := withdrawals([enrolment])[enrolment.pk].refund:
             messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
     elif act == "restore":
-        undo.restore_enrolment(enrolment=enrolment, by=request.user, door=Enrolment.Door.STAFF)
+        undo.restore_enrolment(enrolment=enrolment, by=request.user, door=Enrolment.Door.STAFF, why=why)
         messages.success(request, _("The enrolment was restored."))
     else:
         places.promote(enrolment=enrolment, by=request.user, adds_place=act == "add_place")

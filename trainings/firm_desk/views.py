@@ -35,7 +35,7 @@ from trainings.models import Course, Enrolment
 from trainings.payments import withdrawals
 from trainings.services.enrolling import enrol_person
 from trainings.services.offers import is_for_all
-from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
+from trainings.services.places import accept_offer, withdraw
 from trainings.services.requests import invite_colleague, invited, withdraw_invitation
 from trainings.services.undo import can_undo_withdrawal, restore_enrolment
 
@@ -279,7 +279,7 @@ def act(request, firm, slug, number, service, done):
     )
     try:
         service(enrolment=enrolment, by=request.user)
-    except EnrolmentRefused as refusal:
+    except ValidationError as refusal:
         messages.error(request, " ".join(refusal.messages))
     else:
         if service is withdraw and enrolment.state == Enrolment.State.WAITING:

@@ -1,6 +1,7 @@
 """A person's own courses: what they have, giving a place back, taking up an offer, reminders on and off."""
 
 from django import forms
+from django.core.exceptions import ValidationError
 from django.db.models import Count, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.http import Http404
@@ -21,7 +22,7 @@ from trainings.models import Course, Enrolment, Learner
 from trainings.payments import accounts_for, withdrawals
 from trainings.services.learners import choose_jobs, choose_letters
 from trainings.services.offers import is_for_all
-from trainings.services.places import EnrolmentRefused, accept_offer, withdraw
+from trainings.services.places import accept_offer, withdraw
 from trainings.services.requests import ask_for_link
 from trainings.services.undo import can_undo_withdrawal, restore_enrolment
 
@@ -172,7 +173,7 @@ def act(request, learners, here):
         if do == "accept":
             accept_offer(enrolment=enrolment, by=by)
             return redirect(f"{here}?done=accepted")
-    except EnrolmentRefused as refusal:
+    except ValidationError as refusal:
         return own_page(request, learners, here, refusal=refusal.messages[0], status=REFUSED)
     raise Http404
 

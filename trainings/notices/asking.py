@@ -49,6 +49,8 @@ def asked(enrolments, kind):
         learner__wants_letters=True,
         learner__is_sample=False,
     ).exclude(pk__in=answered)
+    published = CourseFeedback.objects.published().filter(kind=kind, enrolment__course__was_reopened=True)
+    wanted = wanted.exclude(course__in=published.values("enrolment__course"))
     return wanted.select_related("course", "learner").order_by("pk")
 
 

@@ -24,4 +24,6 @@ def require_no_certificate(course: Course, enrolment: Enrolment | None = None) -
     """Before one place, or the whole course, is given up."""
     certified = certified_ids(course)
     if certified and (enrolment is None or enrolment.pk in certified):
-        raise ValidationError(_("A valid certificate rests on this. Revoke it first."), code="certificate")
+        raise ValidationError(
+            _("A valid certificate has been issued. The office must revoke it first."), code="certificate"
+        )

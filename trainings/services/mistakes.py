@@ -13,12 +13,12 @@ from django.utils.translation import gettext as _
 from accounts.mistakes import Delete, Refuse, Unlink, count_only, delete_mistake, register
 from accounts.models import User
 from council.models import Cluster
-from filing.services import record_change
+from filing.services import record_change, record_changes
 from persian.jalali import today
 from post.outcome import can_reach, queue
 from post.services import letter
 from trainings.message_kinds import DELETION, HELD
-from trainings.models import Course, Enrolment
+from trainings.models import Course, Enrolment, Vacancy
 from trainings.notices.places import CANCELLED, SUBJECTS
 from trainings.notices.terms import open_invitations
 from trainings.recipients import told_of_place
@@ -34,7 +34,7 @@ def register_rules() -> None:
     register("trainings.SessionAttendance.session", Delete())
     register("trainings.CourseTerms.course", Delete(is_listed=False))
     register("trainings.Learner.added_by_firm", Delete())
-    register("trainings.Vacancy.firm", Delete())
+    register("trainings.Vacancy.firm", Delete(before=retire_numbers))
     register("trainings.Application.vacancy", Delete(unless=Q(sent_at__isnull=False), is_listed=False))
     register("trainings.PublishedHires.vacancy", Refuse())
     for model in ("CourseFeedback", "EnrolmentRequest", "SessionAttendance", "PublishedHires"):
@@ -82,3 +82,8 @@ def tell_withdrawn(enrolments: list[Enrolment], _by: User) -> None:
     for row in enrolments:
         if row.state in Enrolment.LIVE:
             tell_of_deletion(row.course, {row.learner.address: row.learner.language}, Enrolment.State.WITHDRAWN)
+
+
+def retire_numbers(vacancies: list[Vacancy], by: User) -> None:
+    """``insert_numbered()`` skips the numbers that the audit log has as deleted."""
+    record_changes(vacancies, by=by, old="", new="deleted")

@@ -52,7 +52,7 @@ def can_undo_withdrawal(enrolment: Enrolment, *, as_firm: bool = False) -> bool:
 
 
 @transaction.atomic
-def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str) -> Enrolment:
+def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str, why: str = "") -> Enrolment:
     """The same enrolment again, with its queue number, fee, payments and attendance. Idempotent.
 
     If its place has gone to somebody else, staff add one; a learner or a firm waits at the old position.
@@ -76,7 +76,7 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str) -> En
     enrolment.retained_fee, enrolment.ended_at = 0, None
     enrolment.fee_stands &= not has_place
     enrolment.save(update_fields=["times_restored", "retained_fee", "fee_stands"])
-    places.move(enrolment, State.CONFIRMED if has_place else State.WAITING, by=by, why="enrolment restored")
+    places.move(enrolment, State.CONFIRMED if has_place else State.WAITING, by=by, why=why or "enrolment restored")
     drop_unsent([enrolment])
     tell(enrolment)
     places.settle_course(course, timezone.now())

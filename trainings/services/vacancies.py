@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from core.db.numbering import insert_with_next_number
+from filing.numbering import insert_numbered
 from filing.services import record_change
 from members.models import Firm
 from persian.digits import localised
@@ -50,7 +50,7 @@ def check_last_day(day: dt.date) -> dt.date:
 def post_vacancy(*, vacancy: Vacancy, by: User) -> Vacancy:
     """Publish a vacancy; the worker notifies matching people. Concurrent calls get distinct numbers."""
     vacancy.posted_by = by
-    insert_with_next_number(vacancy)
+    insert_numbered(vacancy)
     record_change(vacancy, by=by, old="", new=State.OPEN)
     return vacancy
 
