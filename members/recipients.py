@@ -93,7 +93,8 @@ def audience_of(
         firm.pk: _recipients(firm, people[firm.pk], topic, {_id(user) for user in (acted or {}).get(firm.pk, ())})
         for firm in included
     }
-    recipients |= {pk: [] for pk in unverified_ids(firm for firm in included if not people[firm.pk])}
+    unverified = unverified_ids(firm for firm in included if not people[firm.pk])
+    recipients |= {pk: [] for pk in unverified if not _was_told(pk)}
     return Audience(
         recipients=recipients,
         reached=[firm for firm in included if recipients[firm.pk]],
@@ -136,6 +137,11 @@ def is_still_with_firm(message: Message) -> bool:
 def recipient_for(user: User) -> Recipient:
     """One person with their usable addresses; ``address`` is empty if they have none."""
     return Recipient(user, user.full_name, _usable(user.email), _usable(user.mobile), user.language)
+
+
+def _was_told(firm_id: int) -> bool:
+    """An unverified applicant that heard of its admission must also hear that this was undone."""
+    return bool(Message.objects.filter(facts__firm=firm_id, state=Message.State.SENT).exists())
 
 
 def _id(user: UserOrId) -> int | None:
