@@ -84,3 +84,10 @@ def no_messages(settings):
     """Neither email nor SMS is configured."""
     settings.EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
     settings.SMS_GATEWAY = ""
+
+
+@pytest.fixture
+def office_phone(cluster):
+    """Pages link to the secretariat only if it can be reached."""
+    cluster.office_phone = "06133330000"
+    cluster.save()

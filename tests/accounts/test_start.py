@@ -43,6 +43,7 @@ def titles(page):
 OFFICE = "دبیرخانه خوشه"
 
 
+@pytest.mark.usefixtures("office_phone")
 def test_the_most_urgent_stands_first_and_nothing_empty_is_shown(client, firm_a, offer):
     day = today()
     offer(
@@ -73,6 +74,7 @@ def test_a_place_shows_its_plain_links(client, firm_a, offer):
     assert '<a href="/union/">اعضا</a>' in client.get(HOME).text
 
 
+@pytest.mark.usefixtures("office_phone")
 def test_one_place_names_the_page_and_several_have_a_heading_each(client, firm_a, offer):
     first, second = (Place(key=key, name=f"بنگاه {key}") for key in ("الف", "ب"))
     parts = [

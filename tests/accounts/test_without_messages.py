@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
+from accounts.proof import proved_addresses
 from cluster_portal.message_gate import FOR_EVERYBODY, FOR_VISITORS
 from council.models import Cluster
 from filing.models import StateChange
@@ -48,6 +49,14 @@ def test_any_channel_ends_the_mode(settings, name, value):
     assert can_send_messages()
 
 
+def test_password_precedes_second_factor(client, invitation_page, settings):
+    link = client.post(invitation_page).context["link"]
+    settings.STAFF_SECOND_FACTOR = True
+    page = submit_form(Client(), link, button="Activate my account")
+    page = page.form("password1").submit({"password1": PASSWORD, "password2": PASSWORD})
+    assert page.url == reverse("mfa_index")
+
+
 def test_copied_link_sets_a_password(client, administrator, invitation_page):
     assert "/accounts/invitation/" not in client.get(invitation_page).text
     link = submit_form(client, invitation_page, button="Show the link").response.context["link"]
@@ -87,6 +96,41 @@ def test_corrected_address_still_signs_in(client, administrator):
     client.force_login(administrator)
     submit_form(client, reverse("admin:accounts_user_change", args=[administrator.pk]), {"email": "new@example.org"})
     assert can_sign_in("new@example.org", build.PASSWORD)
+
+
+@pytest.mark.parametrize(("email", "verified"), [("new@example.org", "new@example.org"), ("", "+989121234567")])
+def test_only_a_replacement_is_verified(client, administrator, staff, email, verified):
+    client.force_login(administrator)
+    url = reverse("admin:accounts_user_change", args=[staff.pk])
+    submit_form(client, url, {"mobile": "09121234567"}).accepted()
+    assert proved_addresses(User.objects.get(pk=staff.pk)) == {staff.email}
+    submit_form(client, url, {"email": email}).accepted()
+    assert proved_addresses(User.objects.get(pk=staff.pk)) == {verified}
+
+
+def test_no_address_change_to_wider_access(client, administrator, supervisor):
+    supervisor.user_permissions.add(Permission.objects.get(codename="change_user"))
+    client.force_login(supervisor)
+    form = client.get(reverse("admin:accounts_user_change", args=[administrator.pk])).context["adminform"].form
+    assert not {"email", "mobile"} & set(form.fields)
+
+
+def test_unverified_user_is_promised_no_code(client, staff):
+    staff.set_password(PASSWORD)
+    staff.save()
+    staff.emailaddress_set.update(verified=False)
+    page = submit_form(client, reverse("accounts:login"), {"login": staff.email, "password": PASSWORD})
+    assert "cannot send email or SMS" in page.text
+    assert "We have sent" not in page.text
+
+
+def test_help_says_that_nothing_is_sent(staff_client):
+    assert "No email or SMS is set up" in staff_client.get(reverse("admin:help_page", args=["handover"])).text
+
+
+def test_account_has_no_empty_contact_link(client):
+    client.force_login(build.user())
+    assert reverse("council:contact") not in client.get(reverse("accounts:home")).text
 
 
 def test_forms_name_the_office(client):

@@ -34,6 +34,7 @@ def lands(client, user):
     return titles(client.get(HOME).text)
 
 
+@pytest.mark.usefixtures("office_phone")
 def test_a_firm_finds_what_fits_it_and_the_offer_that_won(client, firm_a, web):
     firm = build_needs.firm_of(firm_a, name="کارون داده", capabilities=[web])
     other = build_firms.capability("repair", "تعمیر")
@@ -72,6 +73,7 @@ def test_each_of_two_firms_finds_its_own(client, firm_a, web):
     assert found.count("سایت") == found.count("امنیت شبکه") == 1
 
 
+@pytest.mark.usefixtures("office_phone")
 def test_a_learner_finds_courses_certificates_and_what_comes_next(client):
     person = build.user("سارا", email="sara@example.org")
     User.objects.filter(pk=person.pk).update(is_mobile_verified=True)
