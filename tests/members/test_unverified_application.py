@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts.models import User
 from members.merging.details import merged_details
@@ -87,6 +88,18 @@ def test_approval_confirms_the_contact(staff_client, applicant, settings):
     assert Message.objects.get().to == EMAIL
 
 
+@pytest.mark.parametrize(("state", "waiting"), [("sent", 1), ("waiting", 0)])
+def test_undone_admission_follows_its_message(staff_client, applicant, settings, state, waiting):
+    settings.EMAIL_BACKEND = WORKING_MAIL
+    submit_form(
+        staff_client, reverse("admin:members_review", args=[applicant.pk]), button="Confirm the details and approve"
+    )
+    Message.objects.update(state=state, sent_at=timezone.now() if state == "sent" else None)
+    undo = reverse("admin:members_firm_action", args=[applicant.pk, "undo-admission"])
+    submit_form(staff_client, undo, {"reason": "Wrong firm"}).accepted()
+    assert Message.objects.filter(state="waiting").count() == waiting
+
+
 def test_staff_see_the_warning(staff_client, applicant):
     page = staff_client.get(reverse("admin:members_review", args=[applicant.pk])).text
     assert "Contact not verified" in page
@@ -106,6 +119,7 @@ def test_merge_distrusts_the_application(applicant):
     assert values["contact_email"] == ""
     assert values["city"] == "Dezful"
     assert not values["is_listed"]
+    assert merged_details(applicant, member).values["contact_email"] == ""
 
 
 @pytest.mark.parametrize(
