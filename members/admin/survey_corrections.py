@@ -70,7 +70,7 @@ def withdraw(request: Any, pk: int) -> HttpResponse:
             _("The public sees a fixed notice instead of these figures and the change to and from this year."),
             _("They can be restored, but never corrected: the difference would reveal the firm’s answer."),
             _("The members’ verdict and frozen reports stay. Your reason is not public."),
-            _("An indicator reading taken from these figures stays until it is corrected or returned."),
+            _("An indicator reading taken from these figures stays until it is withdrawn or returned."),
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),
