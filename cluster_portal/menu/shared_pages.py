@@ -45,12 +45,13 @@ SHARED_PAGES = {
 PARENTS = {view: parent for parent, views in SHARED_PAGES.items() for view in views}
 
 
+def parent_view(request: HttpRequest) -> str | None:
+    return PARENTS.get(request.resolver_match.view_name) if request.resolver_match else None
+
+
 def staff_layout(request: HttpRequest) -> dict[str, Any]:
     """Context processor: the admin's layout, for a user whose menu has the page that this view belongs under."""
-    parent = PARENTS.get(request.resolver_match.view_name) if request.resolver_match else None
-    if parent is None or not can_open_admin(request.user) or is_member_only(request.user):
+    if parent_view(request) is None or not can_open_admin(request.user) or is_member_only(request.user):
         return {}
     context = admin_layout(request)
-    menu = context["menu"]
-    menu.here = next((place for place in menu.places if place.tab.page.view == parent), None)
-    return context if menu.here else {}
+    return context if context["menu"].here else {}

@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from accounts.waiting import Kind, WaitingItem
 from cluster_portal.menu.items import Entry, Group, Page, Text
+from cluster_portal.menu.shared_pages import parent_view
 from cluster_portal.menu.table import GROUPS
 from persian.numbers import number
 
@@ -71,6 +72,8 @@ class Menu:
     @cached_property
     def here(self) -> Place | None:
         """The menu page that this request shows, or is below."""
+        if parent := parent_view(self.request):
+            return next((place for place in self.places if place.tab.page.view == parent), None)
         return self._named or self.place_of(self.request.path)
 
     @property
