@@ -81,6 +81,9 @@ def register_privacy() -> None:
     for key in ("market.NeedAnswer.firm", "market.NeedAnswer.need"):
         mistakes.register(key, mistakes.Refuse(sealed=lambda: Q(pk__in=sealed_rows.sealed_bids())))
     mistakes.register("market.AnswerPartner.firm", mistakes.Refuse(lambda: Q(answer__in=sealed_rows.sealed_bids())))
+    mistakes.name_by("market.NeedAnswer", lambda bid: f"{bid.need} ({bid.firm})")
+    mistakes.name_by("market.AnswerPartner", lambda partner: partner.answer.need)
+    mistakes.count_only("market.NeedLetters")
     mistakes.register("market.NeedQuestion.firm", mistakes.Delete(is_listed=False))
     hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries, about=sealed_rows.AUDITED_MODELS)
     hidden_rows.register("filing.StoredFile", "bids", sealed_rows.files)

@@ -10,10 +10,10 @@ from actionplans.models import ActionPlan, Evidence, IndicatorReading, ProgressE
 from core.db import numbering
 from core.db.periods import has_ended
 from core.governance import gettext as _
+from filing.numbering import insert_numbered
 from filing.services import move_row, record_change, require_step
 from market.findings.coverage import addressed_since, last_addressed_since
 from market.models import Finding, FindingPlan
-from market.numbering import insert_numbered
 from persian.jalali import format_day, today
 from persian.text import normalise
 
