@@ -1,11 +1,11 @@
 """What happens to a case: filed, checked, counted or rejected, released. Each act is one transaction under its lock."""
 
-from django.contrib.auth.backends import ModelBackend
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from accounts.colleagues import staff_with
 from council.models import Seat
 from filing.services import record_change, require_step
 from market.cases.letters import tell_filer
@@ -168,7 +168,7 @@ def may_handle(case, user, permission):
     if not is_own(case, user):
         return True
     is_as_close = is_party if is_party(case, user) else is_own
-    colleagues = ModelBackend().with_perm(permission, include_superusers=False).filter(is_staff=True)
+    colleagues = staff_with(permission)
     return all(is_as_close(case, colleague) for colleague in colleagues.exclude(pk=user.pk))
 
 
@@ -209,7 +209,11 @@ def check_case(*, case, by, seen, supply, able_members=None, buyer=None, note=""
     case.checked_by, case.checked_at = by, clock.now()
     fields = ["checked_supply", "able_members", "buyer", "note", "checked_by", "checked_at"]
     found = f"{supply} {able_members}" if supply == Supply.YES else supply
-    return move(case, State.CHECKED, by=by, why=found, fields=fields)
+    move(case, State.CHECKED, by=by, why=found, fields=fields)
+    if buyer and is_party(case, by) and not ProcurementCase.objects.visible_to(by).filter(pk=case.pk).exists():
+        text = _("You represent this buyer, so the case would be hidden from you. Leave this field empty.")
+        raise ValidationError({"buyer": text}, code="hidden")
+    return case
 
 
 @transaction.atomic

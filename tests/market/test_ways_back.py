@@ -221,6 +221,19 @@ def test_only_clerk_counts_own_firm(staff):
     assert count(build_cases.case(by=staff, firm=build_needs.firm_of(staff)), staff).state == "counted"
 
 
+def test_review_cannot_hide_case_from_only_clerk(staff):
+    case, buyer = build_cases.case(), build_cases.union(user=staff)
+    with pytest.raises(ValidationError, match="hidden from you"):
+        cases.check_case(case=case, by=staff, seen=case.row_version, supply="no", buyer=buyer)
+    assert count(case, staff).state == "counted"
+
+
+def test_confirmation_is_under_requests(client, won, staff):
+    client.force_login(staff)
+    menu = client.get(reverse("market:need_reopen", args=[won.need.number])).context["menu"]
+    assert menu.here.tab.page.view == "admin:market_need_changelist"
+
+
 def test_recorder_comes_before_a_party(staff, facilitator):
     case = build_cases.row(state="checked", filed_by=staff, firm=build_needs.firm_of(facilitator))
     with pytest.raises(ValidationError, match="someone else"):
