@@ -47,7 +47,8 @@ def default_sides(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = Fals
     sides, unverified = {}, set() if prefers_duplicate else unverified_ids([keep, duplicate])
     for name in (*CHOSEN, *LISTS):
         own, other = value_of(keep, name), value_of(duplicate, name)
-        if not other or own == other:
+        is_doubtful = name in Firm.CONTACTS and unverified == {keep.pk}  # then even a blank is the safer value
+        if own == other or not (other or is_doubtful):
             continue
         if name in LISTS:
             sides[name] = BOTH if own - other and other - own else DUPLICATE if other - own else KEEP

@@ -2,6 +2,9 @@
 
 import datetime as dt
 
+from django.test import override_settings
+
+from accounts.models import User
 from ideas import services as ideas
 from ideas.models import Idea
 from ideas.services.undoing import UNDOABLE
@@ -31,6 +34,7 @@ class Mistakes(Simulation):
         self.clerk, self.idea = make_person("staff"), build_ideas.idea()
         self.joined = {build_firms.firm(active_since=build_firms.LONG_AGO): build_firms.LONG_AGO for _ in range(FEWEST)}
         self.applicants, self.answers, self.closed, self.withdrawn = {}, {}, set(), set()
+        self.unverified, self.confirmed = set(), set()  # email addresses
         self.years = {year: build.year(year) for year in YEARS}
 
     def confirm(self, name, args, values):
@@ -56,13 +60,31 @@ class Mistakes(Simulation):
     def apply(self):
         self.applicants[build_review.application(self.unique("Firm"), user=build.user())] = "applied"
 
+    @action(weight=2)
+    def apply_without_code(self):
+        """Email is set up right afterwards."""
+        number, name, accounts = len(self.unverified), self.unique("Firm"), User.objects.count()
+        email = f"unverified{number}@example.org"
+        with override_settings(EMAIL_BACKEND="django.core.mail.backends.dummy.EmailBackend", SMS_GATEWAY=""):
+            page = self.new_browser().open(url("members:register_start"))
+            page = page.form("contact").submit({"contact": f"0613333{number:04}"})
+            page = page.form("name").submit({"name": name, "national_id": build_firms.entity_id(900_000 + number)})
+            details = {"city": "Ahvaz", "size": "micro", "contact_person": "Sara", "contact_email": email}
+            page = page.form("city").submit(details).form("kind").submit().form("listing").submit()
+            page.form("seen").submit(twice=self.chance(0.25)).accepted()
+        assert User.objects.count() == accounts
+        self.unverified.add(email)
+        self.applicants[Firm.objects.get(contact_email=email)] = "applied"
+
     @action(weight=5)
     def decide(self):
         firm = self.pick([firm for firm, state in self.applicants.items() if state == "applied"])
         firm.refresh_from_db()
         facts = {"firm": firm, "by": self.clerk, "seen": firm.row_version, "message": "Decided"}
-        self.applicants[firm] = state = self.pick([*UNDO, "active"])
+        states = ["rejected"] if firm.contact_email in self.unverified else UNDO
+        self.applicants[firm] = state = self.pick([*states, "active"])
         if state == "active":
+            self.confirmed.add(firm.contact_email)
             self.joined[firm] = self.pick([self.today, build_firms.LONG_AGO])
             review.approve_firm(**facts, checklist=build_review.ALL_RIGHT, joined_on=self.joined[firm])
         else:
@@ -151,7 +173,8 @@ class Mistakes(Simulation):
         step(idea=self.idea, by=self.clerk, **steps[step])
 
     def on_sent(self, sent):
-        """No message about a decision leaves once that is undone."""
+        """No message about a decision leaves once that is undone, and none goes to an unconfirmed address."""
+        assert sent.message.to not in self.unverified - self.confirmed
         firm = Firm(pk=(sent.message.facts or {}).get("firm"))
         if sent.message.kind_name == "members.review":
             act = firm.reviews.get(pk=sent.message.about_id).act
