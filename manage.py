@@ -19,14 +19,15 @@ ORDINARY_TESTS = "not (browser or long or race or simulation or nginx or system_
 
 
 def run_tests(arguments: list[str]) -> int | str:
-    """Run pytest, without arguments on the tests of ``make test``. Returns the exit status, or what is missing."""
+    """Run pytest: the ordinary tests, unless a file or ``-m`` is given. Returns the exit status or what is missing."""
     root = Path(__file__).resolve().parent
     if not (root / "tests" / "conftest.py").exists():
         return "This installation has no tests. Run `make test` in a clone of the repository."
     if find_spec("pytest_django") is None:
         return "The tests need pytest. Run `make test`, or install it with `pip install -r requirements-dev.txt`."
     environment = os.environ | {"DJANGO_SETTINGS_MODULE": "tests.settings"}
-    command = [sys.executable, "-m", "pytest", *(arguments or ["-m", ORDINARY_TESTS])]
+    names_a_file = any(".py" in word for word in arguments)
+    command = [sys.executable, "-m", "pytest", *([] if names_a_file else ["-m", ORDINARY_TESTS]), *arguments]
     return subprocess.call(command, cwd=root, env=environment)  # noqa: S603  (the caller's own arguments)
 
 

@@ -30,3 +30,10 @@ def test_installed_package_has_no_tests(monkeypatch, tmp_path):
     monkeypatch.setattr(manage, "__file__", str(tmp_path / "manage.py"))
 
     assert "has no tests" in manage.run_tests(["--version"])
+
+
+@pytest.mark.parametrize(("argument", "is_filtered"), [("-x", True), ("tests/test_demo.py", False)])
+def test_slow_tests_run_only_by_name(monkeypatch, argument, is_filtered):
+    monkeypatch.setattr(subprocess, "call", lambda command, **options: command)
+
+    assert (manage.ORDINARY_TESTS in manage.run_tests([argument])) == is_filtered

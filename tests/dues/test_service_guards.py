@@ -51,6 +51,12 @@ def record_in_bulk(charge, by, **facts):
     bulk.record_payments(payments=[Payment(charge=charge, **facts)], balances={charge: FEE}, by=by)
 
 
+def test_colleagues_may_pay_alike(firm):
+    pay(place(firm=firm), 500)
+
+    assert pay(place(firm=firm), 500, is_separate=False).amount == 500
+
+
 def test_every_entry_is_validated(charge, staff, case):
     ways = {
         "payment": partial(pay, charge),
@@ -81,6 +87,7 @@ def test_settled_charge_takes_nothing(charge):
 
 def test_import_notices_a_merge(charge, other, staff):
     update(charge, merged_into=other)
+    assert accounts.load_accounts([charge.pk], []) == []
 
     with pytest.raises(ValidationError, match="has just changed"):
         record_in_bulk(charge, staff, amount=100, paid_on=today())
@@ -257,3 +264,12 @@ def test_lowered_fee_lowers_the_public_sum(charge):
     update(charge, amount=FEE - 300)
 
     assert [row.change for row in publishing.unpublished()] == [-300]
+
+
+def test_sample_deletion_tells_nobody(charge, staff):
+    update(charge, reminder_stage=1)
+    update(charge.schedule, is_sample=True)
+
+    mistakes.delete_dues(row=charge.schedule, why="Mistake", by=staff)
+
+    assert not Message.objects.exists()

@@ -305,6 +305,7 @@ def test_filters_that_mean_nothing_are_refused_and_not_a_fault(client, staff, fi
         ordered(staff, "city=" + "x" * 2000)
 
 
+@pytest.mark.engines
 def test_an_order_asks_few_questions(staff, firms, django_assert_num_queries):
     build_firms.firm("ت")
     user = type(staff).objects.get(pk=staff.pk)

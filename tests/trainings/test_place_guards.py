@@ -13,6 +13,7 @@ from tests.trainings.certifying import certificate
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.services import places
+from trainings.services.undo import reopen_course
 
 pytestmark = pytest.mark.usefixtures("db", "english")
 Door = Enrolment.Door
@@ -41,10 +42,9 @@ def test_former_member_holds_up_nobody():
         places.accept_offer(enrolment=waiting)
 
 
-def test_certified_learner_cannot_withdraw():
+def test_certified_learner_cannot_withdraw(staff):
     certified = certificate().enrolment
-    Course.objects.update(state=Course.State.RUNNING)
-    Enrolment.objects.update(state="confirmed", ended_at=None)
+    reopen_course(course=certified.course, why="Ended too early", by=staff)
 
     with pytest.raises(ValidationError, match="valid certificate"):
         places.withdraw(enrolment=certified)
@@ -91,3 +91,24 @@ def test_quota_counts_the_firms_current_places():
     enrolment(limited, firm=build_firms.firm())
 
     assert places.enrol(course=limited, learner=learner(), door=Door.STAFF, firm=firm).state == "confirmed"
+
+
+@pytest.mark.parametrize(("state", "first_day", "seats"), [("running", 7, 2), ("open", 0, 2), ("open", 2, 1)])
+def test_started_or_full_course_offers_nothing(state, first_day, seats):
+    one = course(state, seats=seats, days=(first_day,))
+    enrolment(one)
+    enrolment(one, state="waiting")
+
+    places.settle_course(one, timezone.now())
+
+    assert one.taken == 1
+    assert one.asked_all_at is None
+
+
+def test_last_call_is_made_once():
+    one, now = enrolment(course(days=(2,)), state="waiting").course, timezone.now()
+
+    places.settle_course(one, now)
+    places.settle_course(one, now + dt.timedelta(minutes=1))
+
+    assert one.asked_all_at == now
