@@ -5,6 +5,7 @@ from django.utils.translation import pgettext
 from actionplans.facts import Outcome, Status
 from actionplans.headline import LOOKS, shown_percent
 from core.governance import gettext as _
+from members.withdrawn import JOBS, notice, withdrawn_of
 from persian.jalali import month_ends, today
 from persian.numbers import rial, rial_in_words
 from reports.pages.addresses import Addresses
@@ -13,6 +14,7 @@ from reports.pages.month_chart import small_chart
 from reports.pages.status import FINAL_WORDS, is_final, year_state
 from reports.pages.words import Words, sentence
 from reports.prices import Prices, index_of
+from reports.reading import round_of
 
 UNKNOWN = "—"
 FIT = 3  # years that a telephone shows side by side
@@ -251,6 +253,8 @@ def notes(rows, words):
                 "change."
             )
             found.append(text % {"year": name, "edition": row.edition, "day": words.day(row.day)})
+        if JOBS in withdrawn_of(round_of(row.year)):
+            found.append(notice(JOBS, row.year.year))
     if any(row.firms is None for row in rows):
         found.append(_("Firms and jobs: “—” means that no survey had closed with enough responses to show a total."))
     if sum(row.firms is not None for row in rows) > 1:
