@@ -92,7 +92,8 @@ def test_nine_plans_run_unevenly():
 
     assert len(gaps) == 9
     assert sum(abs(gap) < 1 for gap in gaps.values()) <= 2
-    assert min(gaps, key=gaps.get) == 7  # the one that reports an obstacle
+    assert max(gaps.values()) - min(gaps.values()) > 5
+    assert max(gaps[2], gaps[7]) < -5  # the slow one, and the one that reports an obstacle
 
 
 def test_measured_indicators_equal_their_counts():
