@@ -17,6 +17,8 @@ from reports.reading import YearRows, needs_reason
 
 MOST_ROWS = 12
 FIRST = [Status.BEHIND, Status.AT_RISK, Unrated.UPDATE_OVERDUE]
+# These rows explain their status by a date or a decision. The last obstacle is on the plan's page.
+WITHOUT_OBSTACLE = (Unrated.UPDATE_OVERDUE, Unrated.AWAITING, Status.STOPPED)
 Block = dict[str, Any]
 
 
@@ -59,7 +61,8 @@ def rank(row: PlanProgress) -> tuple[Any, ...]:
 def plan_rows(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
     found = []
     for row in sorted(rows.progress.plans, key=rank):
-        told = rows.obstacles.get(row.plan.pk) if needs_reason(row.figures) else None
+        is_shown = row.figures and row.figures.display_status not in WITHOUT_OBSTACLE and needs_reason(row.figures)
+        told = rows.obstacles.get(row.plan.pk) if is_shown else None
         obstacle = words.text(told["obstacle"], told["obstacle_en"]) if told else ""
         found.append(plan_row(row, addresses, words) | {"obstacle": obstacle})
     return found

@@ -11,6 +11,7 @@ from django.utils import timezone
 from lxml import html
 
 from actionplans import facts_kept, figures
+from actionplans.paper.services import submit_correction
 from actionplans.services.opening import open_year
 from council.models import ProgramYear
 from editions.differences import STATUS_FIELDS, differences
@@ -21,6 +22,7 @@ from reports.results.figures import read_results
 from tests import build
 from tests.forms import submit_form
 from tests.handover import build_handover
+from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN = "/en/progress/1403/", "/en/progress/1403/plans/1/"
@@ -215,3 +217,23 @@ def test_home_moves_on_without_a_supervisor(client):
     approved(reported=50)
     build.approve(build.activity(build.plan(year=build.year(1404)), reported=5, as_of=dt.date(2025, 4, 20)).plan)
     assert client.get("/en/").context["current"]["url"] == "/en/progress/1404/"
+
+
+def test_old_obstacle_leaves_the_row(client):
+    work = approved().activities.get()
+    build.verification(build.entry(work, 20, HALF_YEAR, obstacle="No venue"), percent=20)
+    with time_machine.travel(CURRENT):
+        assert "No venue" in text(client, YEAR)
+    with time_machine.travel(OVERDUE):
+        assert "No venue" not in text(client, YEAR)
+        assert "No venue" in text(client, PLAN)
+
+
+def test_correction_is_not_the_latest_decision(client, staff):
+    year = build.year(state="planning")
+    plan = drafts(year, 60, 40)[1]
+    approve_on_paper(year, staff)
+    plan.refresh_from_db()
+    submit_correction(year=year, kind="strike", plan=plan, payload={}, reason="Misread", by=staff)
+    assert "are approved" in client.get("/en/").context["current"]["decision"]["text"]
+    assert "2. Plan 2: Corrected by the office" in text(client, YEAR)
