@@ -266,6 +266,7 @@ def test_the_page_asks_the_same_few_questions_for_many(client, staff, people, dj
 
 
 @pytest.mark.parametrize("people", [3, 9])
+@pytest.mark.engines
 def test_issuing_asks_the_same_few_questions_for_many(staff, people, django_assert_num_queries):
     course = ended_course()
     for _ in range(people):

@@ -162,6 +162,7 @@ def test_the_database_keeps_one_valid_certificate_an_enrolment():
     "change",
     ["code = 'X'", "sha256 = 'X'", 'payload = \'{"person": "X"}\'', "enrolment_id = enrolment_id + 1"],
 )
+@pytest.mark.engines
 def test_the_database_keeps_what_was_printed(change):
     certificate()
 
@@ -169,7 +170,8 @@ def test_the_database_keeps_what_was_printed(change):
         cursor.execute(f"UPDATE trainings_certificate SET {change}")  # noqa: S608  (the tests' own words)
 
 
-def test_a_revocation_has_its_reason_its_line_and_no_way_back(staff):
+@pytest.mark.engines
+def test_revocation_is_logged_and_protected(staff):
     made = certificate()
     revoke_certificate(certificate=made, by=staff, why="  نام اشتباه بود. ")
     again = revoke_certificate(certificate=made, by=staff, why="دلیل دیگر")
