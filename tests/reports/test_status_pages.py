@@ -11,7 +11,6 @@ from django.utils import timezone
 from lxml import html
 
 from actionplans import facts_kept, figures
-from actionplans.paper.services import submit_correction
 from actionplans.services.opening import open_year
 from council.models import ProgramYear
 from editions.differences import STATUS_FIELDS, differences
@@ -20,6 +19,7 @@ from editions.interim.words import sentences
 from editions.outputs.reader import Reader
 from reports.results.figures import read_results
 from tests import build
+from tests.actionplans import editing
 from tests.forms import submit_form
 from tests.handover import build_handover
 from tests.support.paper import approve_on_paper, drafts
@@ -229,11 +229,10 @@ def test_old_obstacle_leaves_the_row(client):
         assert "No venue" in text(client, PLAN)
 
 
-def test_correction_is_not_the_latest_decision(client, staff):
+def test_correction_is_not_the_latest_decision(client, staff, staff_client):
     year = build.year(state="planning")
     plan = drafts(year, 60, 40)[1]
     approve_on_paper(year, staff)
-    plan.refresh_from_db()
-    submit_correction(year=year, kind="strike", plan=plan, payload={}, reason="Misread", by=staff)
+    submit_form(staff_client, editing.url(plan, "paper_plan"), {"paper_reason": "Misread"})
     assert "are approved" in client.get("/en/").context["current"]["decision"]["text"]
     assert "2. Plan 2: Corrected by the office" in text(client, YEAR)
