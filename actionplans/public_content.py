@@ -29,7 +29,7 @@ REPORT = register(
         "report",
         ProgressEntry,
         STAFF_OR_SUPERVISOR,
-        texts=ENTRY_TEXTS,
+        texts=[*ENTRY_TEXTS, "progress_word"],  # an imported cell; sharing one, such as “done”, makes no copy
         repeats=lambda row: same_words(row, ENTRY_TEXTS, activity__plan=row.plan),
     )
 )

@@ -19,7 +19,7 @@ class EvidenceQuerySet(models.QuerySet):
     def visible_to(self, user: AnyUser) -> "EvidenceQuerySet":
         """The file itself: public evidence of approved plans, or any evidence for those who may view it.
 
-        Caption and hash are shown to everyone either way.
+        Everyone sees the hash, and the caption unless the file is withheld.
         """
         if user.has_perm("actionplans.view_evidence"):
             return self

@@ -77,7 +77,7 @@ def withhold(request: HttpRequest, content_name: str, pk: int) -> HttpResponse:
     lines = [
         _("The public will see your role, today’s date and your reason instead. Leave private details out of it."),
         _("Council members, the supervisor and staff can still read it. You can restore it."),
-        _("Figures, captions, checksums and documents that are already final do not change."),
+        _("Figures, checksums and documents that are already final do not change."),
     ]
     if content.texts:
         text = _("“%(report)s” is final, and keeps any of these words that it contains.")

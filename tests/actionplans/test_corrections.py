@@ -143,6 +143,15 @@ def test_mistaken_return_is_verified(supervisor_client, returned):
     assert "not changed anything" in take_step(supervisor_client, returned, "verdict", values).text
 
 
+def test_verdict_on_a_reading_is_changed(supervisor_client, plan):
+    reading = build.reading(build.indicator(plan), 3, JULY)
+    build.verification(None, reading=reading, value=3)
+
+    take_step(supervisor_client, reading, "verdict", {"verdict": "verified", "figure": "2", "reason": "Miscounted"})
+
+    assert reading.verifications.latest("pk").value == 2
+
+
 def test_withdrawn_report_counts_nowhere(desk, plan, report, sent, facilitator):
     row = report(JULY)
     services.take_over(reports=[sent], entry=row, by=facilitator)

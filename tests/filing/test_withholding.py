@@ -64,7 +64,7 @@ def work():
 
 @pytest.fixture
 def entry(work):
-    return build.entry(work, 5, DAY, verified=5, **dict.fromkeys(REPORT.texts, SECRET))
+    return build.entry(work, 5, DAY, verified=5, **dict.fromkeys([*REPORT.texts, "progress_word"], SECRET))
 
 
 def test_texts_leave_every_public_page(client, work, entry, supervisor):
@@ -153,6 +153,7 @@ def test_file_is_withheld_and_restored(staff_client, entry, name):
     assert refused.status_code == 404
     assert WHY in refused.text
 
+    assert step_url("restore", name, row) in staff_client.get(content.page(content.record(row)), follow=True).text
     submit_form(staff_client, step_url("restore", name, row), {"reason": "Consent given"})
     assert opens(Client(), file)
     assert [line.new for line in StateChange.objects.all()[:2]] == ["file restored", "file withheld"]
@@ -166,6 +167,17 @@ def test_page_shows_notice_for_file(client, entry, staff):
 
     assert WHY in text
     assert "reza.txt" not in text
+
+
+def test_caption_goes_with_its_file(client, entry, staff):
+    proof = evidence(entry, stored())
+    Evidence.objects.update(caption="reza.txt")
+    withhold(content=EVIDENCE, row=proof, reason=WHY, by=staff)
+
+    for url in PAGES:
+        assert "reza.txt" not in client.get(url, follow=True).text, url
+    client.force_login(staff)
+    assert "reza.txt" in client.get(PAGES[-1]).text
 
 
 def test_photo_goes_with_its_file(client, entry, staff):
