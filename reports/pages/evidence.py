@@ -1,4 +1,4 @@
-"""The evidence of a plan: caption and hash always, the file only for whom it is released."""
+"""The evidence of a plan: the hash always, the caption unless withheld, the file only for whom it is released."""
 
 from pathlib import PurePosixPath
 
@@ -19,13 +19,14 @@ def evidence_of(subject, rows, words):
 
 def evidence_row(evidence, open_files, withheld, words):
     file = evidence.file
+    notice = withheld.file_notice(file.pk)
     return {
         "pk": evidence.pk,
-        "caption": words.persian(evidence.caption),
+        "caption": "" if notice and evidence.pk not in open_files else words.persian(evidence.caption),
         "url": reverse("filing:file", args=[file.pk]) if evidence.pk in open_files else "",
         "kind": PurePosixPath(file.name).suffix.lstrip(".").upper(),
         "size": size(file.size, words),
-        "withheld": withheld.file_notice(file.pk),
+        "withheld": notice,
         "sha256": file.sha256,
     }
 
