@@ -273,3 +273,30 @@ def test_sample_deletion_tells_nobody(charge, staff):
     mistakes.delete_dues(row=charge.schedule, why="Mistake", by=staff)
 
     assert not Message.objects.exists()
+
+
+def test_no_refund_without_credit(charge, staff):
+    with pytest.raises(ValidationError, match="No refund is due"):
+        refunds.record_refund(subject=charge, amount=1, paid_on=today(), by=staff)
+
+
+def test_waiting_receipt_cannot_be_resent(charge):
+    send(charge, 100)
+
+    with pytest.raises(ValidationError, match="already sent"):
+        send(charge, 100)
+
+
+def test_course_payment_is_not_repeated_as_dues(charge):
+    pay(place(firm=charge.firm), 500, reference="71")
+
+    with pytest.raises(ValidationError):
+        pay(charge, 500, reference="71", is_separate=False)
+
+
+def test_old_charge_keeps_its_sizes_fee(charge, staff):
+    update(charge, amount=None)
+
+    charges.put_fees_in_force(schedule=charge.schedule, former=charge.schedule, to_everyone=False, by=staff)
+
+    assert Charge.objects.get().amount == FEE
