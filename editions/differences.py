@@ -6,6 +6,8 @@ Nothing is left out by a list of fields: every value of both documents is compar
 from collections import defaultdict
 from dataclasses import dataclass, replace
 
+from editions.withheld import masked_like
+
 # What tells one row of a list from the next, by the name of the list. Other lists are compared as a whole.
 KEYS = {
     "plans": ("key",),
@@ -72,6 +74,7 @@ class Change:
 
 def differences(old, new):
     """The changes from one document to a later one, in the order of the sections; an empty list for equal documents."""
+    old = masked_like(old, new)
     found, unknown = [], NEW_IN_5 - old.keys()
     for section in sorted((old.keys() | new.keys()) - APART - unknown):
         before, after = old.get(section), new.get(section)

@@ -37,6 +37,7 @@ from editions.document.year import (
 )
 from editions.models import EditionNote
 from editions.told import year_shares
+from editions.withheld import masked_note
 from reports.reading import read_year, read_years
 
 SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7 = (
@@ -76,7 +77,9 @@ def edition_document(edition, tail_of):
         "findings": gap_facts(year, edition.as_of, records),
         "handover": None if is_network else readiness_facts(edition.as_of),
         "handed_over": sign_off_for(year, edition.as_of, cluster),
-        "notes": [masked_note(note, records) for note in still_true(note_rows(edition), rows.progress, records)],
+        "notes": [
+            masked_note(note, records.replaced) for note in still_true(note_rows(edition), rows.progress, records)
+        ],
         "corrections": correction_rows(year),
         "results": result_facts(year, years, edition.as_of),
     }
@@ -147,11 +150,6 @@ def still_true(notes, progress, records):
     behind = {(kinds.BEHIND, row.plan.key) for row in far_behind(progress)}
     subjects = behind | {(kinds.UNVERIFIED, key) for key, _row in records.unverified()}
     return [note for note in notes if (note["about"], note["subject"]) in subjects]
-
-
-def masked_note(note, records):
-    """A note is prefilled from a report, whose words may have been withheld since. Call it after ``entry_rows``."""
-    return note | {name: records.replaced.get(note[name], note[name]) for name in ("reason", "corrective_action")}
 
 
 def note_rows(edition):
