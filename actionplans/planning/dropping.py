@@ -70,6 +70,7 @@ def removal_refusals(plan: ActionPlan, user: User) -> list[str]:
 @transaction.atomic
 def drop_draft(*, plan: ActionPlan, by: User, why: str = "") -> None:
     """Take a draft off the agenda, delete it and offer its source again. Raises ValidationError."""
+    subjects.require_unlocked(Q(plan_proposals__plan=plan) | Q(fundings__plan=plan))
     for proposal in plan.proposals.filter(undecided(), plan__approved_by=None):
         withdraw_with_budget(proposal=proposal, by=by)
     for funding in plan.fundings.filter(undecided(), plan__approved_by=None):
