@@ -268,13 +268,16 @@ def test_a_plan_added_on_the_day_of_approval_would_count_from_the_first_day(faci
     services.approve_year(year=year, by=facilitator)
     second = build_plans.draft(year, "10")
 
-    messages = refusal_messages(
-        build_plans.decide, year, (first, AMEND, {"weight": "90"}), (second, APPROVE, {}), by=facilitator
+    messages = refusal_messages(build_plans.decide, year, (second, APPROVE, {}), by=facilitator)
+    build_plans.decide(
+        year, (first, AMEND, {"weight": "90"}), (build_plans.draft(year, "10"), APPROVE, {}), by=facilitator
     )
 
     assert messages == [
         "From 20 March 2024, the weights of the approved plans add up to 110.00. They must add up to 100."
     ]
+    plans = ActionPlan.objects.approved().order_by("number")
+    assert [plan.baseline_on(year.start).weight for plan in plans] == [90, 10]
 
 
 def test_a_verdict_after_the_closing_completes_the_plan(facilitator, supervisor):
@@ -303,10 +306,10 @@ def test_each_step_of_a_year_is_taken_back_with_a_reason_and_the_book_tells_both
 
     assert states == [
         ("closed", "closed", ["goes_on"]),
-        ("running", "running", [""]),
-        ("approved", "approved", [""]),
-        ("planning", "approved", [""]),
-        ("planning", "approved", [""]),
+        ("running", "running", ["goes_on"]),
+        ("approved", "approved", ["goes_on"]),
+        ("planning", "approved", ["goes_on"]),
+        ("planning", "approved", ["goes_on"]),
     ]
     book = StateChange.objects.filter(model="council.programyear").order_by("pk").values_list("old", "new", "why")
     assert list(book)[-4:] == [
