@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans import year_guards
-from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry
+from actionplans.models import ActionPlan, Activity, IndicatorReading, ProgressEntry
+from actionplans.services.closing import say_after
 from actionplans.services.year_rows import held_plans, held_year, write_year
 from council.models import ProgramYear
 from filing.frozen import reports_naming
@@ -61,6 +62,9 @@ def unstart(year: ProgramYear, *, by: User, why: str) -> None:
     write_year(year, State.APPROVED, by=by, why=why, reopened_at=None)
     for plan in held_plans(year, [Plan.RUNNING]):
         move_row(plan, Plan.APPROVED, by=by, why=why)
+    marked = Activity.objects.filter(plan__year=year, continued_by=None).exclude(after_year="")
+    for activity in marked.select_for_update(of=("self",)).select_related("plan__year"):
+        say_after(activity, "", by=by, why=why)
 
 
 def unapprove(year: ProgramYear, *, by: User, why: str) -> None:
