@@ -95,8 +95,12 @@ def test_too_few_answers_refuse_and_nothing_of_the_post_is_written(client, facil
 
     assert response.status_code == 422
     assert [line.refusal for line in response.context["lines"]] == [
-        "", "مقداری ثبت نشد. این آمار پس از پایان مهلت آن و با حداقل پنج پاسخ منتشر می‌شود.",
-    ]  # fmt: skip
+        "",
+        (
+            "مقداری ثبت نشد. این آمار پس از پایان مهلت آن و با حداقل پنج پاسخ منتشر می‌شود. "
+            "می‌توانید مقدار را در صفحه ثبت پیشرفت برنامه به‌صورت دستی وارد کنید."
+        ),
+    ]
     assert [line.is_chosen for line in response.context["lines"]] == [True, True]
     assert IndicatorReading.objects.count() == 0
     assert post(client, counted["trained"]).status_code == 302  # the refused post did not use the key up
