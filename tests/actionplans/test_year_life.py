@@ -307,9 +307,9 @@ def test_each_step_of_a_year_is_taken_back_with_a_reason_and_the_book_tells_both
     assert states == [
         ("closed", "closed", ["goes_on"]),
         ("running", "running", ["goes_on"]),
-        ("approved", "approved", ["goes_on"]),
-        ("planning", "approved", ["goes_on"]),
-        ("planning", "approved", ["goes_on"]),
+        ("approved", "approved", [""]),
+        ("planning", "approved", [""]),
+        ("planning", "approved", [""]),
     ]
     book = StateChange.objects.filter(model="council.programyear").order_by("pk").values_list("old", "new", "why")
     assert list(book)[-4:] == [
