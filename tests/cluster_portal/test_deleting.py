@@ -68,7 +68,7 @@ def test_a_draft_plan_is_deleted_with_its_own_rows(staff_client, is_from_list):
 def test_a_draft_stays_while_a_report_or_a_decision_refers_to_one_of_its_rows(staff_client):
     reported, funded = full_draft(), full_draft()
     build.entry(reported.activities.first())
-    funded.fundings.update(decision=build.decision())
+    funded.fundings.update(decision=build.adopted_decision(), approved=1)
 
     for plan in (reported, funded):
         assert not is_offered(staff_client, plan)

@@ -117,8 +117,8 @@ def test_each_page_of_the_map_is_there(client, rows):
         assert (path, client.get(path).status_code, english) == (path, 200, persian)
 
 
-def test_the_map_counts_each_kind_and_asks_six_when_they_changed(client, rows, django_assert_num_queries):
-    with django_assert_num_queries(15 + 6 + 1):  # the last one reads which modules are on
+def test_the_map_counts_each_kind_and_asks_seven_when_they_changed(client, rows, django_assert_num_queries):
+    with django_assert_num_queries(16 + 7 + 1):  # the last one reads which modules are on
         client.get("/sitemap.xml")
     with django_assert_num_queries(2):
         client.get("/sitemap-firms.xml")
