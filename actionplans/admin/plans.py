@@ -93,7 +93,7 @@ class ActionPlanAdmin(ListedAdmin):
         return is_free and super().has_delete_permission(request, obj)
 
     def can_be_deleted(self, request, row):
-        return self.has_delete_permission(request, row)
+        return self.has_delete_permission(request, row) and not Deletion(row).obstacles
 
     def delete_view(self, request, object_id, extra_context=None):
         plan = self.get_object(request, object_id)
