@@ -102,7 +102,7 @@ def test_frozen_minutes_take_the_same_queries_however_long_they_are(client, djan
         build.action_item(meeting, seat=seat)
     for state in ("confirmed", "published"):
         services.move_meeting(meeting=meeting, state=state, by=None)
-    with django_assert_num_queries(7):
+    with django_assert_num_queries(8):  # one for paper decisions, as the meeting predates the setup
         client.get(PATH)
 
 

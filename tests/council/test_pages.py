@@ -225,7 +225,7 @@ def test_views_in_unpublished_minutes_stay_inside(client):
     [
         ("/council/", 6),
         ("/council/meetings/", 4),
-        ("/council/meetings/1403-01/", 17),
+        ("/council/meetings/1403-01/", 18),  # one for paper decisions, as the meeting predates the setup
         ("/council/decisions/", 6),
         ("/council/decisions/1403-01-01/", 12),  # editions among its panels
         ("/council/institutions/tvto/", 13),
