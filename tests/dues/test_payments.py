@@ -306,6 +306,7 @@ def test_the_treasurer_is_not_told_that_there_are_no_plans(treasurer):
 
 def test_dues_are_off_until_they_are_switched_on(db, client):
     build.cluster()
+    build_dues.fees()
     assert "/dues/" not in client.get("/").text
 
     switch_modules(choices={"dues": True}, by=None)
