@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.models import IndicatorReading
+from core.governance import gettext as _
 from filing.data_checks import DataCheck, Finding
 from members.models import ReturnRound
 
