@@ -5,10 +5,10 @@ from django.contrib import admin
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
-from django.utils.translation import gettext_lazy as _
 
 from core import modules
 from core.admin.admin import column, jalali_year_filter
+from core.governance import gettext_lazy as _
 from council import section_changes
 from council.admin.base import CouncilAdmin
 from council.admin.governance_names import governance_names
