@@ -13,6 +13,11 @@ from reports.people_counts import counted_now
 from reports.year_counts import counted_years, summarised_years
 
 
+def cluster_of_one_day():
+    """It is built once a day, so it may depend on that day, but not on the clock."""
+    return clusters.__wrapped__(dt.date(2029, 6, 1))
+
+
 def every_measure():
     return counted_now.__wrapped__(frozenset((1, key) for key, _label in measures.choices() if key))
 
@@ -21,7 +26,7 @@ def every_measure():
 @pytest.mark.parametrize(
     "build",
     [
-        clusters.__wrapped__,
+        cluster_of_one_day,
         marks.__wrapped__,
         summarised_years.__wrapped__,
         counted_years.__wrapped__,
