@@ -179,6 +179,7 @@ ATTRIBUTES = {
     "dues.services.bulk.account_ids": "dues.services.accounts.account_ids",
     "dues.services.bulk.by_account": "dues.services.accounts.by_account",
     "dues.services.bulk.reverse_payments": "dues.services.payments.reverse_payments",
+    "ideas.services.converting.next_number": "actionplans.services.drafts.next_number",
     "dues.services.surplus.purpose_of": "dues.settlement.purpose_of",
     "filing.loading.remove_bytes": "filing.content.remove_bytes",
     "filing.services.hear": "filing.audit.dry_run.hear",

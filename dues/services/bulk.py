@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from compat.aliases import moved_names
 from dues import notifications
 from dues.balances import Subject
 from dues.models import Charge, Payment
@@ -69,3 +70,6 @@ def record_payments(
             check_payment(accounts[subject], amount=total, paid_on=day, allows_surplus=subject in overpaid)
     left = {subject: balances[subject] - sum(one.amount for one in own) for subject, own in groups.items()}
     save_entries(payments, by, left)
+
+
+__getattr__ = moved_names(__name__)

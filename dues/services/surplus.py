@@ -9,6 +9,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from compat.aliases import moved_names
 from dues.balances import Account, Subject, accounts_of_firms, course_accounts, course_accounts_of_firms
 from dues.models import Payment
 from dues.services.accounts import lock_payer
@@ -179,3 +180,6 @@ def use_credit(*, subject: Subject, by: User, shown: str = "") -> list[Payment]:
     entries = new_entries(net_changes(moves), paid_on=today(), is_credit_transfer=True)
     save_entries(entries, by)
     return entries
+
+
+__getattr__ = moved_names(__name__)

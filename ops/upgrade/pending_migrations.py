@@ -15,6 +15,7 @@ NEEDS_REST = {
     "actionplans.0023_replaced_indicators_and_zero_budgets",
     "actionplans.0024_indicator_values_from_leads",
     "actionplans.0017_copies_and_corrected_dates",
+    "actionplans.0029_blanks_and_paper_corrections",
     "council.0013_decisions_take_corrections",
     "council.0014_what_minutes_hold",
     "council.0020_decisions_by_mail",
@@ -29,6 +30,7 @@ NEEDS_REST = {
     "search.0006_everyday_words",
     "trainings.0007_places_with_their_terms",
     "trainings.0016_replies_revisions_and_batches",
+    "trainings.0025_reversible_steps",
 }
 
 

@@ -24,6 +24,8 @@ FAILS_AT = {
     "5741afa": "accounts.0008_earlier_addresses",
     "2b71e74e": "filing.0008_acknowledged_findings",
     "3ce93a35": "dues.0004_stored_fees_and_refunds",
+    "49bef1ac": "actionplans.0028_withdrawals",
+    "2cf82383": "actionplans.0028_withdrawals",
 }  # in the first attempt; for each release whose upgrade shows the maintenance page, in the order of COMMITS
 # What an upgrade writes: the list of migrations, the names of models and permissions, what the search compares.
 OF_UPGRADING = {
