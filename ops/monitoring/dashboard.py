@@ -34,7 +34,7 @@ def can_wait(reading: Reading) -> bool:
     if reading.name != "backup" or reading.is_known:
         return False
     plans, members = (rows.order_by().values("pk") for rows in (ActionPlan.objects.approved(), Firm.objects.active()))
-    return not plans.union(members, all=True).exists()
+    return not plans.union(members, all=True).order_by().exists()
 
 
 def watch_the_watcher() -> None:
