@@ -40,7 +40,7 @@ class Backlog:
     def returned(self) -> Counter[int]:
         entries = ProgressEntry.objects.to_correct().order_by().values_list("activity__plan__year", flat=True)
         readings = IndicatorReading.objects.to_correct().order_by().values_list("indicator__plan__year", flat=True)
-        return Counter(entries.union(readings, all=True))
+        return Counter(entries.union(readings, all=True).order_by())
 
     @cached_property
     def unfinished(self) -> Counter[int]:
