@@ -124,7 +124,8 @@ def test_only_pages_that_show_courses_ask_for_them(client, path, asks):
     with CaptureQueriesContext(connection) as asked:
         client.get(path)
 
-    assert any("trainings_course" in query["sql"] for query in asked) is asks
+    own = [query["sql"] for query in asked if "content_courses" not in query["sql"]]  # the menu asks if any exist
+    assert any("trainings_course" in sql for sql in own) is asks
 
 
 def test_the_sample_mark_stands_where_a_course_is_a_sample(client):
