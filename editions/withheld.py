@@ -18,7 +18,8 @@ def masked_note(note: Row, notices: dict[str, str]) -> Row:
 
 def masked_like(old: Row, new: Row) -> Row:
     """A copy of the earlier document, without the notes' words and the captions that the later one withholds."""
-    masked, notices = dict(old), {}
+    masked = dict(old)
+    notices: dict[str, str] = {}
     for section in old.keys() & {"entries", "readings"}:
         later = {row["key"]: row for row in new.get(section, [])}
         masked[section] = [masked_captions(row, later.get(row["key"], {})) for row in old[section]]
