@@ -10,6 +10,7 @@ from accounts import roles
 from accounts.models import User
 from actionplans.models import ActionPlan
 from council.models import Decision, Meeting, Seat
+from council.services.modules import switch_modules
 from editions.models import YearEdition
 from editions.models.closing import CRITERIA
 from editions.verifying import faults
@@ -62,10 +63,10 @@ def draft_first_plan(staff):
 
 
 def plan_year(staff, year):
-    page = press(staff.admin("actionplans_planning", year=year), "Open the year*")
-    if year == PROGRAMME[0]:
+    if year == PROGRAMME[0]:  # it opened with the cluster
         draft_first_plan(staff)
     else:
+        page = press(staff.admin("actionplans_planning", year=year), "Open the year*")
         page.form("plan").submit().accepted()
     page = press(staff.admin("actionplans_year", year), "Propose to the *")
     press(page, "Propose", {"held_on": today()})
@@ -151,6 +152,7 @@ def test_a_cluster_goes_on_after_its_programme():
     with time_machine.travel(morning(to_gregorian(PROGRAMME[0], 1, 15))) as clock:
         owner = Person(User.objects.create_superuser("owner@example.org", full_name="Owner"))
         owner.add("council_cluster", name="Carpet Cluster", province="Fars")
+        switch_modules(choices={"handover": True}, by=owner.user)
         staff, supervisor = owner.invite("officer", roles.STAFF), owner.invite("engineer", roles.SUPERVISOR)
         seat_members(staff, "first")
         for year in PROGRAMME:
@@ -175,14 +177,13 @@ def test_a_cluster_goes_on_after_its_programme():
 
 
 def check_public_pages(visitor):
-    plan = visitor.open("/en/progress/1409/plans/1/")
+    plan = visitor.open("/en/progress/1409/plans/1/history/")
     assert section(plan.response, "indicators").rows()[1:] == [
         ["2027/28", "59", "60"], ["2028/29", "69", "70"], ["2029/30", "79", "80"], ["2030/31", "89", "90"],
     ]  # fmt: skip
     assert "Weavers’ Association has run the cluster since 20 March 2030." in visitor.open("/en/").text
     for url, old, new in (
         ("/en/progress/{}/", "supervisor", "inspector"),
-        ("/en/progress/{}/plans/1/", "supervisor", "inspector"),
         ("/en/progress/{}/editions/1/", "supervisor", "inspector"),
         ("/en/progress/{}/editions/1/report.pdf", "supervisor", "inspector"),
         ("/en/council/meetings/{}-01/minutes.pdf", "council minutes", "board minutes"),

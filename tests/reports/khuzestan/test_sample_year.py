@@ -314,8 +314,8 @@ def test_the_year_ends_with_less_verified_than_reported_than_planned():
 
     assert (end.planned, round(float(end.reported), 2), end.verified) == (100, 83.82, Decimal("81.8355"))
     assert {plan.number: (plan.status.value, float(plan.verified)) for plan in end.plans} == {
-        1: ("done", 100), 2: ("on_track", 96.55), 3: ("at_risk", 87.5), 4: ("at_risk", 83.75), 5: ("behind", 72),
-        6: ("on_track", 97.25), 7: ("stopped", 44), 8: ("on_track", 96.6), 9: ("behind", 59),
+        1: ("done", 100), 2: ("at_risk", 96.55), 3: ("at_risk", 87.5), 4: ("at_risk", 83.75), 5: ("behind", 72),
+        6: ("at_risk", 97.25), 7: ("stopped", 44), 8: ("at_risk", 96.6), 9: ("behind", 59),
     }  # fmt: skip
 
 
