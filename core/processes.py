@@ -37,13 +37,13 @@ class ProcessGroup:
         self.environment = environment
         self.children: list[subprocess.Popen[Any]] = []
         command = [sys.executable, "-c", GUARD]
-        self.guard = subprocess.Popen(command, stdin=subprocess.PIPE, start_new_session=True)  # noqa: S603
+        self.guard = subprocess.Popen(command, stdin=subprocess.PIPE, start_new_session=True)  # noqa: S603  (our code)
         self.pipe = cast("IO[bytes]", self.guard.stdin)
 
     def start(self, *command: Any, **options: Any) -> subprocess.Popen[Any]:
         """``options`` go to ``Popen``, in place of the data folder, the group's environment and the console."""
         usual: dict[str, Any] = {"cwd": data_folder(), "env": self.environment, "start_new_session": True}
-        child = subprocess.Popen(command, **usual | options)  # noqa: S603
+        child = subprocess.Popen(command, **usual | options)  # noqa: S603  (our code)
         self.pipe.write(f"{child.pid}\n".encode())
         self.pipe.flush()
         self.children.append(child)
