@@ -57,6 +57,13 @@ class DecisionQuerySet(models.QuerySet):
         # By the joined column itself: only so PostgreSQL knows that nearly all stay, and reads the newest alone.
         return self.filter(state=Decision.State.ADOPTED, revocation__decision__isnull=True)
 
+    def without_corrections(self):
+        """Leave out the office's corrections of paper entries. They are stored as decisions, but nobody decided them.
+
+        For what the public sees listed or counted. Budgets, the API and annual reports need every row.
+        """
+        return self.filter(snapshot__paper__corrects__isnull=True)
+
     def undecided(self):
         """Proposals that the council may still decide on, at their meeting or at another one."""
         return self.filter(state__in=[Decision.State.PROPOSED, Decision.State.DEFERRED])
@@ -239,6 +246,11 @@ class Decision(models.Model):
     def paper(self):
         """``number``, ``office`` and ``scan_sha256`` if it was entered from paper minutes; otherwise None."""
         return (self.snapshot or {}).get("paper")
+
+    @property
+    def corrected_number(self):
+        """The number of the paper decision that this entry corrects; None for a decision of the council."""
+        return (self.paper or {}).get("corrects")
 
     @property
     def paper_note(self):
