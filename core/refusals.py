@@ -1,6 +1,11 @@
-"""A refusal that says where its cause can be seen."""
+"""Refusals that the services of all apps raise."""
+
+from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from persian.text import normalise
 
 
 class BlockedError(ValidationError):
@@ -9,3 +14,11 @@ class BlockedError(ValidationError):
     def __init__(self, message: str, *, url: str, code: str) -> None:
         super().__init__(message, code=code)
         self.url = url
+
+
+def require_reason(text: str, message: Any = "", *, field: str = "why") -> str:
+    """Return the normalised reason. A blank one raises ValidationError for ``field``."""
+    reason: str = normalise(text)
+    if not reason:
+        raise ValidationError({field: ValidationError(message or _("Enter a reason."), code="reason")})
+    return reason

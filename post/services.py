@@ -2,10 +2,13 @@
 
 import datetime as dt
 from dataclasses import dataclass
+from inspect import isfunction
 
 from django.template.loader import render_to_string
 from django.utils import timezone, translation
+from django.utils.functional import Promise, SimpleLazyObject
 
+from core import cluster_settings
 from post.models import Message, reference_to
 
 LONGEST_SUBJECT = Message._meta.get_field("subject").max_length
@@ -54,7 +57,7 @@ def message(
     words or personal data it carries; erasing them blanks it. ``reply_to`` is ignored unless it is an email address.
     """
     made = Message(channel=channel, to=to, body=body, key=key, language=language, secret_until=secret_until)
-    made.stop_url = stop_url
+    made.stop_url = str(stop_url)
     made.kind_name, made.about, made.facts = kind.name if kind else "", reference_to(about), facts
     made.owner = owner if owner is not None and to in (owner.email, owner.mobile) else None
     made.author, made.author_address = (None, author) if isinstance(author, str) else (author, "")
@@ -70,16 +73,30 @@ def message(
     return made
 
 
-def letter(to, template, context, *, subject, **content):
-    """A message in the language that is active, not in the outbox yet: a mail, or an SMS where ``to`` is a number.
+def letter(to, template, context, *, subject, language=None, **content):
+    """A message that is not in the outbox yet: a mail, or an SMS where the address is a number.
+
+    ``to``: an address, or a recipient, whose ``language``, ``name`` and ``user`` are the defaults of ``language``, of
+    ``person`` in the context and of ``owner``. Without any language the active one is used. Lazy texts and functions in
+    the context are evaluated in that language, and a lazy ``subject`` takes its ``%(names)s`` from the context.
 
     ``template``: of the mail, such as ``members/email/review``; that of the SMS has ``_sms`` behind it. Both know the
-    ``subject``, which an SMS has only in its text. Other arguments as those of ``message``.
+    ``subject``, which an SMS has only in its text, and the ``cluster``. Outside a request that is one query, so a batch
+    passes its own. Other arguments as those of ``message``.
     """
-    is_mail, subject = "@" in to, str(subject)[:LONGEST_SUBJECT]
-    body = render_to_string(f"{template}{'' if is_mail else '_sms'}.txt", {"subject": subject} | context).strip()
-    content |= {"subject": subject if is_mail else "", "body": body, "language": translation.get_language()}
-    return message(channel="mail" if is_mail else "sms", to=to, **content)
+    if not isinstance(to, str):
+        context, content = {"person": to.name} | context, {"owner": to.user} | content
+        to, language = to.address, language or to.language
+    is_mail, language = "@" in to, language or translation.get_language()
+    with translation.override(language):
+        context = {name: value() if isfunction(value) else value for name, value in context.items()}
+        if isinstance(subject, Promise) and "%(" in subject:
+            subject %= context
+        subject = str(subject)[:LONGEST_SUBJECT]
+        defaults = {"subject": subject, "cluster": SimpleLazyObject(cluster_settings.cluster)}
+        body = render_to_string(f"{template}{'' if is_mail else '_sms'}.txt", defaults | context).strip()
+        content |= {"subject": subject if is_mail else "", "body": body, "language": language}
+        return message(channel="mail" if is_mail else "sms", to=to, **content)
 
 
 def send_letter(to, template, context, **content):

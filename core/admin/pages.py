@@ -10,6 +10,7 @@ from django.http import HttpRequest
 from django.views.decorators.http import require_http_methods
 
 REFUSED = 422  # the form is shown again with its input
+LATE = 409  # likewise, because somebody else changed the record first
 View = Callable[..., Any]
 read_or_write = require_http_methods(["GET", "HEAD", "POST"])
 
@@ -19,9 +20,14 @@ def for_who_may(permission: str | Iterable[str]) -> Callable[[View], View]:
     return lambda view: read_or_write(permission_required(permission, raise_exception=True)(view))
 
 
+def frame(request: HttpRequest, model: type[Model] | None = None, /, **context: Any) -> dict[str, Any]:
+    """The context of a custom admin page, which belongs to ``model`` if one is given."""
+    return admin.site.each_context(request) | ({"opts": model._meta} if model else {}) | context
+
+
 def framed(model: type[Model]) -> Callable[..., dict[str, Any]]:
-    """Return ``frame(request, **context)``, which builds the context of an admin page for this model."""
-    return lambda request, **context: admin.site.each_context(request) | {"opts": model._meta} | context
+    """``frame`` for the pages of one model."""
+    return lambda request, **context: frame(request, model, **context)
 
 
 def admin_layout(request: HttpRequest) -> dict[str, Any]:

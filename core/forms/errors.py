@@ -11,17 +11,23 @@ from django.http import HttpRequest
 REFUSED_REASON = "refused_reason"  # session key: the action's path and the typed reason
 
 
+def add_refusal(form: BaseForm, refusal: ValidationError) -> None:
+    """Show each error at the field that it names, or above the form if there is no such field.
+
+    A form's ``error_fields`` maps the service's names to its own, where they differ.
+    """
+    for name, errors in refusal.update_error_dict({}).items():
+        field = getattr(form, "error_fields", {}).get(name, name)
+        form.add_error(field if field in form.fields else None, ValidationError(errors))
+
+
 @contextmanager
 def refusal_in(form: BaseForm, *, at_fields: bool = False) -> Iterator[None]:
-    """Add a ValidationError raised in the block to the form.
-
-    With ``at_fields``, errors go to the fields that they name, if the form has all of them.
-    """
+    """Add a ValidationError raised in the block to the form: above it, or ``at_fields`` as ``add_refusal`` does."""
     try:
         yield
     except ValidationError as refusal:
-        is_known = at_fields and set(getattr(refusal, "error_dict", ())) <= set(form.fields)
-        form.add_error(None, refusal if is_known else refusal.messages)
+        add_refusal(form, refusal if at_fields else ValidationError(refusal.messages))
 
 
 @contextmanager

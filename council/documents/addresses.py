@@ -4,11 +4,15 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.urls import reverse
+from django.utils.functional import lazy
 
 
 def absolute(name, *args):
     """``https://portal.example/en/council/…``, under the language that is active."""
     return settings.SITE_URL + reverse(name, args=args)
+
+
+absolute_lazy = lazy(absolute, str)  # for messages, which are rendered in the language of their recipient
 
 
 def host():
