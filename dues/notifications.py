@@ -2,7 +2,7 @@
 
 import datetime as dt
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -15,7 +15,7 @@ from django.utils.translation import gettext_noop
 from council.documents.addresses import absolute
 from council.models import Cluster
 from dues import message_kinds as kinds
-from dues.balances import Subject, account_of
+from dues.balances import account_of
 from dues.models import Charge, Payment, Receipt
 from dues.settlement import covered_by_credit
 from members.models import Firm
@@ -34,20 +34,22 @@ RECENT = dt.timedelta(days=60)  # entering older payments or fees sends nothing
 
 @dataclass(frozen=True)
 class Notice:
-    """``sentence`` is called once for each recipient, in their language."""
+    """``sentence`` is called once for each recipient, in their language. ``balance``: what to ask for, if anything."""
 
     charge: Charge
     about: Any
     kind: Any
     sentence: Callable[[], str]
     suffix: str = ""
+    balance: int = 0
 
-    def message_to(self, person: Recipient, balance: int, cluster: Cluster | None) -> Message:
-        charge = self.charge
+    def message_to(self, person: Recipient, cluster: Cluster | None) -> Message:
+        charge, balance = self.charge, self.balance
         with translation.override(person.language):
             context = {
                 "person": person.name,
                 "text": self.sentence(),
+                "year": localised(charge.schedule.year),
                 "balance": rial(balance) if balance > 0 else "",
                 "instructions": charge.schedule.shown_instructions if balance > 0 else "",
                 "link": absolute("dues:firm", charge.firm.tracking_code) if person.user else "",
@@ -67,24 +69,20 @@ class Notice:
         return message
 
 
-def send_notices(notices: Iterable[Notice], balances: Mapping[Subject, int] | None = None) -> None:
-    """Write to each member's people. Without ``balances`` each notice costs a query."""
+def send_notices(notices: Iterable[Notice]) -> None:
+    """Write to each member's people."""
     wanted = list(notices)
     audience = audience_of([notice.charge.firm for notice in wanted], Topic.MEMBERSHIP)
     cluster = Cluster.objects.first() if audience.reached else None
-    messages: list[Message] = []
-    for notice in wanted:
-        balance = balances[notice.charge] if balances else account_of(notice.charge).balance
-        messages += [notice.message_to(person, balance, cluster) for person in audience.of(notice.charge.firm_id)]
-    send_missing(messages)
+    send_missing([one.message_to(person, cluster) for one in wanted for person in audience.of(one.charge.firm_id)])
 
 
 def notify(charge: Charge, about: Any, kind: Any, sentence: Callable[[], str], suffix: str = "") -> None:
-    send_notices([Notice(charge, about, kind, sentence, suffix)])
+    send_notices([Notice(charge, about, kind, sentence, suffix, account_of(charge).balance)])
 
 
 def whole_sums(payments: list[Payment]) -> Iterator[tuple[Payment, int]]:
-    """Each sum that concerns real dues, with its last part for dues: only that year can still have a balance."""
+    """Each sum that concerns real dues, with its last part for dues, which the message is about."""
     sums = defaultdict(list)
     for payment in sorted(payments, key=lambda one: one.pk):
         sums[payment.group or payment.pk].append(payment)
@@ -105,16 +103,16 @@ def payment_sentence(payment: Payment, total: int) -> str:
     return _("Receipt %(number)s: we received your payment of %(amount)s on %(day)s.") % words
 
 
-def announce_payments(payments: list[Payment], balances: Mapping[Subject, int] | None = None) -> None:
+def announce_payments(payments: list[Payment]) -> None:
     notices = (
         Notice(part.subject, part, kinds.PAYMENT, partial(payment_sentence, part, total))
         for part, total in whole_sums(payments)
         if part.paid_on >= today() - RECENT
     )
-    send_notices(notices, balances)
+    send_notices(notices)
 
 
-def announce_reversals(payments: list[Payment], reason: str, balances: Mapping[Subject, int]) -> None:
+def announce_reversals(payments: list[Payment], reason: str) -> None:
     def sentence(day: dt.date, total: int) -> str:
         text = _("The entry of %(amount)s dated %(day)s has been reversed: %(reason)s")
         return text % {"amount": rial(total), "day": format_day(day), "reason": reason}
@@ -123,7 +121,7 @@ def announce_reversals(payments: list[Payment], reason: str, balances: Mapping[S
         Notice(part.subject, part, kinds.REVERSAL, partial(sentence, part.paid_on, total))
         for part, total in whole_sums(payments)
     )
-    send_notices(notices, balances)
+    send_notices(notices)
 
 
 def announce_rejection(receipt: Receipt) -> None:
@@ -146,7 +144,7 @@ def announce_deletion(charges: list[Charge]) -> None:
         return _("These dues were charged by mistake and have been cancelled.")
 
     notices = (Notice(charge, charge.firm, kinds.DELETION, sentence, f"-{charge.pk}") for charge in charges)
-    send_notices(notices, dict.fromkeys(charges, 0))
+    send_notices(notices)
 
 
 def reminder_stage(charge: Charge) -> int:
@@ -179,5 +177,5 @@ def remind(charge: Charge, credit: int = 0) -> None:
 
     stage = reminder_stage(charge)
     if Charge.objects.filter(pk=charge.pk, reminder_stage__lt=stage).update(reminder_stage=stage):
-        notice = Notice(charge, charge, kinds.REMINDER, sentence, f"-{stage}")
-        send_notices([notice], {charge: account_of(charge).balance - credit})
+        notice = Notice(charge, charge, kinds.REMINDER, sentence, f"-{stage}", account_of(charge).balance - credit)
+        send_notices([notice])

@@ -45,7 +45,11 @@ def member_figure(firm: Firm, user: User) -> registry.Figure | None:
     if not accounts:
         return None
     owed = sum(account.outstanding for account in accounts)
-    note = _("Left to pay: %(balance)s") % {"balance": rial_in_words(owed)} if owed else _("No dues are owed.")
+    note = (
+        _("Left to pay for all years: %(balance)s") % {"balance": rial_in_words(owed)}
+        if owed
+        else _("No dues are owed.")
+    )
     paid = accounts[0].paid
     return registry.Figure(str(accounts[0].subject.schedule), rial_in_words(paid), _("paid"), note)
 

@@ -29,12 +29,10 @@ def payer_accounts(subject: Subject) -> list[Account]:
     return accounts_of_firms([subject.firm_id]) + course_accounts_of_firms([subject.firm_id])
 
 
-def pool(subject: Subject) -> tuple[int | None, bool]:
-    """Money stays in its pool. A course with its own payment instructions is one, and so is sample data."""
-    is_sample_firm = subject.firm is not None and subject.firm.is_sample
-    if isinstance(subject, Charge):
-        return None, is_sample_firm or subject.schedule.is_sample
-    return subject.course_id if subject.course.payment else None, is_sample_firm or subject.course.is_sample
+def is_sample(subject: Subject) -> bool:
+    """Real money never pays a sample debt, nor the other way round."""
+    source = subject.schedule if isinstance(subject, Charge) else subject.course
+    return source.is_sample or (subject.firm is not None and subject.firm.is_sample)
 
 
 def age(subject: Subject) -> tuple[dt.date, int, int]:
@@ -50,7 +48,7 @@ def next_debts(subject: Subject, owed: Mapping[Subject, int]) -> dict[Subject, i
     def is_same_course(other: Subject) -> bool:
         return isinstance(subject, Enrolment) and isinstance(other, Enrolment) and subject.course_id == other.course_id
 
-    debts = [other for other in owed if owed[other] and other != subject and pool(other) == pool(subject)]
+    debts = [other for other in owed if owed[other] and other != subject and is_sample(other) == is_sample(subject)]
     return {other: owed[other] for other in sorted(debts, key=lambda other: (not is_same_course(other), age(other)))}
 
 

@@ -34,13 +34,13 @@ def new_entries(parts: Collection[tuple[Subject, int]], **facts: Any) -> list[Pa
 
 
 def save_entries(payments: list[Payment], by: User, balances: Mapping[Subject, int] | None = None) -> None:
-    """The caller has locked and checked the accounts. ``balances``: what they owe afterwards, to save queries."""
+    """The caller has locked and checked the accounts. ``balances`` is ignored: it is a released argument."""
     now = clock.now()
     for payment in payments:
         payment.recorded_by, payment.recorded_at = by, now
     Payment.objects.bulk_create(payments)
     record_changes(payments, by=by, old="", new="recorded")
-    notifications.announce_payments(payments, balances)
+    notifications.announce_payments(payments)
 
 
 @transaction.atomic
@@ -68,8 +68,7 @@ def record_payments(
         days = [payment.paid_on for payment in own]
         for day in {min(days), max(days)}:
             check_payment(accounts[subject], amount=total, paid_on=day, allows_surplus=subject in overpaid)
-    left = {subject: balances[subject] - sum(one.amount for one in own) for subject, own in groups.items()}
-    save_entries(payments, by, left)
+    save_entries(payments, by)
 
 
 __getattr__ = moved_names(__name__)

@@ -54,7 +54,9 @@ def above_debt(owed: int) -> str:
 
 
 def above_balance(account: Account) -> str:
-    return above_debt(account.payable)
+    """Names the year of dues, because the member may owe for others."""
+    text = above_debt(account.payable)
+    return f"{account.subject.schedule}: {text}" if isinstance(account.subject, Charge) else text
 
 
 def check_payment(
@@ -155,15 +157,14 @@ def reverse_payments(*, ids: Collection[int], reason: str, by: User) -> None:
     groups = Payment.objects.filter(pk__in=ids).exclude(group=None).values("group")
     ids = {*ids, *Payment.objects.filter(group__in=groups).values_list("pk", flat=True)}
     lock_accounts(*account_ids(ids))
-    entries, left = [], {}
+    entries = []
     for account, payments in by_account(ids):
         if obstacle := obstacle_to_reversing(account, payments):
             raise ValidationError(obstacle)
-        left[account.subject] = account.balance + sum(payment.amount for payment in payments)
         entries += payments
     Reversal.objects.bulk_create(Reversal(payment=entry, reason=reason, by=by, at=now) for entry in entries)
     record_changes(entries, by=by, old="recorded", new="reversed")
-    notifications.announce_reversals(entries, reason, left)
+    notifications.announce_reversals(entries, reason)
 
 
 def reverse_payment(*, payment: Payment, reason: str, by: User) -> Reversal:

@@ -5,6 +5,7 @@ import datetime as dt
 from django.core import mail
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from accounts.models import User
 from dues import services
 from dues.balances import account_of
 from dues.models import FeeSchedule
@@ -32,11 +33,34 @@ def delivered():
     return [message.body for message in mail.outbox]
 
 
-def test_a_payment_is_acknowledged_with_the_balance(charge):
+def test_payment_message_has_no_balance(charge):
     build_dues.pay(charge, 500_000)
 
     (body,) = delivered()
-    assert ("۵۰۰٬۰۰۰" in body, "۱٬۵۰۰٬۰۰۰" in body, mail.outbox[0].to) == (True, True, ["karun@example.org"])
+    assert "۵۰۰٬۰۰۰" in body
+    assert "۱٬۵۰۰٬۰۰۰" not in body
+    assert mail.outbox[0].to == ["karun@example.org"]
+
+
+def test_one_paid_year_is_not_all(firm, charge, staff):
+    User.objects.filter(pk=firm.person.pk).update(language="en")
+    build_dues.fees(1403, small=500)
+    payment = build_dues.pay(charge, 2_000_000)
+    deliver_due()
+    services.reverse_payment(payment=payment, reason="Mistake", by=staff)
+
+    receipt, reversal = delivered()
+    assert "we received your payment" in receipt
+    assert "Nothing is owed" not in receipt
+    assert "Left to pay" not in reversal
+
+
+def test_reminded_balance_names_its_year(firm, charge, go_to):
+    User.objects.filter(pk=firm.person.pk).update(language="en")
+    go_to(4, 20)
+    send_reminders()
+
+    assert "Left to pay for 1404: 2,000,000" in delivered()[0]
 
 
 def test_a_payment_that_is_reversed_at_once_is_never_acknowledged(charge):

@@ -93,9 +93,31 @@ def test_sum_above_all_debts_has_no_default(staff, charge):
     assert not Payment.objects.exists()
 
 
-@pytest.mark.parametrize("fields", [{"payment": "Account 77"}, {"is_sample": True}])
-def test_course_settled_apart(staff, firm, charge, fields):
-    first, _second = enrol(firm, 2, **fields)
+def test_sum_pays_course_with_instructions(staff, firm, charge):
+    (place,) = enrol(firm, payment="Account 77")
+
+    settle(staff, charge, 2_000_900)
+
+    assert balances(charge, place) == [0, 0]
+
+
+def test_sum_skips_fees_paid_elsewhere(staff, firm, charge):
+    enrol(firm, payment="Pay the institute", records_fees=False)
+
+    (choice,) = radios(use(account_page(staff, charge), "pay", amount=2_000_900), "pay")
+
+    assert choice.endswith("Credit: 900 rials")
+
+
+def test_settled_year_is_named(staff, firm, charge):
+    fees(1403, small=500)
+    pay(charge, 2_000_000)
+
+    assert "Dues for 1404: Nothing is owed." in use(account_page(staff, charge), "pay", amount=500).text
+
+
+def test_sample_course_settled_apart(staff, firm, charge):
+    first, _second = enrol(firm, 2, is_sample=True)
 
     (from_dues,) = radios(use(account_page(staff, charge), "pay", amount=2_000_900), "pay")
     from_course, _keep = radios(use(account_page(staff, first), "pay", amount=1900), "pay")
@@ -228,7 +250,7 @@ def test_transferred_money_can_be_refunded(staff, firm, charge):
 
 
 @pytest.mark.parametrize(
-    ("credit", "payment", "reminded"), [(2_000_000, "", []), (500_000, "", [1_500_000]), (500, "Cash", [2_000_000])]
+    ("credit", "payment", "reminded"), [(2_000_000, "", []), (500_000, "", [1_500_000]), (500, "Cash", [1_999_500])]
 )
 def test_reminder_omits_credit(firm, charge, go_to, credit, payment, reminded):
     credit_of(firm, credit, payment=payment)

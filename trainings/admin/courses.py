@@ -84,7 +84,7 @@ class CourseAdmin(
     }
     fieldsets = [
         (_("Course"), {"fields": ["title", "title_en", "summary", "provider", "kind", "place", "online_link"]}),
-        (_("Enrolment"), {"fields": ["seats", "fee", "payment"], "classes": ["quarters"]}),
+        (_("Enrolment"), {"fields": ["seats", "fee", "payment", "records_fees"], "classes": ["quarters"]}),
         (
             _("Rules"),
             {
@@ -95,7 +95,6 @@ class CourseAdmin(
                     "firm_quota",
                     "offer_hours",
                     "attendance_share",
-                    "records_fees",
                 ],
                 "description": _("Enrolment period, who can enrol, attendance"),
             },

@@ -8,7 +8,6 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts.sign_in_fields import AddressField
-from core import modules
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
 from members.matching import match_key
@@ -45,6 +44,7 @@ class CourseForm(TeacherForm, FeeChangeForm, VersionedModelForm):
         model = Course
         fields = []  # the admin names them, and makes their widgets
         widgets = {"sections": forms.CheckboxSelectMultiple}
+        help_texts = {"records_fees": _("Untick it if learners pay somebody else.")}
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -53,9 +53,6 @@ class CourseForm(TeacherForm, FeeChangeForm, VersionedModelForm):
         if self.closes_automatically and "closes_on" in fields:
             self.initial["closes_on"], fields["closes_on"].required = None, False
             fields["closes_on"].widget.attrs["placeholder"] = _("The day before it starts")
-        if "payment" in fields and modules.is_on("dues"):
-            apart = _("With its own instructions, the course is settled apart from dues and other courses.")
-            fields["payment"].help_text = f"{fields['payment'].help_text} {apart}"
 
     def clean(self):
         data = super().clean()

@@ -44,7 +44,9 @@ class Money(Dues):
         self.announce_course()
 
     def announce_course(self):
-        course = build_trainings.course(title=self.unique("Course"), fee=900_000, seats=99, days=(3000,), city="اهواز")
+        course = build_trainings.course(
+            title=self.unique("Course"), fee=900_000, seats=99, days=(3000,), city="اهواز", payment="Account 77"
+        )
         self.course_fees[course] = course.fee
 
     def on_merged(self, keep, duplicate):
