@@ -3,10 +3,12 @@
 import datetime as dt
 
 from django.db.models import Exists, F, OuterRef, Q
+from django.utils import timezone
 from django.utils.translation import gettext_lazy
 
 from accounts.waiting import Kind, Queue, items_of
 from persian.jalali import today
+from post.channels import can_send_messages
 from trainings.models import Certificate, Course, Enrolment
 from trainings.services.attendance import courses_with_gaps
 
@@ -20,6 +22,14 @@ def soon_not_full():
     offers = Enrolment.objects.filter(course=OuterRef("pk"), state=Enrolment.State.OFFERED)
     coming = Course.objects.filter(state=Course.State.OPEN, starts_on__range=(day, day + SOON))
     return coming.filter(Q(taken__lt=F("seats")) | Exists(offers))
+
+
+def with_offers():
+    """Courses with a place on offer, to one person or to the whole waiting list."""
+    enrolments = Enrolment.objects.filter(course=OuterRef("pk"))
+    to_one = Exists(enrolments.filter(state=Enrolment.State.OFFERED, offered_until__gt=timezone.now()))
+    to_all = Q(taken__lt=F("seats")) & Exists(enrolments.waiting().eligible())
+    return Course.objects.filter(to_one | to_all, state=Course.State.OPEN)
 
 
 def with_gaps():
@@ -41,6 +51,13 @@ def without_certificate():
 
 
 QUEUES = {
+    "offers": Queue(
+        "trainings.enrol_learner",
+        with_offers,
+        gettext_lazy("Courses with an offered place to confirm"),
+        gettext_lazy("Phone the learner, then confirm the place or withdraw the enrolment."),
+        kind=Kind.PERSON,
+    ),
     "soon": Queue(
         ANNOUNCE,
         soon_not_full,
@@ -72,5 +89,6 @@ QUEUES = {
 
 
 def waiting_items(user):
-    """The queues of this room, for who runs the courses. A query each."""
-    return items_of(QUEUES, user, "admin:trainings_course_changelist")
+    """The queues of this room, for who runs the courses. A query each. Learners who get messages confirm offers."""
+    queues = {name: queue for name, queue in QUEUES.items() if name != "offers" or not can_send_messages()}
+    return items_of(queues, user, "admin:trainings_course_changelist")

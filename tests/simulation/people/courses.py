@@ -112,6 +112,15 @@ class CourseActions:
     def accept_offered_place(self):
         self.take_place(*self.pick(self.own_places([Enrolment.State.OFFERED])))
 
+    @action(weight=10)
+    def confirm_offered_place(self):
+        """Staff accept for a learner who answered by phone."""
+        _link, row = self.pick(self.own_places([Enrolment.State.OFFERED]))
+        page = self.as_person(self.facilitator).open(url("admin:trainings_course_desk", row.course_id))
+        self.send(page.form("enrolment", button=("act", "promote")), {"act": "promote", "enrolment": row.pk})
+        assert Enrolment.objects.get(pk=row.pk).state == Enrolment.State.CONFIRMED
+        self.check_places(row.course)
+
     def take_place(self, link, row):
         form = self.as_visitor(link.person).open(link.url).form("enrolment", button=("do", "accept"))
         self.send(form, {"do": "accept", "enrolment": row.pk})
