@@ -7,7 +7,6 @@ from operator import attrgetter
 from typing import Any
 
 from django.contrib import admin
-from django.contrib.admin.widgets import RelatedFieldWidgetWrapper
 from django.core.paginator import Paginator
 from django.db import models, transaction
 from django.db.models.functions import Coalesce, Lower, NullIf
@@ -20,6 +19,7 @@ from django.utils.translation import gettext_lazy as _
 from core.admin.cells import short_date, short_datetime
 from core.admin.changelist import DeclaredList, sorted_field
 from core.admin.deletion import Consequences, consequences_of
+from core.admin.records import RecordAdmin
 from core.admin.search import matches_translation, matches_words, parts_of_title, with_english_fields
 from core.admin.titles import matches_title
 from core.admin.years import jalali_year_filter as jalali_year_filter  # noqa: PLC0414  (a released name)
@@ -60,7 +60,7 @@ OWN_ORDER = {
 }
 
 
-class ListedAdmin(admin.ModelAdmin):
+class ListedAdmin(RecordAdmin):
     """The base of every ModelAdmin of the desk.
 
     ``own_pages``: ``path()`` of further pages beside the list; ``never``: of "add", "change", "delete" what nobody does
@@ -72,7 +72,6 @@ class ListedAdmin(admin.ModelAdmin):
     own_pages: Any = ()
     never: Any = ()
     fixed: Any = ()
-    is_single = False  # the table has one row at most, so its list opens that row
     generated: Any = ()
     numbered = ""
     paginator = KeysFirst
@@ -84,7 +83,6 @@ class ListedAdmin(admin.ModelAdmin):
     list_details: Any = ()  # the second line, under the name
     list_phone: Any = ()  # those beside the name on a phone; by default the status
     list_numbers: Any = ()  # aligned as numbers
-    list_tones: Any = {}  # values of ``state``, with their tone for ``cells.badge()``
     link_filters: Any = ()  # filters that only links use
     sample_field = "is_sample"  # what the column "is_sample" reads
     open_states: Any = ()  # the values of the ``ChoiceTabs`` field that the list opens on
@@ -130,13 +128,6 @@ class ListedAdmin(admin.ModelAdmin):
         if not hidden:
             return fieldsets
         return [(title, part | {"fields": without(part["fields"], hidden)}) for title, part in fieldsets]
-
-    def formfield_for_dbfield(self, db_field, request, **kwargs):
-        """No delete icon beside a chosen row: the row that is being edited refers to it, so that would be refused."""
-        field = super().formfield_for_dbfield(db_field, request, **kwargs)
-        if field and isinstance(field.widget, RelatedFieldWidgetWrapper):
-            field.widget.can_delete_related = False
-        return field
 
     def get_changeform_initial_data(self, request):
         initial = super().get_changeform_initial_data(request)
@@ -192,11 +183,6 @@ class ListedAdmin(admin.ModelAdmin):
             return False
         found = Consequences([row], self.parts_of([row]))
         return not found.protected and not found.refused_kinds(request, self.admin_site)
-
-    def render_change_form(self, request, context, *args, obj=None, **kwargs):
-        if obj is not None and self.has_delete_permission(request, obj) and not self.can_be_deleted(request, obj):
-            context |= {"show_delete": False, "is_in_use": True}
-        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
 
     def get_deleted_objects(self, objs, request):
         return consequences_of(objs, request, self.admin_site, self.parts_of(objs))

@@ -9,6 +9,7 @@ from typing import Any
 
 from django import forms
 from django.contrib.admin.widgets import AutocompleteMixin
+from django.db.models import BLANK_CHOICE_DASH
 from django.forms.boundfield import BoundField
 from django.forms.models import ModelChoiceIterator
 from django.forms.renderers import TemplatesSetting
@@ -18,6 +19,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from core import modules
 
@@ -43,6 +45,7 @@ class DrawnField(BoundField):
     def as_widget(self, widget: Any = None, attrs: Any = None, only_initial: bool = False) -> SafeString:
         if widget is None and self.is_switched_off:
             widget = self.field.hidden_widget()
+        unwrapped(self.field.widget).is_required = self.field.required  # a form may have changed it
         return super().as_widget(widget, attrs, only_initial)
 
     @cached_property
@@ -78,6 +81,11 @@ class DrawnField(BoundField):
         if getattr(widget, "read_only", False):  # a password hash
             return "whole"
         return "parts" if isinstance(widget, forms.MultiWidget) else "box"
+
+    @property
+    def layout_template(self) -> str:
+        """What renders it in an admin form. A form's ``field_templates`` can name another template."""
+        return str(getattr(self.form, "field_templates", {}).get(self.name, "portal/field.html"))
 
     @property
     def is_optional(self) -> bool:
@@ -127,6 +135,8 @@ class PortalForms(TemplatesSetting):
             return drawn_input(context["widget"])
         if template_name == TEXTAREA:
             return drawn_textarea(context["widget"])
+        if template_name == SELECT:
+            name_blank_choice(context["widget"])
         return super().render(template_name, context, request)
 
 
@@ -135,6 +145,15 @@ INPUTS = {
     for kind in ("checkbox", "date", "email", "hidden", "input", "number", "password", "text", "time", "url")
 }
 TEXTAREA = "django/forms/widgets/textarea.html"
+SELECT = "django/forms/widgets/select.html"
+
+
+def name_blank_choice(widget: dict[str, Any]) -> None:
+    """Replace Django's dashes with “Choose”, or with nothing if the field is optional."""
+    for _group, options, _index in widget["optgroups"][:1]:
+        for option in options:
+            if (option["value"], option["label"]) in BLANK_CHOICE_DASH:
+                option["label"] = pgettext("blank choice", "Choose") if widget["required"] else ""
 
 
 def drawn_input(widget: dict[str, Any]) -> SafeString:

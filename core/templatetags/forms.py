@@ -1,26 +1,27 @@
 """Template tags and filters for forms, built into every template beside those of django-crispy-forms."""
 
-from collections.abc import Collection
 from typing import Any
 
 from django import forms, template
 from django.contrib.admin.helpers import AdminField, Fieldset, InlineAdminFormSet
+from django.contrib.admin.utils import flatten_fieldsets
 from django.forms.boundfield import BoundWidget
 from django.forms.utils import flatatt
 from django.template.loader import render_to_string
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
+from core.admin.record_parts import read_only_fact
+from core.forms.groups import field_groups, fieldsets_of
 from core.forms.renderer import DrawnField
 
 register = template.Library()
 
 
 @register.filter
-def english_part(form: forms.BaseForm, only_read: Collection[str] = ()) -> SafeString:
+def english_part(form: forms.BaseForm) -> SafeString:
     """Render the form's English fields, if any, as a collapsed section."""
-    asked = [field for field in form.visible_fields() if field.name not in only_read]
-    twins = [field for field in asked if isinstance(field, DrawnField) and field.is_english]
+    twins = [field for field in form.visible_fields() if isinstance(field, DrawnField) and field.is_english]
     if not twins:
         return SafeString("")
     has_errors = any(field.errors for field in twins)
@@ -42,20 +43,16 @@ def is_hidden(fieldset: Fieldset) -> bool:
     return all(isinstance(one, AdminField) and one.field.is_hidden for line in fieldset for one in line)
 
 
-@register.filter
-def drawn_lines(fieldset: Fieldset) -> list[list[Any]]:
-    """An admin fieldset's lines without the English fields. Hidden inputs join the last line."""
-    fields: list[list[Any]] = [list(line) for line in fieldset]
-    hidden = [one for line in fields for one in line if not one.is_readonly and one.field.is_hidden]
-    lines = [shown for line in fields if (shown := [one for one in line if stands_in_line(one)])]
-    return [*lines[:-1], [*lines[-1], *hidden]] if lines else [hidden]
-
-
-def stands_in_line(one: Any) -> bool:
-    """``one``: an AdminField, or an AdminReadonlyField, whose ``field`` is a dict."""
-    if one.is_readonly:
-        return not one.field["is_hidden"]
-    return not (one.field.is_hidden or one.field.is_english)
+@register.inclusion_tag("admin/includes/form_fields.html", takes_context=True)
+def form_fields(context: template.Context, form: Any, adminform: Any = None) -> dict[Any, Any]:
+    """Render a form's fields in the groups of its ``fieldsets``, or those of its ModelAdmin."""
+    fieldsets = adminform.fieldsets if adminform else fieldsets_of(form)
+    read_only = {
+        name: read_only_fact(adminform.model_admin, context["request"], form.instance, name)
+        for name in flatten_fieldsets(fieldsets)
+        if adminform and name in adminform.readonly_fields
+    }
+    return context.flatten() | {"form": form, "field_groups": field_groups(form, fieldsets, read_only)}
 
 
 @register.filter

@@ -8,12 +8,15 @@ from django.core.exceptions import PermissionDenied
 from django.db import models
 from django.shortcuts import redirect
 from django.utils.functional import Promise
+from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 from simple_history.admin import SimpleHistoryAdmin
 from simple_history.models import DeletedObject, ModelChange
 from simple_history.template_utils import HistoricalRecordContextHelper, ObjDiffDisplay
 
 from core.admin.admin import JalaliModelAdmin, ListedAdmin
+from core.admin.record_parts import Event
+from core.admin.records import RECENT_EVENTS
 from council.forms import WholeNumberField, WholeNumberInput
 from council.models import Source
 from filing.frozen import reports_naming
@@ -82,6 +85,11 @@ class ReadableValues(HistoricalRecordContextHelper):
         return ShortenedValues(max_length=self.max_displayed_delta_change_chars)
 
 
+def changes_of(version):
+    changes = getattr(version, "history_delta_changes", ())
+    return format_html_join(" · ", "{}: <bdi>{}</bdi>", ((change["field"], change["new"]) for change in changes))
+
+
 class ReadableHistoryAdmin(ListedAdmin, SimpleHistoryAdmin):
     """Going back to an old version would bring back its state past every rule: one edits the form."""
 
@@ -90,6 +98,28 @@ class ReadableHistoryAdmin(ListedAdmin, SimpleHistoryAdmin):
 
     def get_historical_record_context_helper(self, request, historical_record):
         return ReadableValues(self.model, historical_record)
+
+    def record_history(self, request, obj):
+        versions = list(self.get_history_queryset(request, obj.history, "id", obj.pk)[: RECENT_EVENTS + 1])
+        self.set_history_delta_changes(request, versions)
+        return [
+            Event(one.get_history_type_display(), one.history_date, one.history_user, changes_of(one))
+            for one in versions[:RECENT_EVENTS]
+        ]
+
+    def render_history_view(self, request, template, context, **kwargs):
+        """An earlier version is shown as a record."""
+        if version := context.get("original"):
+            template = "admin/change_form.html"
+            context |= {
+                "is_record": True,
+                "original": None,
+                "subtitle": self.record_title(request, version),
+                "summary": format_html('<a href="{}">{}</a>', context["history_url"], _("An earlier version")),
+                "state_badge": self.record_badge(request, version),
+                "fact_groups": self.fact_groups(request, version),
+            }
+        return super().render_history_view(request, template, context, **kwargs)
 
     def history_form_view(self, request, object_id, version_id, extra_context=None):
         if request.method != "GET":

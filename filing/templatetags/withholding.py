@@ -27,6 +27,11 @@ def rows_of(content: Content, record: Any) -> list[Any]:
 
 @register.inclusion_tag("admin/filing/withholding_panel.html", takes_context=True)
 def withholding_panel(context: Any, record: Any) -> dict[str, Any]:
+    return {"items": public_content(context, record)}
+
+
+@register.simple_tag(takes_context=True)
+def public_content(context: Any, record: Any) -> list[dict[str, Any]]:
     """The record's public files and texts, each with its notice and the step that the user may take."""
     user, withheld, items = context.request.user, Withheld(), []
     for content in contents().values() if has_reading_role(user) else ():
@@ -43,7 +48,7 @@ def withholding_panel(context: Any, record: Any) -> dict[str, Any]:
                     "url": url if content.allows(user) else "",
                 }
             )
-    return {"items": items}
+    return items
 
 
 @register.simple_block_tag(takes_context=True)
