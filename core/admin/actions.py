@@ -13,7 +13,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from core.admin.pages import REFUSED
-from core.forms.errors import refusal_in
+from core.forms.errors import add_refusal
 
 
 @dataclass(frozen=True)
@@ -83,17 +83,16 @@ class Actions:
         form = self.posted.form
         if not form.is_valid():
             return None
-        with refusal_in(form, at_fields=True):
-            try:
-                result = action.perform(**form.cleaned_data)
-            except ValidationError as refusal:
-                self.status = getattr(refusal, "status", REFUSED)
-                raise
-            if done := action.done(result) if callable(action.done) else action.done:
-                messages.success(request, str(done))
-            url = action.success_url(result) if callable(action.success_url) else action.success_url
-            return redirect(url or success_url or request.get_full_path())
-        return None
+        try:
+            result = action.perform(**form.cleaned_data)
+        except ValidationError as refusal:
+            self.status = getattr(refusal, "status", REFUSED)
+            add_refusal(form, refusal)
+            return None
+        if done := action.done(result) if callable(action.done) else action.done:
+            messages.success(request, str(done))
+        url = action.success_url(result) if callable(action.success_url) else action.success_url
+        return redirect(url or success_url or request.get_full_path())
 
     @cached_property
     def offered(self) -> dict[str, BoundAction]:

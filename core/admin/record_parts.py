@@ -1,7 +1,7 @@
 """What a record page shows: facts, lists of related rows, and events."""
 
 import datetime as dt
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -37,13 +37,14 @@ class Fact:
 
 @dataclass(frozen=True)
 class Row:
-    """``action`` names the page's action whose button belongs to this row."""
+    """``action`` names the page's action whose button belongs to this row, and ``values`` are its hidden inputs."""
 
     title: object
     url: str = ""
     aside: object = ""
     detail: object = ""
     action: str = ""
+    values: Mapping[str, object] | None = None
 
 
 @dataclass(frozen=True)

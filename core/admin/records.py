@@ -30,6 +30,7 @@ class RecordAdmin(admin.ModelAdmin):
     opens_on_record = False  # editors see the record too, and the form is at ``?edit``
     record_fieldsets: Any = None  # by default the form's
     add_another = False  # the form offers “Save and add another”
+    help_page = ""  # the page of the manual that Help opens
     is_single = False  # the table has one row at most, so its list opens that row
     list_tones: Any = {}  # values of ``state``, with their tone for ``cells.badge()``
 
@@ -116,6 +117,7 @@ class RecordAdmin(admin.ModelAdmin):
         edit = Action("edit", _("Edit"), url=edit_url, is_offered=may_edit, is_primary=True)
         return self.row_context(request, obj, [*self.record_actions(request, obj), edit]) | {
             "is_record": True,
+            "help_page": self.help_page,
             "title": capfirst(self.opts.verbose_name),
             "state_badge": self.record_badge(request, obj),
             "fact_groups": self.fact_groups(request, obj),
@@ -128,6 +130,7 @@ class RecordAdmin(admin.ModelAdmin):
         back = reverse(f"admin:{self.opts.app_label}_{self.opts.model_name}_changelist" if has_list else "admin:index")
         context = {
             "back": self.with_list_filters(request, admin_url(obj) if obj and self.opens_on_record else back),
+            "help_page": self.help_page,
             "add_another": self.add_another and self.has_add_permission(request),
         }
         if obj is None:
