@@ -1,9 +1,14 @@
 """Sign-in by e-mail address or mobile number, and the permissions of the roles that are in force."""
 
+from typing import Any
+
 from django.contrib.auth import get_user_model
 from django.contrib.auth.backends import ModelBackend
 from django.contrib.auth.models import Permission
+from django.db.models import Model, Q, QuerySet
 
+from accounts import roles
+from accounts.models import User
 from accounts.role_terms import memberships_in_force
 
 
@@ -26,5 +31,25 @@ class IdentifierBackend(ModelBackend):
         if not user_obj.is_active or user_obj.is_anonymous or user_obj.is_superuser or obj is not None:
             return super().get_group_permissions(user_obj, obj)
         groups = memberships_in_force().filter(user=user_obj.pk).values("group")
-        names = Permission.objects.filter(group__in=groups).values_list("content_type__app_label", "codename")
-        return {f"{app}.{codename}" for app, codename in names.order_by()}
+        return names_of(Permission.objects.filter(group__in=groups))
+
+    def get_all_permissions(self, user_obj: Any, obj: Model | None = None) -> set[str]:
+        permissions = super().get_all_permissions(user_obj, obj)
+        if not user_obj.is_superuser:
+            return permissions
+        if not hasattr(user_obj, "denied_permissions"):  # cached on the instance, like Django's own set
+            user_obj.denied_permissions = denied_to_superuser(user_obj)
+        return permissions.difference(user_obj.denied_permissions)
+
+
+def denied_to_superuser(user: User) -> set[str]:
+    """Return the supervisor's permissions that ``user`` was not granted. Without a supervisor, nothing is denied."""
+    if not User.objects.filter(is_active=True, groups__name=roles.SUPERVISOR).exists():
+        return set()
+    granted = Permission.objects.filter(Q(group__in=user.groups.all()) | Q(user=user))
+    return roles.SUPERVISOR_ONLY - names_of(granted)
+
+
+def names_of(permissions: QuerySet[Permission]) -> set[str]:
+    names = permissions.values_list("content_type__app_label", "codename")
+    return {f"{app}.{codename}" for app, codename in names.order_by()}

@@ -11,6 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from accounts.roles import SUPERVISOR_ONLY
 from core.db.constraints import always, once
 from persian.contacts import read_email, read_mobile, tidy
 from persian.digits import to_latin
@@ -148,6 +149,10 @@ class User(AbstractBaseUser, PermissionsMixin):
     def clean(self):
         self.email = canonical_email(self.email)
         self.mobile = canonical_mobile(self.mobile)
+
+    def has_perm(self, perm: str, obj: models.Model | None = None) -> bool:
+        """Django would grant a superuser the supervisor's permissions without asking the backend."""
+        return perm in self.get_all_permissions(obj) if perm in SUPERVISOR_ONLY else super().has_perm(perm, obj)
 
     def get_username(self):
         return self.email or self.mobile

@@ -226,6 +226,7 @@ ROLES = {
     | _view("trainings.learner")
     | READ_THE_ARCHIVE,
 }
+SUPERVISOR_ONLY = ROLES[SUPERVISOR].difference(*(names for role, names in ROLES.items() if role != SUPERVISOR))
 
 
 @transaction.atomic
