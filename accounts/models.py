@@ -16,7 +16,7 @@ from core.db.constraints import always, once
 from persian.contacts import read_email, read_mobile, tidy
 from persian.digits import to_latin
 from persian.direction import contact
-from persian.fields import EmailField, MobileField, NormalisedCharField
+from persian.fields import EmailField, MobileField, NormalisedCharField, SortKeyField
 from persian.text import normalise
 
 check_form_of_mobile = RegexValidator(r"^\+989\d{9}\Z", _("Enter a mobile number such as 09123456789."))
@@ -111,6 +111,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     joined_at = models.DateTimeField(_("joined at"), default=timezone.now, editable=False)
 
     invited_at = models.DateTimeField(_("invited at"), null=True, blank=True, editable=False)
+    sort_text = SortKeyField(source="full_name", db_default="")
 
     objects = UserManager()
 
@@ -121,7 +122,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     class Meta:
         verbose_name = _("user")
         verbose_name_plural = _("users")
-        ordering = ["full_name", "pk"]
+        ordering = ["sort_text", "pk"]
         permissions = [("pseudonymise_user", _("Can replace a person’s data with a number"))]
         constraints = [
             always(

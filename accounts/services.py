@@ -61,7 +61,7 @@ def describe_oneself(*, user, full_name, language):
     """
     user.full_name, user.language = full_name, language
     user.full_clean(exclude=["password"])
-    user.save(update_fields=["full_name", "language"])
+    user.save(update_fields=["full_name", "sort_text", "language"])
 
 
 FACTORS_GONE = gettext_lazy(

@@ -172,5 +172,5 @@ class StoredFileAdmin(ReadOnlyAdmin):
         """«PDF»: people know files by their endings."""
         return ending_of(file.content_type) or file.content_type
 
-    shown_uploader = column(_("uploaded by"), "uploaded_by", order="uploaded_by__full_name")
+    shown_uploader = column(_("uploaded by"), "uploaded_by", order="uploaded_by__sort_text")
     shown_size = column(_("size in bytes"), "size", number)

@@ -144,6 +144,7 @@ COMPUTED = {
     "council.Decision.number": lambda: "1403/100-100",
     "council.BallotPaper.person": lambda: "a" * Seat._meta.get_field("person").max_length,
     "council.Invitation.person": lambda: "a" * Seat._meta.get_field("person").max_length,
+    "accounts.User.sort_text": sorted_by("accounts.User", "full_name"),
     "council.Institution.sort_text": sorted_by("council.Institution", "name"),
     "actionplans.Indicator.measure": lambda: longest_of(key for key, _word in measures.choices()),
     "members.Capability.sort_text": sorted_by("members.Capability", "name"),

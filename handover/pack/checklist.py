@@ -104,7 +104,7 @@ def desk_accounts():
     """Who may open the desk today, with ``has_factor``: no address and no key, only what a hand-over must look at."""
     factor = Authenticator.objects.filter(user=OuterRef("pk"), type__in=FACTORS)
     users = get_user_model().objects.filter(is_staff=True, is_active=True).annotate(has_factor=Exists(factor))
-    return users.prefetch_related("groups").order_by("full_name", "pk")
+    return users.prefetch_related("groups")
 
 
 def account_row(user):
