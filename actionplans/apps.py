@@ -46,7 +46,7 @@ class ActionplansConfig(AppConfig):
         # Part of ready(): these modules need the models to be loaded.
         from actionplans import kinds
         from actionplans import subjects as linked
-        from actionplans.decision_links import plan_links
+        from actionplans.decision_links import paper_links, plan_links
         from actionplans.dependents import refuse_dependents
         from actionplans.paper import registration as paper_corrections
         from actionplans.planning import dropping
@@ -57,6 +57,7 @@ class ActionplansConfig(AppConfig):
         from council import effects, redating, subjects
         from council.panels import decision_links
 
+        decision_links.register(paper_links)
         decision_links.register(plan_links)
         effects.register(
             "plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans, guard=refuse_dependents

@@ -12,7 +12,7 @@ from accounts.models import User
 from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.services.baselines import WORDS
 from core.governance import gettext as _
-from filing.corrections import Correctable
+from filing.corrections import Correctable, correct
 from filing.models import ValueCorrection
 
 TRANSLATED = "translated"  # in the audit log: an English text that was missing when the plan was approved
@@ -26,6 +26,7 @@ def plan_kind() -> Correctable:
         permission=PERMISSION,
         hold=lambda pk: ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=pk),
         refuse=refuse,
+        follow=lambda plan, one, by: correct_namesakes(plan, {one.field: one.former}, reason=one.reason, by=by),
         page=lambda plan: reverse("admin:actionplans_actionplan_change", args=[plan.pk]),
         editor=lambda plan: reverse("admin:actionplans_edit", args=[plan.pk]),
     )
@@ -84,6 +85,15 @@ def refuse_part(row: Any) -> None:
         raise ValidationError(
             _("The council has not approved this. Corrections apply only to public information."), code="draft"
         )
+
+
+def correct_namesakes(plan: ActionPlan, former: dict[str, str], *, reason: str, by: User) -> None:
+    """Give the plan's corrected title to each approved activity that has exactly the ``former`` one."""
+    for name in ("title", "title_en"):
+        title = getattr(plan, name)
+        if former.get(name) and former[name] != title:
+            for activity in plan.activities.exclude(baseline_rows=None).filter(**{name: former[name]}):
+                correct(row=activity, values={name: title}, reason=reason, by=by)
 
 
 def note_slip(activity: Any, correction: ValueCorrection, by: User) -> None:

@@ -7,11 +7,21 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.models import Funding, PlanProposal
+from actionplans.paper.rules import may_correct_year
 from council.models import Decision
 from persian.digits import localised
 from persian.pairs import in_language
 
 COLUMNS = ("decision", "plan__number", "plan", "plan__title", "plan__title_en")
+
+
+def paper_links(decisions: Sequence[Decision], user: User) -> Iterator[tuple[int, str, str]]:
+    """The corrections page, for paper entries that approved or corrected plans."""
+    for decision in decisions:
+        proposal = decision.plan_proposals.first() if decision.paper else None
+        if proposal and may_correct_year(proposal.plan.year, user):
+            url = reverse("admin:actionplans_paper", args=[proposal.plan.year.year])
+            yield decision.pk, _("Correct the paper entry"), url
 
 
 def plan_links(decisions: Sequence[Decision], user: User) -> Iterator[tuple[int, str, str]]:

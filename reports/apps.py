@@ -10,20 +10,17 @@ class ReportsConfig(AppConfig):
         from actionplans import measures
         from council.panels import decision_filters, decision_panels, institution_panels, proposal_panels
         from filing import access, data_checks, public_images
-        from members import figure_changes
         from notices.following import subjects
         from reports import following, panels
         from reports.measures import MEASURES
         from reports.price_checks import PRICE_BREAKS
         from reports.reading_checks import WITHDRAWN_JOBS
-        from reports.survey_readings import following_figures
 
         news = self.get_model("NewsItem").objects
         public_images.register("news", lambda: news.public().values("photo_id"))
         access.register("news", lambda user: news.visible_to(user).values("photo_id"))
         data_checks.register(PRICE_BREAKS)
         data_checks.register(WITHDRAWN_JOBS)
-        figure_changes.register(following_figures)
         decision_panels.register(10, panels.decision_plans)
         decision_panels.register(20, panels.decision_money)
         proposal_panels.register(10, panels.proposal_plans)

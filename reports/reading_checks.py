@@ -13,7 +13,6 @@ from members.models import ReturnRound
 
 
 def readings_of_withdrawn_jobs() -> Iterator[Finding]:
-    """Those that ``reports.survey_readings`` left, because their value differs from the survey's."""
     years = set(ReturnRound.objects.exclude(jobs_withdrawn_on=None).values_list("year__year", flat=True))
     totals = Q(indicator__measure="jobs", indicator__plan__year__year__in=years)
     changes = Q(indicator__measure="jobs-added", indicator__plan__year__year__in=years | {year + 1 for year in years})
@@ -29,6 +28,6 @@ def readings_of_withdrawn_jobs() -> Iterator[Finding]:
 WITHDRAWN_JOBS = DataCheck(
     "withdrawn-jobs",
     gettext_lazy("Readings of withdrawn jobs figures"),
-    "actionplans.add_indicatorreading",
+    ("actionplans.add_indicatorreading", "actionplans.verify_progress"),
     readings_of_withdrawn_jobs,
 )

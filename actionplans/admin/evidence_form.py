@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from actionplans.models.evidence import LOCKED, Evidence
 from actionplans.services.photos import make_thumbnail
 from filing.models import StoredFile
 from filing.public_images import JPEG, PNG
@@ -22,6 +23,10 @@ class EvidenceForm(VersionedModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         is_photo = bool(getattr(kwargs.get("instance"), "thumbnail_id", None))
         super().__init__(*args, **kwargs | {"initial": {"is_photo": is_photo}})
+        # A form that was opened before the verification still sends a caption. Its changes are refused, not ignored.
+        if "caption" in self.fields.keys() - self.data.keys() and Evidence.objects.locked().contains(self.instance):
+            self.fields["caption"].disabled = self.fields["is_public"].disabled = True
+            self.fields["is_public"].help_text = LOCKED
 
     def clean_is_photo(self) -> bool:
         """Withdrawing evidence takes its photo with it, without a second untick."""

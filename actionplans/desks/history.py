@@ -8,7 +8,8 @@ from django.views.decorators.http import require_safe
 
 from actionplans.desks.progress import frame
 from actionplans.desks.queue import with_size
-from actionplans.models import Activity, Evidence, Verification
+from actionplans.models import Activity, Evidence, ProgressEntry, Verification
+from actionplans.services.returns import returnable
 from core.db.pagination import page_of
 from council.models.cluster import in_language
 
@@ -29,4 +30,5 @@ def activity_history(request, pk):
     baselines = activity.baseline_rows.select_related("baseline__decision").order_by("-baseline__version")
     done_when = in_language(activity.done_when, activity.done_when_en)
     context = frame(request, title=TITLE, activity=activity, done_when=done_when, page=page, baselines=baselines)
+    context["can_return"] = returnable(ProgressEntry, request.user).filter(activity=activity).exists()
     return render(request, "actionplans/activity_history.html", context)

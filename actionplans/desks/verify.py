@@ -22,6 +22,7 @@ from actionplans.desks.queue_pages import by_plan, page_of
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.queues import oldest_waiting
 from actionplans.services.progress import hold_year
+from actionplans.services.returns import returnable_plans
 from actionplans.working_years import waiting_by_year
 from core.admin.pages import for_who_may, framed
 from core.sample_marks import sample_context
@@ -187,7 +188,7 @@ def listing(request, queue, *, problem="", failed=(), gone=()):
         request,
         title=TITLE,
         year=queue.year,
-        plans=queue.plans,
+        plans=returnable_plans(request.user).filter(year=queue.year).select_related("year").order_by("number"),
         years=[(year, counts[year.pk]) for year in years],
         all_years=counts.total(),
         plan_count=len({item.plan.pk for item in queue.items}),

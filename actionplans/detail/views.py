@@ -20,6 +20,8 @@ from actionplans.detail.selectors import Badge
 from actionplans.editing.workspace import Mode, council_can_amend, may_edit, mode_of
 from actionplans.figures import plan_progress
 from actionplans.models import ActionPlan, Payment
+from actionplans.paper.rules import may_correct
+from actionplans.services.returns import returnable_plans
 from core.admin.pages import framed
 from council.models import ProgramYear
 from persian.digits import sent_number
@@ -63,6 +65,8 @@ def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
         "add_rows": is_editable and mode in (Mode.DRAFT, Mode.AMEND),
         "record": is_running and user.has_perm("actionplans.record_progress"),
         "read": is_running and user.has_perm("actionplans.add_indicatorreading"),
+        "return": returnable_plans(user).contains(plan),
+        "correct_paper": may_correct(plan, user),
         "propose": may_propose and plan.is_draft and not pending,
         "stop": mode == Mode.AMEND and not pending and not plan.stopped_on and council_can_amend(plan),
         "withdraw": user.has_perm("actionplans.propose_plan") and not plan.is_under_ballot,

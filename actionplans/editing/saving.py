@@ -77,7 +77,8 @@ def save_edit(*, workspace: Workspace, routes: Routes, by: User, review: ReviewF
     if approval and routes.adds_pledges:
         services.propose_budgets(decision=approval, plans=[plan], by=by)
     with keeping_links(reworded_rows(plan, routes.corrections)):
-        for key, values in by_row(routes.corrections).items():
+        # The plan comes last, because its title passes to the activities that still have the former one.
+        for key, values in sorted(by_row(routes.corrections).items(), key=lambda item: item[0] == PLAN):
             correct(row=stored_row(plan, key), values=values, reason=answers["correction_reason"], by=by)
     if decision is None or review is None:
         return None

@@ -2,8 +2,9 @@
 
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import Exists, OuterRef, Q, Subquery
 from django.utils import timezone
 
 from accounts.current_user import AnyUser
@@ -13,6 +14,8 @@ from core.governance import gettext_lazy as _
 from filing.access import not_withheld_from
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, optional_link, user_link
+
+LOCKED = _("Public evidence cannot be changed once it is verified. To hide it, choose “Withhold from the public”.")
 
 
 class EvidenceQuerySet(models.QuerySet):
@@ -29,6 +32,12 @@ class EvidenceQuerySet(models.QuerySet):
             not_withheld_from(user),
             is_public=True,
         )
+
+    def locked(self) -> "EvidenceQuerySet":
+        """Public evidence of anything that was ever verified. Only withholding hides it, which leaves a notice."""
+        about = Q(entry=OuterRef("entry")) | Q(reading=OuterRef("reading"))
+        verified = Verification.objects.filter(about, verdict=Verification.Verdict.VERIFIED)
+        return self.filter(Exists(verified), is_public=True)
 
     def photos(self) -> models.QuerySet[Any]:
         """Public evidence that staff show as a photo, while its report stands verified. Adds ``verified_at``."""
@@ -66,3 +75,8 @@ class Evidence(models.Model):
 
     def __str__(self) -> str:
         return self.caption
+
+    def clean(self) -> None:
+        stored = Evidence.objects.locked().filter(pk=self.pk).first() if self.pk else None
+        if stored and (stored.caption != self.caption or not self.is_public):
+            raise ValidationError(LOCKED, code="verified")

@@ -19,6 +19,7 @@ from core.refusals import BlockedError
 from council.models import Decision, Revocation
 from council.services.revoking import REVOKED
 from filing.services import record_change
+from persian.digits import localised
 
 REVOKE = PaperCorrection.Kind.REVOKE
 
@@ -35,11 +36,17 @@ def publish_old_values(decision: Decision, by: User, why: str) -> None:
     year = decision.agenda_item.meeting.year
     is_confirmed = decision.paper_corrections.in_force().filter(kind=REVOKE).exists()
     approves_year = decision.plan_proposals.exists() or decision.paper_corrections.exists()
-    if is_confirmed or not approves_year or not rules.was_reported(year) or has_progress(year):  # progress refuses it
+    if is_confirmed or not approves_year:
+        return
+    url = reverse("admin:actionplans_paper", args=[year.year])
+    if has_progress(year):
+        text = _("Progress has already been recorded for %(year)s. Correct the paper entry instead of revoking it.")
+        raise BlockedError(text % {"year": localised(year.year)}, url=url, code="reported")
+    if not rules.was_reported(year):
         return
     if rules.revocation_needs_confirmation(year):
         text = _("This year has had reports, so a supervisor confirms the revocation. Ask for it here.")
-        raise BlockedError(text, url=reverse("admin:actionplans_paper", args=[year.year]) + "?revoke", code="reported")
+        raise BlockedError(text, url=f"{url}?revoke", code="reported")
     correction = PaperCorrection(year=year, original=decision, kind=REVOKE, reason=why, recorded_by=by)
     correction.changes = changes_of(correction)
     record_entry(correction)

@@ -46,9 +46,12 @@ def require_approval(year: ProgramYear) -> Decision:
     return original
 
 
+def may_correct_year(year: ProgramYear, user: User) -> bool:
+    return year.state != ProgramYear.State.CLOSED and user.has_perm(PERMISSION)
+
+
 def may_correct(plan: ActionPlan, user: User) -> bool:
-    is_open = plan.year.state != ProgramYear.State.CLOSED
-    return bool(is_open and user.has_perm(PERMISSION) and plan.approved_by and plan.approved_by.paper)
+    return bool(may_correct_year(plan.year, user) and plan.approved_by and plan.approved_by.paper)
 
 
 def needs_confirmation(year: ProgramYear) -> bool:

@@ -10,6 +10,7 @@ from django.db import transaction
 
 from accounts.models import User
 from actionplans import services
+from actionplans.correcting import correct_namesakes
 from actionplans.defaults import share_weights
 from actionplans.editing.saving import send_to_council
 from actionplans.models import (
@@ -174,7 +175,11 @@ def other_weights(correction: PaperCorrection) -> dict[ActionPlan, str]:
 def apply(correction: PaperCorrection) -> None:
     if correction.kind == Kind.DATE:
         move_date(correction)
+    plans = ActionPlan.objects.filter(pk=correction.plan_id)
+    titles = plans.values("title", "title_en").first()
     record_entry(correction)
+    if titles:
+        correct_namesakes(plans.get(), dict(titles), reason=correction.reason, by=correction.recorded_by)
     if correction.kind == Kind.REVOKE:
         revoke_decision(decision=correction.original, by=correction.recorded_by, why=correction.reason)
         return

@@ -77,7 +77,7 @@ def corrections_page(request: HttpRequest, year: int) -> HttpResponse:
         scans=scans_of(of_year),
         rows=[described(row) for row in rows.order_by("-pk")],
         confirmable=set(rules.confirmable_by(user).values_list("pk", flat=True)),
-        may_correct=original and of_year.state != ProgramYear.State.CLOSED and user.has_perm(PERMISSION),
+        may_correct=original and rules.may_correct_year(of_year, user),
         plans=of_year.plans.filter(Q(state=ActionPlan.State.DRAFT) | Q(approved_by__paper_minutes__isnull=False)),
     )
     return render(request, "admin/actionplans/paper/page.html", context)

@@ -95,9 +95,10 @@ def copy_of(
     copies = [
         Activity(
             weight=share,
+            is_weight_blank=row.is_weight_blank,
             start=year.start if row.is_start_blank else years_later(row.start, later),
             is_start_blank=row.is_start_blank,
-            finish=years_later(row.finish, later),
+            finish=year.end if row.finish == plan.year.end else years_later(row.finish, later),
             continues=row if row.pk in unfinished else None,
             **{name: getattr(row, name) for name in OF_ACTIVITY},
         )

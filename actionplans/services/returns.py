@@ -6,9 +6,10 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Exists, OuterRef, QuerySet
 
 from accounts.models import User
-from actionplans.models import IndicatorReading, LeadReport, MonthLock, ProgressEntry, Verification
+from actionplans.models import ActionPlan, IndicatorReading, LeadReport, MonthLock, ProgressEntry, Verification
 from actionplans.models.month import HOW_TO_REOPEN
 from actionplans.services.closing import settle_closed
 from actionplans.services.progress import RECORDED
@@ -25,6 +26,19 @@ from persian.text import normalise
 Report = ProgressEntry | IndicatorReading
 RETURNED = Verification.Verdict.RETURNED
 IMPORTED: dict[str, Any] = {"progress": ProgressEntry, "readings": IndicatorReading}
+
+
+def returnable(model: Any, user: User) -> Any:
+    """The verified reports or readings that this user can return. Nobody judges their own."""
+    if not user.has_perm("actionplans.verify_progress"):
+        return model.objects.none()
+    return model.objects.verified().exclude(recorded_by=user)
+
+
+def returnable_plans(user: User) -> QuerySet[ActionPlan]:
+    entries = returnable(ProgressEntry, user).filter(activity__plan=OuterRef("pk"))
+    readings = returnable(IndicatorReading, user).filter(indicator__plan=OuterRef("pk"))
+    return ActionPlan.objects.filter(Exists(entries) | Exists(readings))
 
 
 @transaction.atomic

@@ -4,6 +4,7 @@ So each that the document holds must stand in the tables as it stood then; what 
 """
 
 from functools import partial
+from operator import attrgetter
 
 from actionplans.correcting import TRANSLATED
 from actionplans.models import ActionPlan, Baseline, BaselineActivity, BaselineTarget, BaselineWords
@@ -16,6 +17,9 @@ from editions.document.year import decision_rows, meeting_rows
 from editions.verifying.files import bytes_faults
 from editions.verifying.rows import read, shown
 from filing.models import StateChange, StoredFile, ValueCorrection
+
+# As release 0.6.0 stored them.
+SURVEY_REASONS = ("The survey’s jobs figures were withdrawn.", "ارقام اشتغال پرسشنامه سالانه پس گرفته شد.")
 
 
 def baseline_faults(plans, year):
@@ -214,11 +218,27 @@ def author_faults(year, records):
     rows = [("entry", row, records.entry_keys[row.pk]) for row in records.entries]
     rows += [("reading", row, records.reading_keys[row.pk]) for row in records.readings]
     for kind, row, key in rows:
-        if row.recorded_by_id not in told.get((models[kind], key, "recorded", ""), {row.recorded_by_id}):
+        authors = told.get((models[kind], key, "recorded", ""), {row.recorded_by_id})
+        if row.recorded_by_id not in authors and not (kind == "reading" and is_survey_copy(row, records, told)):
             yield (f"the author of the report {key} does not match the audit log")
         for verdict in records.verdicts.get((kind, row.pk), []):
-            if verdict.by_id not in told.get((models[kind], key, verdict.verdict, verdict.reason), {verdict.by_id}):
+            step = "withdrawn" if verdict.is_withdrawal else verdict.verdict
+            if verdict.by_id not in told.get((models[kind], key, step, verdict.reason), {verdict.by_id}):
                 yield (f"the author of a verdict on the report {key} does not match the audit log")
+
+
+def is_survey_copy(reading, records, audited):
+    """Whether it repeats a reading that the audit log shows as withdrawn with a survey's figures.
+
+    When the figures were restored, release 0.6.0 copied such a reading under its first author, without a withheld note.
+    """
+    facts = attrgetter("indicator_id", "as_of", "value", "recorded_by_id")
+    return any(
+        (old._meta.label_lower, records.reading_keys[old.pk], "withdrawn", reason) in audited
+        for old in records.readings
+        if old.pk < reading.pk and facts(old) == facts(reading) and reading.note in (old.note, "")
+        for reason in SURVEY_REASONS
+    )
 
 
 def decision_faults(frozen, live):

@@ -79,6 +79,8 @@ def withhold(request: HttpRequest, content_name: str, pk: int) -> HttpResponse:
         _("Council members, the supervisor and staff can still read it. You can restore it."),
         _("Figures, checksums and documents that are already final do not change."),
     ]
+    if content.file:
+        lines.append(_("Other uploads of it, such as a news picture, stay public unless you withhold them too."))
     if content.texts:
         text = _("“%(report)s” is final, and keeps any of these words that it contains.")
         lines += [text % {"report": title} for title in reports_naming(content.record(row))]

@@ -70,7 +70,7 @@ def withdraw(request: Any, pk: int) -> HttpResponse:
             _("The public sees a fixed notice instead of these figures and the change to and from this year."),
             _("They can be restored, but never corrected: the difference would reveal the firm’s answer."),
             _("The members’ verdict and frozen reports stay. Your reason is not public."),
-            _("Indicator readings that state these figures are withdrawn too, even if verified."),
+            _("Indicator readings that state these figures stay public, and are listed under “Records to review”."),
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),
@@ -89,7 +89,6 @@ def restore(request: Any, pk: int) -> HttpResponse:
         title=_("Restore withdrawn figures"),
         consequences=[
             _("The figures are public again, exactly as they were first published."),
-            _("Indicator readings that were withdrawn with them await verification again."),
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),

@@ -33,7 +33,8 @@ from opendata.fields import (
 )
 from opendata.table import NOBODY, Part, Stored, Table
 from opendata.tables.council import OF_YEAR, YEAR_FIELD, YEAR_PART
-from opendata.tables.plans import OF_PLAN, PLAN_OF, VERDICT_WORDS, WAITING, plan_is
+from opendata.tables.plans import OF_PLAN, PLAN_OF, VERDICT_WORDS, plan_is
+from opendata.tables.verdicts import WAITING, WITHDRAWN, verdict_columns
 from persian.jalali import today
 
 Row = dict[str, Any]
@@ -128,20 +129,16 @@ def reading_details(rows: list[Row]) -> Iterator[Row]:
     withheld = Withheld(language="fa")
     withheld.mask_values(IndicatorReading, rows)
     keys = [row["pk"] for row in rows]
-    latest = {one.reading_id: one for one in Verification.objects.filter(reading__in=keys).order_by("pk")}
-    withheld.mask(latest.values())
+    verdicts = verdict_columns("reading", keys, withheld)
     evidence = defaultdict(list)
     for reading, sha256 in Evidence.objects.filter(reading__in=keys).values_list("reading", "file__sha256"):
         evidence[reading].append(sha256)
     for row in rows:
         year, plan, indicator = (row[column] for column in READING_OF.values())
-        verification = latest.get(row["pk"])
         yield {
             "key": f"{year}/{plan}/i{indicator}@{row['as_of'].isoformat()}#{row['ordinal']}",
             "recorded_on": timezone.localdate(row["recorded_at"]),
-            "verified_value": verification.value if verification else None,
-            "judged_on": timezone.localdate(verification.at) if verification else None,
-            "reason": verification.reason if verification else "",
+            **verdicts[row["pk"]],
             "evidence": evidence[row["pk"]],
         }
 
@@ -190,6 +187,7 @@ READINGS = Table(
         codes("evidence", gettext_noop("The SHA-256 checksum of each evidence file, public or not.")),
         SAMPLE,
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "plan"),
+        WITHDRAWN,
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, READING_OF["year"]),

@@ -40,12 +40,12 @@ from opendata.fields import (
 )
 from opendata.table import NOBODY, Part, Stored, Table
 from opendata.tables.council import OF_YEAR, YEAR_FIELD, YEAR_PART
+from opendata.tables.verdicts import WAITING, WITHDRAWN, verdict_columns
 from persian.jalali import today
 
 PLAN_PART = Part("number", ORDINAL, 3, gettext_noop("The plan’s number within its year."))
 BASELINE = {"rule": "baseline"}
 PREDECESSOR = ("copied_from__approved_by", "copied_from__year__year", "copied_from__number")
-WAITING = "waiting"
 VERDICT_WORDS = (*(verdict.label for verdict in Verification.Verdict), gettext_lazy("not yet verified"))
 VALUES = {"optional": True, "rule": "two_values"}
 
@@ -243,28 +243,16 @@ def entry_rows(rows):
     withheld = Withheld(language="fa")
     withheld.mask_values(ProgressEntry, rows)
     keys = [row["pk"] for row in rows]
-    verdicts, evidence = {}, {}
-    said = (
-        Verification.objects.filter(entry__in=keys)
-        .order_by("pk")
-        .values("pk", "entry_id", "verdict", "percent", "reason", "at", "is_undo", "is_withdrawal")
-    )
-    for row in withheld.mask_values(Verification, said):
-        verdicts[row["entry_id"]] = row  # the newest comes last
+    verdicts, evidence = verdict_columns("entry", keys, withheld), {}
     files = Evidence.objects.filter(entry__in=keys).order_by("pk").values_list("entry_id", "file__sha256")
     for entry, sha256 in files:
         evidence.setdefault(entry, []).append(sha256)
     for row in rows:
-        said = verdicts.get(row["pk"])
         activity = "/".join(str(row[name]) for name in ENTRY_OF.values())
         yield {
             "key": f"{activity}@{row['as_of'].isoformat()}#{row['ordinal']}",
             "recorded_on": timezone.localdate(row["recorded_at"]),
-            "verdict": said["verdict"] if said else WAITING,
-            "verified_percent": said["percent"] if said else None,
-            "judged_on": timezone.localdate(said["at"]) if said else None,
-            "reason": said["reason"] if said else "",
-            "import_undone": bool(said and said["is_undo"] and not said["is_withdrawal"]),
+            **verdicts[row["pk"]],
             "evidence": evidence.get(row["pk"], []),
         }
 
@@ -333,6 +321,7 @@ ENTRIES = Table(
         page_link("/progress/1403/plans/3/", "reports:plan_detail", "year", "plan"),
         text("progress_word", gettext_noop("The word that the percentage stands for, if one was imported."), ""),
         flag("import_undone", gettext_noop("Whether it counts as returned because its import was undone.")),
+        WITHDRAWN,
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, "activity__plan__year__year"),

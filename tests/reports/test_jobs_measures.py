@@ -1,15 +1,17 @@
 """The indicators that are counted from the annual survey."""
 
+from contextlib import nullcontext
+
 import pytest
+from django.urls import reverse
 
 from actionplans import measures
 from actionplans.models import Indicator, IndicatorReading
-from actionplans.public_content import READING
 from actionplans.services import take_reading
 from actionplans.services.returns import withdraw_report
 from council.models import ProgramYear
 from filing.data_checks import open_findings
-from filing.withholding.services import withhold
+from members import figure_changes
 from members.models import ReturnRound
 from members.services.survey_corrections import restore_figures, withdraw_figures
 from reports.results.figures import survey_of
@@ -110,34 +112,23 @@ def counting():
     return list(rows.order_by("indicator").values_list("value", "verdict"))
 
 
-@pytest.mark.parametrize(("year", "left"), [(1402, [60, 75]), (1403, [75])])
-def test_readings_go_with_their_figures(readings, staff, year, left):
-    change(withdraw_figures, year, staff)
-    assert counting() == [(value, "verified") for value in left]
+def test_verified_readings_outlast_their_figures(readings, staff):
+    for service, listed in ((withdraw_figures, 3), (restore_figures, 0)):
+        change(service, 1403, staff)
+        assert counting() == [(60, "verified"), (10, "verified"), (75, "verified")]
+        assert len(open_findings("withdrawn-jobs")) == listed
 
 
-def test_readings_return_with_both_years(readings, staff):
-    for _time in range(2):
-        change(withdraw_figures, 1402, staff)
-        change(withdraw_figures, 1403, staff)
-        change(restore_figures, 1403, staff)
-        assert counting() == [(60, None), (75, "verified")]
-        change(restore_figures, 1402, staff)
-        assert counting() == [(60, None), (10, None), (75, "verified")]
-    assert IndicatorReading.objects.counting().get(indicator=readings[0].indicator).evidence.get().is_public
-
-
-def test_readings_return_without_a_withheld_note(readings, staff):
-    withhold(content=READING, row=readings[0], reason="Private", by=staff)
+def test_office_and_supervisor_review_readings(readings, client, staff, supervisor):
     change(withdraw_figures, 1403, staff)
-    change(restore_figures, 1403, staff)
-    assert readings[0].note
-    assert IndicatorReading.objects.counting().get(indicator=readings[0].indicator).note == ""
+    for user in (staff, supervisor):
+        client.force_login(user)
+        assert "Readings of withdrawn jobs figures" in client.get(reverse("admin:data_review")).text
 
 
-def test_withdrawn_readings_start_no_draft(readings, staff):
-    old, draft = readings[0].indicator, build.plan(year=build.year(1404, state="planning"))
-    copy = build.indicator(draft, copied_from=old, baseline_value=60, baseline_on=readings[0].as_of)
+def test_registered_followers_still_run(readings, staff, monkeypatch):
+    seen = []
+    monkeypatch.setattr(figure_changes, "_followers", [])
+    figure_changes.register(lambda by: nullcontext(seen.append(by)))
     change(withdraw_figures, 1403, staff)
-    copy.refresh_from_db()
-    assert copy.baseline_value == old.baseline_value
+    assert seen == [staff]

@@ -9,7 +9,9 @@ from django.urls import reverse
 from PIL import Image
 
 from actionplans.models import Evidence
+from actionplans.public_content import EVIDENCE
 from filing.uploads import keep_file
+from filing.withholding.services import withhold
 from tests import build
 from tests.market import build_findings
 from tests.page_forms import form_with
@@ -35,7 +37,7 @@ def picture(plan, colour="teal", *, verified=50, month=9):
 
 def save(desk, evidence, **values):
     url = reverse("admin:actionplans_evidence_change", args=[evidence.pk])
-    return desk.post(url, form_with(desk.get(url), "caption") | values)
+    return desk.post(url, form_with(desk.get(url), "row_version") | values)
 
 
 def photos(url):
@@ -56,13 +58,13 @@ def test_ticked_evidence_becomes_a_small_lazy_photo_without_camera_data(desk, pl
     assert (photos(YEAR), photos(f"{YEAR}?as_of=1403-05-01")) == ([photo], [])
 
 
-def test_the_photo_goes_with_its_tick_its_release_or_its_verification(desk, plan, case):
+def test_the_photo_goes_with_its_tick_its_release_or_its_verification(desk, plan, staff, case):
     evidence = picture(plan)
     save(desk, evidence, is_photo="on")
     [photo] = photos(PLAN)
     ways = {
         "unticked": lambda: save(desk, evidence, is_photo=[]),
-        "withdrawn": lambda: save(desk, evidence, is_public=[]),
+        "withheld": lambda: withhold(content=EVIDENCE, row=evidence, reason="A face", by=staff),
         "withdrawn elsewhere": lambda: Evidence.objects.update(is_public=False),
         "returned": lambda: build.verification(evidence.entry, "returned", reason="Another event"),
     }
@@ -83,7 +85,7 @@ def test_neither_an_unverified_photo_nor_an_original_is_served_as_a_public_image
 
 
 def test_a_form_opened_earlier_does_not_bring_a_withdrawn_photo_back(desk, plan):
-    evidence = picture(plan)
+    evidence = picture(plan, verified=None)
     save(desk, evidence, is_photo="on")
     url = reverse("admin:actionplans_evidence_change", args=[evidence.pk])
     earlier = form_with(desk.get(url), "caption")
@@ -105,4 +107,4 @@ def test_only_a_public_image_can_be_a_photo(desk, plan):
     document = build_findings.entry(plan).evidence.get()
 
     assert "Only a PNG or JPEG" in shown(save(desk, document, is_photo="on", is_public="on")).text
-    assert "Only public evidence" in shown(save(desk, picture(plan), is_photo="on", is_public=[])).text
+    assert "Only public evidence" in shown(save(desk, picture(plan, verified=None), is_photo="on", is_public=[])).text

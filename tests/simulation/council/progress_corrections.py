@@ -1,5 +1,6 @@
 """Ways back for reports, imports and visits, and withholding their words."""
 
+from django.db.models import Q
 from django.urls import reverse
 
 from actionplans import services
@@ -8,6 +9,7 @@ from actionplans.public_content import REPORT, VISIT
 from actionplans.services import returns
 from filing.withholding.services import restore, withhold
 from tests.simulation.machine import action, invariant
+from tests.support.verdicts import assert_same_roles
 
 
 def awaits_correction(report, others):
@@ -24,7 +26,7 @@ def awaits_correction(report, others):
 class ProgressCorrections:
     @action(weight=1)
     def withdraw_report(self):
-        report = self.pick(ProgressEntry.objects.waiting())
+        report = self.pick(ProgressEntry.objects.not_undone().exclude(pk__in=ProgressEntry.objects.verified()))
         self.require(report.plan.year.state == "running")
         url = reverse("admin:actionplans_progressentry_withdraw", args=[report.pk])
         self.require(self.browser(self.facilitator).open(url).find_form("reason"))
@@ -91,3 +93,9 @@ class ProgressCorrections:
         for model in (ProgressEntry, IndicatorReading):
             rows = list(model.objects.exclude(verifications__is_undo=True))
             assert set(model.objects.awaiting_correction()) == {row for row in rows if awaits_correction(row, rows)}
+
+    @invariant(every=30)
+    def page_api_and_csv_name_the_same_roles(self):
+        judged = Q(activities__entries__is_seen=True) | Q(indicators__readings__is_seen=True)
+        for plan in ActionPlan.objects.approved().filter(judged).distinct():
+            assert_same_roles(plan, self.supervisor)
