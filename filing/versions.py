@@ -11,7 +11,7 @@ import json
 from decimal import Decimal
 
 from django import forms
-from django.contrib.admin.utils import flatten, flatten_fieldsets
+from django.contrib.admin.utils import flatten_fieldsets
 from django.core.exceptions import ValidationError
 from django.db.models import F
 from django.forms.formsets import DELETION_FIELD_NAME
@@ -224,14 +224,6 @@ def with_part(form, part):
     return form if issubclass(form, part) else type(form.__name__, (part, form), {"__module__": form.__module__})
 
 
-def without_fields(fieldsets: list, names: set[str]) -> list:
-    remaining = []
-    for title, options in fieldsets:
-        lines = [tuple(name for name in flatten([line]) if name not in names) for line in options["fields"]]
-        remaining.append((title, options | {"fields": [line for line in lines if line]}))
-    return remaining
-
-
 class VersionedInlineMixin(_VersionedFieldsets):
     """For TabularInline and StackedInline, one version per row; put it first."""
 
@@ -257,9 +249,6 @@ class VersionedAdmin(_VersionedFieldsets, idempotency.OnceAdmin):
 
     def get_fieldsets(self, request, obj=None):
         fieldsets = super().get_fieldsets(request, obj)
-        if obj is not None and not self.has_change_permission(request, obj):
-            inputs = {name for name in self.form.declared_fields if not hasattr(obj, name) and not hasattr(self, name)}
-            return without_fields(fieldsets, inputs) if inputs else fieldsets  # an upload has no value to show
         if obj is not None or not fieldsets:
             return fieldsets
         (title, options), *rest = fieldsets

@@ -86,6 +86,7 @@ class ListedAdmin(RecordAdmin):
     link_filters: Any = ()  # filters that only links use
     sample_field = "is_sample"  # what the column "is_sample" reads
     open_states: Any = ()  # the values of the ``ChoiceTabs`` field that the list opens on
+    opens_on_all = False  # neither open rows nor the current year are preselected
     # For a title that ``search_fields`` do not hold: the column that decides it, which must have few values.
     # A list without ``search_fields`` uses "pk".
     title_key = ""

@@ -55,7 +55,7 @@ class DeclaredList(ChangeList):
         """Open on the open rows of every year; if there are none, on the current year."""
         tabs, years = self.tab_spec, self.year_spec
         has_tab = tabs is not None and tabs.default != ALL
-        if not (has_tab or (years and years.default)) or self.is_short:
+        if self.model_admin.opens_on_all or not (has_tab or (years and years.default)) or self.is_short:
             return
         if tabs and has_tab and self.tab_counts[tabs.default]:
             tabs.selected = [tabs.default]

@@ -105,7 +105,7 @@ class ChoiceTabs(Tabs, admin.ChoicesFieldListFilter):
         states = [str(state) for state in model_admin.open_states]
         together = {CURRENT: (_("Current"), self.condition(states))} if len(states) > 1 else {}
         self.conditions = together | {str(key): (label, self.condition([key])) for key, label in field.flatchoices}
-        self.default = next(iter(together or states), ALL)
+        self.default = ALL if model_admin.opens_on_all else next(iter(together or states), ALL)
 
     def condition(self, values: list[str]) -> Condition:
         return Q(**{f"{self.field_path}__in": values})

@@ -63,7 +63,7 @@ def field_groups(form: Any, fieldsets: Iterable[Any], read_only: Mapping[str, An
 
 
 def is_translation(field: object) -> bool:
-    return isinstance(field, DrawnField) and field.is_english
+    return isinstance(field, DrawnField) and field.is_english and not field.field.required
 
 
 def fieldsets_of(form: Any) -> list[Any]:

@@ -50,6 +50,15 @@ class CouncilAdmin(TypedAdmin, VersionedAdmin):
         return deleted, counts, missing_permissions, [*protected, *reports]
 
 
+class UploadingAdmin(CouncilAdmin):
+    """Its form stores files, and so needs to know the ``user``."""
+
+    def get_form(self, request, obj=None, change=False, **kwargs):
+        form = super().get_form(request, obj, change, **kwargs)
+        form.user = request.user
+        return form
+
+
 class ShortenedValues(ObjDiffDisplay):
     def shortened_str(self, prefix, num_skipped_chars, suffix):
         return f"{prefix}…{suffix}"

@@ -4,31 +4,31 @@ from django import forms
 from django.contrib import admin
 from django.shortcuts import redirect
 from django.urls import path, reverse
-from django.utils.html import format_html
 
 from core import modules
+from core.admin.actions import Action
 from core.admin.admin import column, jalali_year_filter
 from core.admin.tabs import ChoiceTabs
 from core.governance import gettext_lazy as _
 from council import section_changes
-from council.admin.base import CouncilAdmin
+from council.admin.base import CouncilAdmin, UploadingAdmin
 from council.admin.governance_names import governance_names
 from council.models import Cluster, Meeting, ProgramYear, Section, Source, Statement
 from council.services.brand import record_brand
 from council.services.programme import add_year, align_years, has_council_decided, is_stage_final, surplus_years
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
-from filing.public_images import image_field, store_image
+from filing.picture_forms import PictureForm, thumbnail
+from filing.public_images import image_field
 from persian.digits import localised, to_latin
 from persian.jalali import today, year_of
 
 
-class ClusterForm(forms.ModelForm):
-    picture_upload = image_field(
-        _("New home page picture"), _("Optional. A PNG or JPEG, shown beside the headline on wide screens.")
-    )
+class ClusterForm(PictureForm):
+    pictures = {"picture": Cluster.PICTURE_PIXELS, "logo": Cluster.LOGO_PIXELS}
+    picture_upload = image_field(_("home page picture"), _("A PNG or JPEG, shown beside the headline on wide screens."))
     remove_picture = forms.BooleanField(label=_("Remove the picture"), required=False)
     logo_upload = image_field(
-        _("New logo"), _("Optional. A PNG or JPEG, ideally square. It appears on pages, emails and new documents.")
+        _("logo"), _("A PNG or JPEG, ideally square. It appears on pages, emails and new documents.")
     )
     remove_logo = forms.BooleanField(label=_("Remove the logo"), required=False)
     accent = forms.CharField(
@@ -80,48 +80,35 @@ class ClusterForm(forms.ModelForm):
         typed = to_latin(self.cleaned_data["accent"]).strip("#\u2066\u2069\u200e").lower()
         return typed and f"#{typed}"
 
-    def clean_logo_upload(self):
-        upload = self.cleaned_data["logo_upload"]
-        return upload and store_image(upload, by=self.user, longest_side=Cluster.LOGO_PIXELS)
-
-    def clean_picture_upload(self):
-        upload = self.cleaned_data["picture_upload"]
-        return upload and store_image(upload, by=self.user, longest_side=Cluster.PICTURE_PIXELS)
-
 
 @admin.register(Cluster)
-class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
+class ClusterAdmin(UploadingAdmin):
     """The one row of this installation; loading a cluster makes it."""
 
     form = ClusterForm
     list_display = ["name", "province", "host_institution"]
     list_select_related = ["host_institution"]
     autocomplete_fields = ["host_institution"]
-    fields = [
-        ("name", "name_en"),
-        ("province", "province_en"),
-        "host_institution",
-        ("stage", "set_up_on"),
-        ("first_year", "years", "reported_years"),
-        ("reported_section_count", "handover_due_year"),
-        "shown_names",
-        "allows_producers",
-        "shown_logo",
-        ("logo_upload", "remove_logo"),
-        "accent",
-        ("minutes_opening", "minutes_opening_en"),
-        ("signatory", "signatory_en"),
-        ("signatory_title", "signatory_title_en"),
+    identity = [("name", "name_en"), ("province", "province_en", "host_institution"), "allows_producers"]
+    programme = ["stage", ("first_year", "years"), ("handover_due_year", "set_up_on")]
+    site = [("headline", "headline_en"), ("purpose", "purpose_en"), "picture_upload", "logo_upload", "accent"]
+    office = [
         ("office_phone", "office_email"),
-        ("office_address", "office_address_en"),
-        ("office_hours", "office_hours_en"),
-        ("headline", "headline_en"),
-        "purpose",
-        "purpose_en",
-        "shown_picture",
-        ("picture_upload", "remove_picture"),
+        ("office_address", "office_address_en", "office_hours", "office_hours_en"),
     ]
-    readonly_fields = ["set_up_on", "reported_years", "shown_names", "shown_logo", "shown_picture"]
+    documents = [
+        ("minutes_opening", "minutes_opening_en"),
+        ("signatory", "signatory_en", "signatory_title", "signatory_title_en"),
+        ("reported_years", "reported_section_count"),
+    ]
+    fieldsets = [
+        (_("Cluster"), {"fields": identity}),
+        (_("Programme"), {"fields": programme}),
+        (_("Public site"), {"fields": site}),
+        (_("Secretariat"), {"fields": office}),
+        (_("More details"), {"fields": documents, "description": _("Minutes and certificates")}),
+    ]
+    readonly_fields = ["set_up_on", "reported_years"]
     source_fields = ["reported_years", "reported_section_count"]
     never = ("delete",)
     is_single = True
@@ -132,13 +119,9 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
         final = ["first_year", "years"] if obj and obj.handed_over_on else []
         return [*super().get_readonly_fields(request, obj), *final, *(["stage"] if obj and is_stage_final(obj) else [])]
 
-    @admin.display(description=_("Governing body and verifier"))
-    def shown_names(self, cluster):
-        return format_html('<a href="{}">{}</a>', reverse("admin:council_names"), _("Change their names"))
-
-    def get_fields(self, request, obj=None):
-        may_rename = obj is not None and self.has_change_permission(request, obj)
-        return [name for name in super().get_fields(request, obj) if name != "shown_names" or may_rename]
+    def record_actions(self, request, obj):
+        url = reverse("admin:council_names")
+        return [Action("names", _("Governing body and verifier"), url=url, permission="council.change_cluster")]
 
     def has_add_permission(self, request):
         return super().has_add_permission(request) and not Cluster.objects.exists()
@@ -151,23 +134,9 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
             request
         )
 
-    def get_form(self, request, obj=None, **kwargs):
-        form = super().get_form(request, obj, **kwargs)
-        form.user = request.user
-        return form
-
-    @admin.display(description=_("logo"))
-    def shown_logo(self, cluster):
-        if not cluster.logo_id:
-            return "—"
-        url = reverse("filing:image", args=[cluster.logo_id])
-        return format_html('<img src="{}" alt="{}" height="64">', url, cluster.logo)
-
-    @admin.display(description=_("home page picture"))
-    def shown_picture(self, cluster):
-        if not cluster.picture_id:
-            return "—"
-        return format_html('<a href="{}">{}</a>', reverse("filing:image", args=[cluster.picture_id]), cluster.picture)
+    # What the record shows in place of the uploads.
+    logo_upload = column(_("logo"), "logo", thumbnail)
+    picture_upload = column(_("home page picture"), "picture", thumbnail)
 
     def save_model(self, request, obj, form, change):
         """Who types the office's own telephone does not keep the sample's address beside it."""
@@ -175,10 +144,6 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
             obj.drop_sample_office(kept=typed)
         if typed := set(Cluster.INTRODUCTION).intersection(form.changed_data):
             obj.drop_sample_introduction(kept=typed)
-        if form.cleaned_data["picture_upload"] or form.cleaned_data["remove_picture"]:
-            obj.picture = form.cleaned_data["picture_upload"] or None
-        if form.cleaned_data["logo_upload"] or form.cleaned_data["remove_logo"]:
-            obj.logo = form.cleaned_data["logo_upload"] or None
         if not change:
             obj.modules = modules.all_off()
         super().save_model(request, obj, form, change)
@@ -192,7 +157,7 @@ class ClusterAdmin(CouncilAdmin, admin.ModelAdmin):
 @admin.register(Section)
 class SectionAdmin(CouncilAdmin, admin.ModelAdmin):
     list_display = ["name", "shown_order", "market", "is_sample"]
-    fields = ["order", ("name", "name_en"), ("market", "market_en"), "text", "text_en"]
+    fields = [("name", "name_en", "order"), ("market", "market_en"), "text", "text_en"]
     numbered = "order"
     search_fields = ["name", "name_en"]
 

@@ -5,14 +5,12 @@ from copy import copy
 from django import forms
 from django.contrib import admin
 from django.contrib.auth import get_user_model
-from django.urls import reverse
-from django.utils.html import format_html
 
-from core.admin.admin import jalali_year_filter
+from core.admin.admin import column, jalali_year_filter
 from core.admin.tabs import tab_filter
 from core.governance import gettext_lazy as _
 from council import services
-from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
+from council.admin.base import CouncilAdmin, ReadableHistoryAdmin, UploadingAdmin
 from council.admin.seat_access import missing_access
 from council.forms import SeatElectionForm
 from council.importing.seats import blank_seats, seats_importer
@@ -21,59 +19,34 @@ from council.proposal_links import asked_proposal, back_to_proposal
 from council.services.elections import tell_seated, tell_unseated
 from council.services.programme import default_seat_start
 from council.vacancies import vacant_seats
-from filing.public_images import LOGO_PIXELS, image_field, store_image
+from filing.picture_forms import PictureForm, thumbnail
+from filing.public_images import LOGO_PIXELS, image_field
 from filing.versions import VersionedAdmin
 from persian.jalali import today
 from post.outcome import if_sent
 from spreadsheets.importing.admin import ImportingAdmin
 
 
-class InstitutionForm(forms.ModelForm):
-    logo_upload = image_field(_("New logo"), _("Optional. A PNG or JPEG, shown beside the name on public pages."))
+class InstitutionForm(PictureForm):
+    pictures = {"logo": LOGO_PIXELS}
+    logo_upload = image_field(_("logo"), _("A PNG or JPEG, shown beside the name on public pages."))
     remove_logo = forms.BooleanField(label=_("Remove the logo"), required=False)
-
-    def clean_logo_upload(self):
-        upload = self.cleaned_data["logo_upload"]
-        return upload and store_image(upload, by=self.user, longest_side=LOGO_PIXELS, is_sample=self.instance.is_sample)
 
 
 @admin.register(Institution)
-class InstitutionAdmin(CouncilAdmin, admin.ModelAdmin):
+class InstitutionAdmin(UploadingAdmin):
     form = InstitutionForm
-    readonly_fields = ["shown_logo"]
+    add_another = True
     list_display = ["name", "short_name", "kind", "is_support_institution", "is_reported", "is_sample"]
     list_details = ["short_name"]
     list_filter = ["kind", "is_support_institution", "is_reported", "is_sample"]
     search_fields = ["name", "name_en", "short_name", "key"]
-    fields = ["key", ("name", "name_en"), "short_name", ("kind", "is_support_institution"), "website"]
+    fields = [("name", "name_en"), ("kind", "short_name"), "is_support_institution", "website", "logo_upload", "key"]
     source_fields = ["is_reported"]
     generated = ("key", "name_en", "name")
     fixed = ["key"]  # the key is the address of the institution's page: it never changes
 
-    def get_fields(self, request, obj=None):
-        fields = super().get_fields(request, obj)
-        if obj and not self.has_change_permission(request, obj):
-            return [*fields, "shown_logo"]
-        return (
-            [*fields, "shown_logo", "logo_upload", "remove_logo"] if obj and obj.logo_id else [*fields, "logo_upload"]
-        )
-
-    def get_form(self, request, obj=None, **kwargs):
-        form = super().get_form(request, obj, **kwargs)
-        form.user = request.user
-        return form
-
-    @admin.display(description=_("logo"))
-    def shown_logo(self, institution):
-        if not institution.logo_id:
-            return "—"
-        url = reverse("filing:image", args=[institution.logo_id])
-        return format_html('<img src="{}" alt="{}" height="64">', url, institution)
-
-    def save_model(self, request, obj, form, change):
-        if form.cleaned_data["logo_upload"] or form.cleaned_data["remove_logo"]:
-            obj.logo = form.cleaned_data["logo_upload"] or None
-        super().save_model(request, obj, form, change)
+    logo_upload = column(_("logo"), "logo", thumbnail)  # what the record shows in place of the upload
 
 
 HELD = {
@@ -115,23 +88,18 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
     list_select_related = ["institution"]
     search_fields = ["person", "person_en", "institution__name", "firm_name"]
     autocomplete_fields = ["institution", "alternate_for"]
-    fields = [
-        ("person", "person_en"),
-        ("role", "is_voting"),
-        "institution",
-        ("firm_name", "firm_name_en"),
-        ("email", "mobile"),
-        ("valid_from", "valid_to"),
-        "is_abolished",
-        ("user", "alternate_for"),
-        ("decree_number", "decree_on"),
+    add_another = True
+    holder = [("person", "person_en", "role"), "is_voting", ("institution", "firm_name", "firm_name_en")]
+    fieldsets = [
+        (None, {"fields": holder}),
+        (_("Term of office"), {"fields": [("valid_from", "valid_to"), "is_abolished", "alternate_for"]}),
+        (_("Contact and account"), {"fields": [("email", "mobile"), "user"]}),
+        (_("More details"), {"fields": [("decree_number", "decree_on")], "description": _("Letter of appointment")}),
     ]
 
-    def get_fields(self, request, obj=None):
-        """Readers see no contact details, and the account as text: its page is for administrators only."""
-        if obj is None or self.has_change_permission(request, obj):
-            return self.fields
-        return [("account", "alternate_for") if "user" in row else row for row in self.fields if "mobile" not in row]
+    def get_hidden_fields(self, request, obj=None):
+        """Readers see no contact details."""
+        return () if obj is None or self.has_change_permission(request, obj) else ("email", "mobile")
 
     @admin.display(description=_("role"), ordering="role")
     def shown_role(self, seat):
@@ -157,13 +125,6 @@ class SeatAdmin(ImportingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdm
         helper = super().get_historical_record_context_helper(request, historical_record)
         helper.private = () if self.has_change_permission(request) else ("email", "mobile")
         return helper
-
-    def get_readonly_fields(self, request, obj=None):
-        return [*super().get_readonly_fields(request, obj), "account"]
-
-    @admin.display(description=Seat._meta.get_field("user").verbose_name)
-    def account(self, seat):
-        return seat.user or "—"
 
     def get_form(self, request, obj=None, **kwargs):
         """The holder's account stays on offer after it was closed, or saving the seat would unlink it."""
@@ -242,4 +203,4 @@ class SeatElectionAdmin(CouncilAdmin, admin.ModelAdmin):
 
 def desk_people():
     """Only people with a desk can hold a seat's account; a plain list, because few may search all users."""
-    return get_user_model().objects.filter(is_staff=True, is_active=True).order_by("full_name")
+    return get_user_model().objects.filter(is_staff=True, is_active=True)

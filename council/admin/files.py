@@ -12,9 +12,10 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from accounts.current_user import signed_in_user
+from core.admin.pages import frame
 from core.forms.errors import refusal_in, refusal_told
 from council import services
-from council.admin.pages import find_meeting, frame
+from council.admin.pages import find_meeting
 from council.forms import item_label
 from council.models import AgendaItem, Meeting, MeetingFile
 from council.templatetags.council import meeting_name

@@ -4,14 +4,18 @@ from functools import partial
 
 from django import forms
 from django.contrib import admin, messages
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
 from core.admin.tabs import ChoiceTabs, period_tabs
 from core.forms.errors import refusal_told
+from core.forms.reasons import ReasonForm
 from council import services
-from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
+from council.admin.base import CouncilAdmin, ReadableHistoryAdmin, UploadingAdmin
+from council.admin.pages import meeting_link
 from council.models import ActionItem, Agreement
 from council.templatetags.council import meeting_name
 from filing.file_types import ACCEPTED
@@ -54,15 +58,37 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
     list_select_related = ["meeting__year", "seat", "institution"]
     search_fields = ["text", "text_en", "seat__person", "institution__name"]
     autocomplete_fields = ["seat", "institution"]
-    fields = ["meeting", ("text", "text_en"), ("seat", "institution"), "due_on", ("state", "closed_on"), "closing_note"]
-    fields += [("report", "reported_by", "reported_at")]
-    readonly_fields = ["meeting", "state", "closed_on", "report", "reported_by", "reported_at"]
+    fields = [("text", "text_en"), ("seat", "institution"), "due_on", "closing_note"]
+    opens_on_record = True
+    record_fieldsets = [
+        (gettext_lazy("Details"), {"fields": ["owner", "due_on", "closed_on", "closing_note"]}),
+        (gettext_lazy("owner’s report"), {"fields": ["report", "reported_by", "reported_at"]}),
+    ]
     actions = ["mark_done", "mark_cancelled", "open_again"]
     never = ("add", "delete")
 
     def has_change_permission(self, request, obj=None):
         """What the confirmed minutes say stays: afterwards an item is only closed or opened again."""
         return (obj is None or obj.meeting.is_open) and super().has_change_permission(request, obj)
+
+    def record_title(self, request, obj):
+        return obj.shown_text
+
+    def record_summary(self, request, obj):
+        text = _("Action item {number} of {meeting}")
+        return format_html(text, number=localised(obj.number), meeting=meeting_link(request, obj.meeting))
+
+    def record_actions(self, request, obj):
+        is_open = obj.state == State.OPEN
+        action = partial(Action, permission="council.close_actionitem", done=_("%(item)s was updated.") % {"item": obj})
+        close = partial(services.close_action_item, item=obj, by=request.user)
+        finish, cancel = partial(close, state=State.DONE), partial(close, state=State.CANCELLED)
+        reopen = partial(services.reopen_action_item, item=obj, by=request.user)
+        return [
+            action("done", _("Mark as done"), perform=finish, is_offered=is_open, is_primary=True),
+            action("cancel", _("Mark as cancelled"), perform=cancel, is_offered=is_open),
+            action("reopen", _("Reopen"), perform=reopen, form_class=ReasonForm, is_offered=not is_open),
+        ]
 
     def has_close_permission(self, request):
         return request.user.has_perm("council.close_actionitem")
@@ -126,7 +152,7 @@ class AgreementForm(forms.ModelForm):
 
 
 @admin.register(Agreement)
-class AgreementAdmin(CouncilAdmin, ReadableHistoryAdmin):
+class AgreementAdmin(UploadingAdmin, ReadableHistoryAdmin):
     form = AgreementForm
     list_display = ["subject", "institution", "valid_from", "valid_to", "is_file_public", "is_sample"]
     list_filter = [period_tabs("valid_to"), jalali_year_filter("valid_from"), "institution__kind", "is_sample"]
@@ -134,13 +160,8 @@ class AgreementAdmin(CouncilAdmin, ReadableHistoryAdmin):
     search_fields = ["subject", "subject_en", "institution__name", "number"]
     autocomplete_fields = ["institution"]
     readonly_fields = ["shown_file"]
-    fields = ["institution", ("number", "subject", "subject_en"), ("valid_from", "valid_to")]
-    fields += ["shown_file", ("upload", "is_file_public")]
-
-    def get_form(self, request, obj=None, **kwargs):
-        form = super().get_form(request, obj, **kwargs)
-        form.user = request.user
-        return form
+    fields = [("subject", "subject_en"), ("institution", "number"), ("valid_from", "valid_to")]
+    fields += ["shown_file", "upload", "is_file_public"]
 
     def save_model(self, request, obj, form, change):
         if form.stored:

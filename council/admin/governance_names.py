@@ -7,13 +7,14 @@ from django import forms
 from django.contrib import messages
 from django.core.validators import RegexValidator
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from accounts.models import User
-from core.admin.pages import REFUSED, for_who_may, framed
-from core.governance import NAME_FIELDS
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
+from core.admin.record_parts import admin_url
 from council.models import Cluster
 from council.services.governance_names import set_names
 from persian.forms import JalaliDateField, NormalisedCharField
@@ -57,12 +58,17 @@ def governance_names(request: HttpRequest) -> HttpResponse:
         return redirect("admin:council_names")
     first = cluster.handed_over_on + dt.timedelta(days=1) if cluster.handed_over_on else today()
     since = max(periods, default=first)
-    initial = {"since": since, **periods.get(since, SUGGESTED)}
-    form = NamesForm(request.POST if request.method == "POST" else None, initial=initial)
-    if form.is_valid():
-        names = {name: form.cleaned_data[name] for name in NAME_FIELDS}
-        set_names(since=form.cleaned_data["since"], names=names, by=user)
-        messages.success(request, _("The names were saved."))
-        return redirect("admin:council_names")
-    context = framed(Cluster)(request, title=_("Governing body and verifier"), form=form, periods=periods)
-    return render(request, "admin/council/names.html", context, status=REFUSED if form.errors else 200)
+    return confirm_step(
+        request,
+        model=Cluster,
+        title=_("Governing body and verifier"),
+        form_class=NamesForm,
+        initial={"since": since, **periods.get(since, SUGGESTED)},
+        perform=lambda since, **names: set_names(since=since, names=names, by=user),
+        done=_("The names were saved."),
+        success_url=request.path,
+        back=admin_url(cluster),
+        button=_("Save"),
+        context={"periods": periods},
+        template="admin/council/names.html",
+    )

@@ -9,19 +9,18 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.current_user import signed_in_user
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in
-from council.admin.pages import find_meeting, frame
+from core.forms.reasons import reason_field
+from council.admin.pages import find_meeting
 from council.models import Meeting
 from council.services.meeting_dates import correct_meeting_date, preview_meeting_date, require_correctable
-from persian.forms import JalaliDateField, NormalisedCharField
+from persian.forms import JalaliDateField
 
 
 class DateForm(forms.Form):
     held_on = JalaliDateField(label=gettext_lazy("Correct date"))
-    reason = NormalisedCharField(
-        label=gettext_lazy("Reason for the correction (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
-    )
+    reason = reason_field(gettext_lazy("Reason for the correction (public)"))
 
 
 @for_who_may("council.add_correction")

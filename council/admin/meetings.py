@@ -2,18 +2,24 @@
 
 from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
-from django.db.models import OuterRef, Q
+from django.db.models import F, OuterRef, Q
 from django.shortcuts import redirect
+from django.template.defaultfilters import linebreaksbr
 from django.urls import path, reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext
 
 from accounts.replaced_forms import ReplacedFormAdmin
+from core.admin.actions import Action
 from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
+from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.tabs import CURRENT, ChoiceTabs, tab_filter
 from core.db.pagination import how_many
 from council import services
 from council.admin import files, meeting_dates, moving, papers, revoking, second_call
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
+from council.admin.pages import board_url, meeting_link
 from council.editor import lines, views
 from council.editor.drafts import stash_unsent
 from council.forms import GuestForm, MeetingForm, item_label, newest_held
@@ -24,6 +30,7 @@ from persian.digits import localised
 from persian.jalali import today
 
 WHEN_AND_WHERE = {"held_on", "starts_at", "ends_at", "place"}
+READ_ONLY = _("This meeting’s agenda, attendance, remarks and decisions are read-only.")
 
 
 class GuestInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
@@ -40,15 +47,9 @@ class GuestInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
         return super().get_queryset(request).filter(seat__isnull=True)
 
 
-class RemarkInline(admin.TabularInline):
-    model = Remark
-    extra = 0
-    fields = ["institution", "seat", "person", "text"]
-
-
 class MeetingList(DeclaredList):
     def url_for_result(self, result):
-        return reverse("admin:council_meeting_board", args=[result.pk])
+        return board_url(result)
 
 
 class RowsShownAdmin:
@@ -78,9 +79,11 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     list_filter = [jalali_year_filter("held_on"), ("state", ChoiceTabs), "is_sample"]
     list_select_related = ["year"]
     open_states = [*Meeting.OPEN, Meeting.State.CONFIRMED]
+    opens_on_all = True
+    ordering = [F("held_on").desc(nulls_last=True), "-number"]
     search_fields = ["place", "agenda__title"]
     title_key = "pk"
-    fields = [("held_on", "starts_at", "ends_at"), "place", "place_en", ("number", "call")]
+    fields = ["held_on", ("starts_at", "ends_at"), "place", "place_en", ("number", "call")]
     actions = None
 
     def get_queryset(self, request):
@@ -124,9 +127,29 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     def get_changelist(self, request, **kwargs):
         return MeetingList
 
-    def add_view(self, request, form_url="", extra_context=None):
-        context = {"lacks_year": not ProgramYear.objects.filter(end__gte=today()).exists()}
-        return super().add_view(request, form_url, context | (extra_context or {}))
+    def record_notes(self, request, obj):
+        if obj:
+            return [] if obj.is_open else [READ_ONLY]
+        if ProgramYear.objects.filter(end__gte=today()).exists():
+            return []
+        note = _("A meeting belongs to a programme year, and the current year has not been opened yet.")
+        link = format_html('<a href="{}?open">{}</a>', reverse("admin:actionplans_planning"), pgettext("menu", "Plans"))
+        return [format_html("{} {}", note, link if request.user.has_perm("actionplans.add_actionplan") else "")]
+
+    def record_actions(self, request, obj):
+        return [
+            Action("board", _("Back to the meeting"), url=board_url(obj), is_primary=True),
+            Action(
+                "date",
+                _("Correct the date"),
+                url=admin_url(obj, "date"),
+                permission="council.add_correction",
+                is_offered=not obj.source_id and obj.state in (Meeting.State.HELD, *services.SETTLED),
+            ),
+        ]
+
+    def form_context(self, request, obj):
+        return super().form_context(request, obj) | ({"back": board_url(obj)} if obj else {})
 
     def has_delete_permission(self, request, obj=None):
         is_draft = obj is None or obj.state == Meeting.State.DRAFT
@@ -177,15 +200,31 @@ class AgendaItemAdmin(ReplacedFormAdmin):
     list_select_related = ["meeting__year"]
     search_fields = ["title", "text"]
     offered, offered_as = staticmethod(newest_held), staticmethod(item_label)
-    readonly_fields = ["meeting"]
-    fields = ["meeting", ("order", "kind", "presenter"), ("title", "title_en"), "text", "notes"]
-    inlines = [RemarkInline]
+    fields = ["order", "kind", "presenter", "text", "notes"]
     actions = None
     never = ("add",)
     own_pages = [path("<int:object_id>/move/", moving.item_move, name="council_agendaitem_move")]
 
     def get_queryset(self, request):
         return super().get_queryset(request).select_related("meeting__year")
+
+    def record_title(self, request, obj):
+        return obj.shown_title
+
+    def record_summary(self, request, obj):
+        return meeting_link(request, obj.meeting)
+
+    def record_notes(self, request, obj):
+        return [] if obj.is_open else [READ_ONLY]
+
+    def record_lists(self, request, obj):
+        may_read = request.user.has_perm("council.view_remark") or request.user.has_perm("council.change_remark")
+        remarks = obj.remarks.select_related("institution", "seat") if may_read else []
+        rows = [
+            Row(one.speaker, aside=one.institution and (one.seat or one.person), detail=linebreaksbr(one.text))
+            for one in remarks
+        ]
+        return [RowList(Remark._meta.verbose_name_plural, rows)]
 
     def editing_url(self, request, row):
         """A closed item keeps its record, which shows the working notes."""

@@ -1,22 +1,24 @@
 """The page on which one unfinished agenda item is moved to another meeting."""
 
+from functools import partial
 from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.current_user import signed_in_user
+from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
-from core.forms.errors import refusal_in
+from core.refusals import BlockedError
 from council import services, subjects
-from council.admin.pages import frame
+from council.admin.pages import board_url
 from council.models import AgendaItem, Meeting
+from council.proposal_links import item_url
 from council.services import moving
 from council.templatetags.council import meeting_name
 from persian.forms import JalaliDateField
@@ -58,29 +60,36 @@ def item_move(request: HttpRequest, object_id: int) -> HttpResponse:
     left_behind = list(moving.left_behind().filter(agenda_item=item).order_by("pk"))
     can_move = bool(left_behind) or AgendaItem.objects.unfinished().filter(pk=item.pk).exists()
     copy = moving.open_copy_of(left_behind[0]) if left_behind else None
-    form = MoveForm(
-        item,
-        request.POST if request.method == "POST" else None,
-        may_add_meeting=request.user.has_perm("council.add_meeting"),
-        initial={"meeting": copy.agenda_item.meeting_id if copy else None},
-    )
-    if can_move and form.is_valid():
-        with refusal_in(form, at_fields=True):
-            return move(request, item, form, is_repair=bool(left_behind))
     proposals = left_behind or item.decisions.movable().order_by("pk")
-    context = frame(
+
+    def check() -> None:
+        if can_move:
+            return
+        if moved := item.continuation:
+            text = " ".join([_("Moved to:"), meeting_name(moved.meeting)])
+            raise BlockedError(text, url=item_url(moved), code="moved")
+        raise forms.ValidationError(_("This agenda item has already been moved or dealt with."))
+
+    return confirm_step(
         request,
-        AgendaItem,
+        model=AgendaItem,
         title=_("Move to another meeting"),
-        item=item,
-        meeting_name=meeting_name(item.meeting),
-        can_move=can_move,
-        is_repair=bool(left_behind),
-        proposals=[(one.open_to(request.user), subjects.display(subjects.snapshot(one))) for one in proposals],
-        files=item.files.select_related("file"),
-        form=form,
+        subject=item.shown_title,
+        check=check,
+        form_class=partial(MoveForm, item, may_add_meeting=request.user.has_perm("council.add_meeting")),
+        initial={"meeting": copy.agenda_item.meeting_id if copy else None},
+        button=_("Move item"),
+        save=partial(move, request, item, is_repair=bool(left_behind)),
+        back=board_url(item.meeting),
+        details="admin/council/move.html",
+        context={
+            "help_page": "calling",
+            "item": item,
+            "is_repair": bool(left_behind),
+            "proposals": [(one.open_to(request.user), subjects.display(subjects.snapshot(one))) for one in proposals],
+            "files": item.files.select_related("file"),
+        },
     )
-    return render(request, "admin/council/move.html", context)
 
 
 def move(request: HttpRequest, item: AgendaItem, form: MoveForm, *, is_repair: bool) -> HttpResponse:
@@ -95,4 +104,4 @@ def move(request: HttpRequest, item: AgendaItem, form: MoveForm, *, is_repair: b
     messages.success(request, _("“%(item)s” is now on the agenda of this meeting.") % {"item": item})
     if meeting.state == Meeting.State.CALLED:
         messages.warning(request, _("The agenda has changed since the invitation was sent. Resend the invitation."))
-    return redirect(reverse("admin:council_meeting_board", args=[meeting.pk]) + "#agenda")
+    return redirect(board_url(meeting) + "#agenda")

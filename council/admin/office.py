@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django import forms
 from django.contrib import admin
 from django.utils import timezone
 
@@ -18,6 +19,7 @@ class SitePageForm(VersionedModelForm):
     class Meta:
         model = SitePage
         fields = ["text", "text_en"]
+        widgets = dict.fromkeys(fields, forms.Textarea({"class": "tall"}))
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -43,12 +45,7 @@ class SitePageAdmin(CouncilAdmin):
     title_key = "pk"
     fields = ["text", "text_en"]
     search_fields = ["text", "text_en"]
-
-    def has_add_permission(self, request: Any) -> bool:
-        return False
-
-    def has_delete_permission(self, request: Any, obj: Any = None) -> bool:
-        return False
+    never = ("add", "delete")
 
     def save_model(self, request: Any, obj: Any, form: Any, change: bool) -> None:
         obj.changed_at = timezone.now()

@@ -2,12 +2,15 @@
 
 from django.contrib import admin, messages
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.html import format_html
 
 from accounts.replaced_forms import lead_to
 from core.admin.pages import for_who_may
 from council import services
 from council.models import Decision, Meeting
 from council.proposal_links import proposal_url
+from council.templatetags.council import meeting_name
 
 
 def frame(request, model, **context):
@@ -16,6 +19,17 @@ def frame(request, model, **context):
 
 def find_meeting(pk):
     return get_object_or_404(Meeting.objects.select_related("year", "source"), pk=pk)
+
+
+def board_url(meeting):
+    return reverse("admin:council_meeting_board", args=[meeting.pk])
+
+
+def meeting_link(request, meeting):
+    """The meeting's name, as a link if it has a board that this user may open."""
+    if meeting.is_between or not request.user.has_perm("council.view_meeting"):
+        return meeting_name(meeting)
+    return format_html('<a href="{}">{}</a>', board_url(meeting), meeting_name(meeting))
 
 
 def show(request, refusal):

@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_POST
 
+from core.admin.pages import REFUSED
 from council.editor import drafts
 from council.editor.acts import number, perform
 from council.editor.board import Board
@@ -16,8 +17,6 @@ from council.editor.saving import save_form
 from council.editor.views import RECEIPT, context_of, find_meeting, stays_current
 from council.models import AgendaItem, Meeting
 from filing.idempotency import claim
-
-REFUSED = 422
 
 
 @require_POST
