@@ -18,7 +18,7 @@ from persian.wording import gettext_lazy as _
 from persian.wording import pgettext_lazy
 from spreadsheets.importing.money import MONEY_UNIT
 from spreadsheets.reading.columns import Column, head_key
-from spreadsheets.reading.sheets import Kind
+from spreadsheets.reading.sheets import TITLES, Kind
 from spreadsheets.reading.table import Table
 
 PLAN = {
@@ -66,7 +66,8 @@ ACTIVITY = {
         _("Activity"),
         (
             "عنوان فعالیت", "شرح فعالیت", "نام فعالیت", "فعالیت‌ها", "اقدام", "اقدامات", "عنوان اقدام", "شرح اقدام",
-            "زیرفعالیت", "گام", "گام اجرایی", "Activity Title", "Task", "Action",
+            "زیرفعالیت", "گام", "گام اجرایی", "Activity Title", "Task", "Action", "Activities", "Activity Name",
+            "Tasks", "Task Name", "Task Title",
         ),
         is_per_row=True,
     ),
@@ -221,7 +222,7 @@ def refine_projects(table: Table, names: list[str | None]) -> list[str | None]:
     return ["done_when" if name is None and other == "indicator" else name for name, other in pairs]
 
 
-TITLES, NUMBERS = ("عنوان", "نام", "شرح", "Title", "Name"), ("شماره", "کد", "Number")
+NUMBERS = ("شماره", "کد", "Number")
 PLAN_WEIGHTS = ("وزن", "ضریب", "درصد وزنی", "سهم", "Weight")
 ROWS = Kind(
     "rows",

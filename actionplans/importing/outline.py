@@ -19,19 +19,36 @@ NUMBERED_TITLE = re.compile(rf"{NUMBER.pattern} ?[^\W\d].*")
 NUMBER_HEADING = re.compile("|".join([*map(head_key, NUMBERING), "کد|شماره|.*(?:wbs|ساختارشکست).*|outlinenumber"]))
 LEVEL_HEADING = re.compile("سطح(?:فعالیت|wbs|(?:ساختار)?شکست(?:کار)?)?|(?:outline|wbs|task)?level")
 SUMMARIES, PLAIN = "summaries", "plain"
+TOTAL, PLAN = "total", "plan"
 Numbers = dict[int, tuple[int, ...]]
 
 
 @dataclass
 class Outline:
-    """By row. ``plans``: the rows that are plans, each with its number if it has one. ``total``: the row above all."""
+    """By row. ``plans``: the rows that are plans, each with its number if it has one. ``totals``: those above them."""
 
     parents: dict[int, int] = field(default_factory=dict)
     plans: dict[int, int | None] = field(default_factory=dict)
-    total: int | None = None
+    totals: set[int] = field(default_factory=set)
 
 
 def read_outline(sheet: Sheet, checked: Checked, answers: Answers) -> Outline:
+    """A single root above two further levels is either one plan or the whole programme, so this is asked."""
+    outline = _stated_outline(sheet, checked, answers)
+    children = {row for row, parent in outline.parents.items() if parent in outline.plans}
+    if len(outline.plans) != 1 or children.isdisjoint(outline.parents.values()):
+        return outline
+    key = question_key("root", sheet.name)
+    choices = {TOTAL: _("The total: the rows one level below it are the plans"), PLAN: _("One action plan")}
+    if answers.values.get(key) not in choices:
+        title = _("All rows come under one row. What is that row?")
+        checked.ask(Missing(key, title, tuple(choices.items()), place_of(sheet.name, outline.plans)))
+    if answers.values.get(key) == PLAN:
+        return outline
+    return Outline(outline.parents, dict.fromkeys(children), {*outline.totals, *outline.plans})
+
+
+def _stated_outline(sheet: Sheet, checked: Checked, answers: Answers) -> Outline:
     table = sheet.table
     if "activity" not in table.names or sheet.kind == "outline":
         return Outline()
@@ -73,7 +90,7 @@ def _by_numbers(numbers: Numbers, *, has_plans: bool) -> Outline:
         if above:
             outline.parents[row] = above[-1]
         elif number == (0,):
-            outline.total = row
+            outline.totals.add(row)
         elif has_plans and len(number) == 1:
             outline.plans[row] = number[0]
         above.append(row)
@@ -92,7 +109,7 @@ def _is_outline(levels: list[int]) -> bool:
 def _by_levels(levels: dict[int, int], *, has_plans: bool) -> Outline:
     """A single row of level 0 above two further levels is the whole project, as planning software exports it."""
     has_total = list(levels.values()).count(0) == 1 and max(levels.values()) > 1
-    outline = Outline(total=next(iter(levels)) if has_total else None)
+    outline = Outline(totals={next(iter(levels))} if has_total else set())
     above: list[int] = []
     for row in list(levels)[has_total:]:
         while above and levels[above[-1]] >= levels[row]:

@@ -43,7 +43,7 @@ def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[P
         outline, above = read_outline(sheet, checked, answers), None
         by_row: dict[int | None, PlanRow] = {}
         for line in lines_of(sheet, checked, answers):
-            if is_total(line) or line.row == outline.total:
+            if is_total(line) or line.row in outline.totals:
                 line.skip(_("This row is a total or subtotal."))
             elif row := plan_row(line, outline, above):
                 rows.append(above := row)

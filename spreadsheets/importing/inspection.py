@@ -3,12 +3,13 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import Any
 
 from django.utils.translation import gettext as _
 
 from persian.digits import localised
-from persian.text import plain, search_key
+from persian.text import normalise, plain, search_key
 from persian.typed_days import MONTHS
 from spreadsheets.importing.asked_column import place_asked_column
 from spreadsheets.importing.findings import place_of
@@ -17,7 +18,7 @@ from spreadsheets.importing.parts import ALL, may_be_parts, place_parts, split
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
 from spreadsheets.reading.columns import FIRST, PASSED, column_letter, head_key, question_key
-from spreadsheets.reading.extra_rows import is_nothing
+from spreadsheets.reading.extra_rows import LONGEST_TITLE, is_nothing
 from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
 from spreadsheets.reading.table import Table
 
@@ -41,6 +42,8 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         checked.skipped.add(why, name)
     for sheet in sheets:
         kind, table = by_name[sheet.kind], sheet.table
+        if kind.grouping and set(kind.grouping.columns).isdisjoint(table.names):
+            take_table_titles(table)
         columns = kind.matcher(answers.heads.get(kind.name))
         table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns, table))
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
@@ -189,6 +192,19 @@ def account_for_rows(sheet: Sheet, checked: Checked) -> None:
     )
     for number in table.overlong:
         checked.refuse(sheet.name, number, "", [text])
+
+
+def take_table_titles(table: Table) -> None:
+    """If the first table has a title, a lone text above repeated headings is the next one's: a band, not a record."""
+    if not any(number < table.head_row for number, _text in table.titles):
+        return
+    rows, repeated = dict(table.rows), set(table.repeated_heads)
+    for number, below in pairwise(sorted([*rows, *dict(table.bands), *dict(table.passed)])):
+        filled = [cell for cell in rows.get(number, ()) if not is_nothing(cell)] if below in repeated else []
+        if len(filled) == 1 and isinstance(filled[0], str) and number != table.rows[0][0]:
+            table.bands.append((number, normalise(filled[0], one_line=True)[:LONGEST_TITLE]))
+            del rows[number]
+    table.rows, table.bands = list(rows.items()), sorted(table.bands)
 
 
 def first_group(sheet: Sheet, grouping: Grouping, *, has_twins: bool) -> str:

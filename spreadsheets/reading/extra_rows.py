@@ -48,7 +48,7 @@ def is_nothing(cell: Any) -> bool:
 class RowSorter:
     """Classifies the rows below the headings, from top to bottom."""
 
-    RECORD, EMPTY, TOTAL, BAND, REMARK, OTHER = range(6)
+    RECORD, EMPTY, TOTAL, BAND, REMARK, HEADINGS, OTHER = range(7)
 
     def __init__(self, heads: list[str], head_cells: Sequence[Any], free_text: Collection[int] = ()) -> None:
         """``free_text``: the columns in which «مجموع …» may be a name, such as that of an indicator."""
@@ -75,7 +75,7 @@ class RowSorter:
         if (is_labelled or is_below_labels) and len(words) == len(filled):
             return self.OTHER, _("Signatures.")
         if (len(filled) > 1 and filled == self.head_cells) or is_heads(cells, self.heads):
-            return self.OTHER, _("Repeated headings.")
+            return self.HEADINGS, _("Repeated headings.")
         if len(filled) == len(words) == 1:
             is_remark = REMARK.fullmatch(search_key(words[0]))
             if is_remark or places[0] in self.numbering or self.spans_columns(cells, places[0]):

@@ -8,7 +8,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, head_key, question_key
+from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, bare_key, head_key, question_key
 from spreadsheets.reading.headings import TopRows, find_headings, first_rows
 from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
 from spreadsheets.reading.source import Source, open_source
@@ -16,6 +16,8 @@ from spreadsheets.reading.table import Table, faults_told, nothing, table_of
 from spreadsheets.reading.workbooks import Grid
 
 SKIP = "skip"
+TITLES = ("عنوان", "نام", "شرح", "Title", "Name")  # headings that do not say what a sheet lists
+PLURAL = re.compile("های?|s$")
 
 
 @dataclass(frozen=True)
@@ -121,7 +123,7 @@ class Found:
     kind: Kind
     columns: Columns
     name: str
-    width: int
+    heads: list[str]
     names: set[str]
     head_row: int | None = None  # if the user chose it
 
@@ -135,11 +137,29 @@ class Found:
         fits = bool(self.names) and required <= self.names
         return fits, len(self.names), len(required if fits else self.kind.columns)
 
+    @property
+    def is_named(self) -> bool:
+        """Whether a heading says what the rows are: «فعالیت» does, «نام» does not."""
+        generic = set(map(head_key, TITLES))
+        return any(
+            self.columns.named(head) in self.kind.required for head in self.heads if bare_key(head) not in generic
+        )
+
+    @property
+    def is_vague(self) -> bool:
+        """Whether it could as well list something else, such as colleagues, to judge by its headings and its name."""
+        by_name = {self.columns.named(text) for text in (self.name, PLURAL.sub("", self.name))}
+        return not (self.is_named and len(self.names) > 1) and by_name.isdisjoint(self.kind.required)
+
     def means_the_same(self, other: "Found") -> bool:
         """The same fields, give or take a few optional ones."""
         shared = len(self.names & other.names)
         is_close = shared >= 3 and shared * 3 >= len(self.names | other.names) * 2
         return self.kind is other.kind and (self.names == other.names or is_close)
+
+    def competes_with(self, main: "Found") -> bool:
+        """Whether it may hold the list, although the main sheet has more fields."""
+        return (self.kind is main.kind and len(self.names) > 1) or (self.is_named and main.is_vague)
 
 
 Matched = dict[str, dict[str, str]]
@@ -210,7 +230,7 @@ def best_kind(name: str, top: Grid, known: list[tuple[Kind, Columns]], answers: 
         placement = kind.arranged(heads, columns)
         names = {name for name in placement.names if name and name != PASSED}
         names |= {one for one, _at in placement.rivals.values()}
-        found.append(Found(kind, columns, name, len(heads), names, head_row))
+        found.append(Found(kind, columns, name, heads, names, head_row))
     return max(found, key=lambda one: one.worth)
 
 
@@ -218,13 +238,16 @@ def chosen(found: list[Found]) -> dict[str, bool]:
     """By name, the sheets to read and whether each is doubtful: the best of each subject, and those like it."""
     if not found:
         raise nothing()
-    ranked = sorted(found, key=lambda one: (one.worth, one.width), reverse=True)
+    ranked = sorted(found, key=lambda one: (one.worth, len(one.heads)), reverse=True)
     best = {one.kind.about: one for one in reversed(ranked) if one.worth[0]} or {ranked[0].kind.about: ranked[0]}
     taken = {}
     for one in found:
         main = best.get(one.kind.about)
         if main and (one is main or (one.worth[0] == main.worth[0] and one.names and one.means_the_same(main))):
             taken[one.name] = False
-        elif main and one.kind is main.kind and one.worth[0] and len(one.names) > 1:
+        elif main and one.worth[0] and one.competes_with(main):
             taken[one.name] = True
-    return taken
+    read = [one for one in found if one.name in taken]
+    # One shared field does not make two sheets alike: their headings must agree too.
+    shapes = {(one.kind.name, *(one.heads if len(one.names) == 1 else ())) for one in read if one.worth[0]}
+    return taken | {one.name: True for one in read if len(shapes) > 1 and one.is_vague}

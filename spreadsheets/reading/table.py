@@ -61,6 +61,7 @@ class Table:
     stray: list[int] = field(default_factory=list)
     overlong: list[int] = field(default_factory=list)
     other_heads: list[int] = field(default_factory=list)
+    repeated_heads: list[int] = field(default_factory=list)
     placement: Placement = field(default_factory=lambda: Placement([]))
     columns: Columns = field(default_factory=lambda: Columns([]))
     top: TopRows = field(default_factory=list)
@@ -246,6 +247,7 @@ def sort_rows(table: Table, grid: Grid, start: int) -> None:
         elif kind != RowSorter.EMPTY:
             table.passed.append((number, text))
             table.totals += [(number, cells)] if kind == RowSorter.TOTAL else []
+            table.repeated_heads += [number] if kind == RowSorter.HEADINGS else []
         outside = [*row[width:], *(cells[at] for at in unnamed if at < len(cells) and kind == RowSorter.RECORD)]
         if not all(map(is_nothing, outside)):
             table.stray.append(number)

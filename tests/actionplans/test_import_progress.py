@@ -124,7 +124,8 @@ def test_last_years_dates_are_flagged(clerk):
 
 def test_summary_counts_only_if_approved(clerk):
     rows = [["1", "Market", 9], ["1-1", "Phase", 50], ["1-1-1", "Fair", 20], ["1-1-1-1", "Survey", 40]]
-    confirm(upload(clerk, [["No", "Activity", "Progress"], *rows]))
+    page = upload(clerk, [["No", "Activity", "Progress"], *rows])
+    confirm(answer(page, {page.tree.xpath("//select[option/@value='total']/@name")[0]: "plan"}))
     assert reported() == [("1/2", 20), ("1/1", 40)]
 
 
