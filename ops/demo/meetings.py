@@ -14,7 +14,7 @@ from editions.models import YearEdition
 from editions.services.publishing import propose_edition
 from ops.demo import dates
 from ops.demo.context import Demo
-from ops.demo.progress import BEHIND, pace_of
+from ops.demo.progress import BEHIND, content_of, pace_of, trouble_of
 from persian import jalali
 from post.models import Message
 
@@ -120,8 +120,11 @@ def propose_more_time(demo: Demo, meeting: Meeting) -> None:
     late = plan.activities.filter(finish__gte=meeting.held_on).earliest("finish")
     finish = min(late.finish + dt.timedelta(days=30), meeting.year.end).isoformat()
     rows = [{"number": row.number} | ({"finish": finish} if row == late else {}) for row in plan.activities.all()]
+    trouble = trouble_of(demo, content_of(demo, plan))
     plan_services.propose_plans(
-        decision=propose(demo, meeting, "more time", plan=plan.number, activity=late.number),
+        decision=propose(
+            demo, meeting, "more time", plan=plan.number, title=late.title, title_en=late.title_en, **trouble
+        ),
         plans=[plan],
         act=PlanProposal.Act.AMEND,
         payload={"activities": rows},

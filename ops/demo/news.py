@@ -3,14 +3,16 @@
 from actionplans.models import Evidence
 from council.models import Meeting
 from ops.demo.context import Demo
+from persian.jalali import to_jalali
 from reports.news.models import NewsItem
-from reports.news.prefill import meeting_draft
 
 
 def write_news(demo: Demo) -> None:
     """The last two meetings, and each ``news`` of ``live.toml`` on the last day that its photo was reported."""
-    for meeting in Meeting.objects.published().filter(is_sample=True).order_by("-held_on")[:2]:
-        NewsItem.objects.create(**meeting_draft(meeting) | {"meeting": meeting}, is_published=True, is_sample=True)
+    for meeting in Meeting.objects.published().filter(year__year__in=demo.years).order_by("-held_on")[:2]:
+        key = f"news: {to_jalali(meeting.held_on)[1]}"
+        texts = demo.pair("title", key) | demo.pair("text", f"{key}: text")
+        NewsItem.objects.create(**texts, date=meeting.held_on, meeting=meeting, is_published=True, is_sample=True)
     for place, row in demo.content.rows("news"):
         photo = demo.loading.paper(place, row)
         if evidence := Evidence.objects.filter(file=photo, entry__isnull=False).order_by("-entry__as_of").first():

@@ -59,7 +59,7 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
         is_latest = day == dates.last_report_day(demo.today)
         waiting = [entry for entry in entries if is_latest and pace_of(demo, entry.plan) < ON_TIME]
         with demo.on(day + VERIFIED_AFTER, hour=12):
-            visit = visit_plans(demo, year, plans) if month in VISIT_MONTHS else None
+            visit = visit_plans(demo, year, month, plans) if month in VISIT_MONTHS else None
             for entry in entries:
                 if entry not in waiting:
                     services.verify_entry(entry=entry, by=demo.user("supervisor"), visit=visit)
@@ -105,9 +105,9 @@ def evidence_of(demo: Demo, plan: ActionPlan, day: dt.date, percents: dict[Activ
     return services.Attachment(file, caption=demo.text("evidence"), is_public=True)
 
 
-def visit_plans(demo: Demo, year: ProgramYear, plans: list[ActionPlan]) -> SupervisionVisit:
+def visit_plans(demo: Demo, year: ProgramYear, month: int, plans: list[ActionPlan]) -> SupervisionVisit:
     behind = next(plan for plan in plans if pace_of(demo, plan) == BEHIND)
-    findings = demo.pair("findings", "visit", plan=behind.number)
+    findings = demo.pair("findings", f"visit: {month}/{year.year % 2}", plan=behind.number)
     visit: SupervisionVisit = services.record_visit(
         year=year, visited_on=jalali.today(), plans=plans, by=demo.user("supervisor"), **findings
     )
