@@ -17,7 +17,7 @@ from tests.releases import stored
 from tests.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
-COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383"]
+COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce"]
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
