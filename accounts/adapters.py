@@ -108,9 +108,11 @@ class AccountAdapter(DefaultAccountAdapter):
             if not ratelimit.consume(request, app=ACCOUNT, **counter):
                 raise too_many_passwords(waits.seconds_left(request, app=ACCOUNT, **counter))
 
-    def _delete_login_attempts_cached_email(self, request, **credentials):
-        """After a reset the counter of the account begins anew."""
-        ratelimit.clear(request, app=ACCOUNT, action="login_failed", key=guessed(credentials))
+    def set_password(self, user, password):
+        """A new password resets the account's count of wrong ones."""
+        super().set_password(user, password)
+        key = guessed({"username": user.get_username()})
+        ratelimit.clear(context.request, app=ACCOUNT, action="login_failed", key=key)
 
     # Doors -------------------------------------------------------------------
     def get_login_stages(self):

@@ -10,7 +10,8 @@ from django.contrib.auth import REDIRECT_FIELD_NAME
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme, urlencode
-from django.utils.translation import gettext as _
+
+from accounts.words import EXPIRED
 
 BEGINNINGS = (
     "account_login",
@@ -38,11 +39,7 @@ def explained(
         if request.method != "POST" or "code" not in request.POST or not is_back or is_in:
             return response
         if len(messages.get_messages(request)) == before:
-            text = _(
-                "This code is no longer valid. A code lasts ten minutes, works once and allows three attempts. "
-                "Request a new one."
-            )
-            messages.error(request, text)
+            messages.error(request, EXPIRED)
         wanted = request.POST.get(REDIRECT_FIELD_NAME) or request.GET.get(REDIRECT_FIELD_NAME) or ""
         url = reverse(begin_at) if begin_at else response.headers["Location"].partition("?")[0]
         if url_has_allowed_host_and_scheme(wanted, {request.get_host()}, require_https=request.is_secure()):

@@ -12,10 +12,10 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext_lazy as _
 
-from accounts import allauth_internals, known_browsers, waits
+from accounts import allauth_internals, known_browsers, waits, words
 from accounts.letters import notify
 from accounts.models import canonical
-from accounts.proof import confirm_by_password, give_up_claim, opens, take_over
+from accounts.proof import confirm_by_password, give_up_claim, opens, proved_addresses, take_over
 from accounts.sign_in_fields import AddressField, CodeField, IdentifierField
 from persian.forms import EmailField, NormalisedCharField
 from post.channels import can_send_messages
@@ -190,7 +190,12 @@ class ConfirmResetCodeForm(account.ConfirmPasswordResetCodeForm):
     def clean_code(self):
         code = super().clean_code()
         process = allauth_internals.PasswordResetVerificationProcess.resume(context.request)
-        take_over(process.user, process.state["email"])
+        address = process.state["email"]
+        take_over(process.user, address)
+        # allauth drops a reset if the password has changed since it began, which take_over() may just have done, or if
+        # its "email" is a mobile number.
+        process.state["email"] = None
+        process.state.update(process.initial_state(process.user, **{kind_of(address): address}))
         return code
 
 
@@ -213,7 +218,12 @@ class TwoNewPasswords:
 
 
 class NewPasswordForm(TwoNewPasswords, account.ResetPasswordKeyForm):
-    pass
+    def clean(self):
+        """Refuse a mobile number that has left the account since its code was entered, as allauth does for email."""
+        state = allauth_internals.PasswordResetVerificationProcess.resume(context.request).state
+        if "phone" in state and state["phone"] not in proved_addresses(self.user):
+            raise ValidationError(words.EXPIRED)
+        return super().clean()
 
 
 class SetPasswordForm(TwoNewPasswords, account.SetPasswordForm):

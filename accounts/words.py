@@ -5,6 +5,9 @@ from django.utils.translation import gettext_lazy
 
 WRONG = gettext_lazy("Incorrect sign-in name or password. Check both and try again. Capital letters matter.")
 TAKEN = gettext_lazy("This email or mobile number cannot be used. Choose another one.")
+EXPIRED = gettext_lazy(
+    "This code is no longer valid. A code lasts ten minutes, works once and allows three attempts. Request a new one."
+)
 REFUSALS = {
     "account_inactive": WRONG,
     "email_password_mismatch": WRONG,
@@ -35,6 +38,7 @@ def message(template, context):
             "Your password was changed, and you have been signed out on all other devices."
         ),
         "account/messages/password_set.txt": _("Your password was set."),
+        "account/messages/process_expired.txt": str(EXPIRED),
         "account/messages/logged_out.txt": _("You have signed out."),
         "mfa/messages/totp_activated.txt": _("The authenticator app is set up."),
         "mfa/messages/totp_deactivated.txt": _("The authenticator app was removed."),

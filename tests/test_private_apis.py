@@ -5,7 +5,6 @@ import inspect
 
 import pytest
 from allauth.account import forms as allauth_forms
-from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.internal import decorators
 from django.contrib.sessions.backends.db import SessionStore
 from django.contrib.sitemaps import Sitemap
@@ -19,7 +18,6 @@ from tests.test_house import read
 PRIVATE = {
     "_base_delete_many": DatabaseCache,
     "_clean_phone": allauth_forms.BaseSignupForm,
-    "_delete_login_attempts_cached_email": DefaultAccountAdapter,
     "_get_default": Field,
     "_get_session_from_db": SessionStore,
     "_get_validation_exclusions": ModelForm,

@@ -1,6 +1,7 @@
 """What the portal uses of allauth beyond its documented parts stands as it does in the pinned series."""
 
 import inspect
+from importlib.metadata import version
 
 import pytest
 
@@ -10,11 +11,12 @@ from tests.test_house import read
 
 USED = {
     ratelimit.consume: ["request", "app", "action", "config", "key", "user", "dry_run", "limit_get", "raise_exception"],
-    ratelimit.clear: ["request", "app", "action", "config", "key", "user"],
+    ratelimit.clear: ["request", "app", "action", "config", "per", "key", "user"],
     ratelimit.get_rates: ["app", "action", "config"],
     ratelimit.get_cache_key: ["request", "app", "action", "rate", "key", "user"],
     ratelimit.get_ip: ["request"],
     PasswordResetVerificationProcess.resume: ["request"],
+    PasswordResetVerificationProcess.initial_state: ["user", "email", "phone"],
 }
 
 
@@ -23,8 +25,9 @@ def test_it_takes_the_same_arguments(function):
     assert list(inspect.signature(function).parameters) == USED[function]
 
 
-def test_the_series_is_pinned_so_that_a_change_is_a_decision():
-    assert "django-allauth[mfa]~=65.23.1" in read("requirements.in").split()
+@pytest.mark.parametrize("name", ["requirements.in", "requirements.txt"])
+def test_users_get_the_tested_version(name):
+    assert f"django-allauth[mfa]=={version('django-allauth')}" in read(name).split()
 
 
 def test_one_module_imports_them():

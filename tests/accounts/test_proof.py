@@ -14,6 +14,7 @@ from django.urls import reverse
 from accounts.invitations import tell_appointed
 from accounts.proof import proved_addresses
 from accounts.roles import STAFF
+from accounts.words import EXPIRED
 from council.services.agents import appoint_agent
 from filing.models import StateChange
 from handover.models import NetworkOfficer
@@ -110,9 +111,10 @@ def test_a_code_that_was_under_way_to_an_earlier_address_opens_nothing(ask, admi
     take_over_by_letter(administrator, firm_a, "new@example.org")
     Authenticator.objects.create(user=firm_a, type=Authenticator.Type.TOTP, data={"secret": "x"})
 
-    refused = stranger.post(asked.url, {"code": code})
+    refused = stranger.post(asked.url, {"code": code}, follow=True)
 
     assert (refused.status_code, "_auth_user_id" in stranger.session) == (200, False)
+    assert str(EXPIRED) in refused.text
     assert (proved_addresses(firm_a), Authenticator.objects.count()) == ({"new@example.org"}, 1)
 
 
