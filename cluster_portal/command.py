@@ -16,6 +16,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from core.env_file import read_text, values_in, with_values
 from core.paths import PROGRAM, data_folder, settings_path
+from core.ports import require_free_port
 from core.terminal import command_language
 from core.version import portal_version
 
@@ -153,9 +154,12 @@ def use_real_port(port: str | None) -> None:
     is_local = site.scheme == "http" and site.hostname in {"localhost", "127.0.0.1", "::1"}
     port = port or values.get("PORT") or str((is_local and site.port) or 8000)
     bind = os.environ.setdefault("BIND", f"127.0.0.1:{port}")
-    port = bind.rpartition(":")[2]
+    host, _colon, port = bind.rpartition(":")
     if not has_settings():
         raise FolderError(no_settings())
+    if host and not bind.startswith(("unix:", "fd:", "tcp:")):  # gunicorn reports on its other kinds of address
+        advice = "stop this portal if it is already running, or else choose another with --port"
+        require_free_port(port, host=host.strip("[]"), advice=advice)
     if is_local and port.isdecimal() and int(port) != (site.port or 80):
         site = site._replace(netloc=f"{site.netloc.removesuffix(f':{site.port}')}:{port}")
         if "SITE_URL" not in os.environ and path.is_file():

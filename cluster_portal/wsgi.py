@@ -8,7 +8,6 @@ from django.core.wsgi import get_wsgi_application
 from core.cache.page_cache import Application, PageCache
 from core.db.failover import read_from_standby
 from core.db.timeouts import PAGES, limit_waits
-from core.maintenance import end_if_finished
 from ops.checks import refuse_to_start
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
@@ -17,6 +16,5 @@ application: Application = get_wsgi_application()
 refuse_to_start()
 limit_waits(PAGES)
 read_from_standby()
-end_if_finished()
 if settings.CACHE_PAGES:
     application = PageCache(application)

@@ -48,7 +48,7 @@ def end() -> None:
 
 
 def end_if_finished() -> None:
-    """Called when a web process starts, since it runs the new code."""
+    """Called when a new web process gets a request. Until then, an outdated server may still hold the port."""
     facts = read()
     if facts is not None and facts["is_done"]:
         end()

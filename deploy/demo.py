@@ -7,7 +7,6 @@ import multiprocessing
 import os
 import secrets
 import signal
-import socket
 import sys
 import time
 from contextlib import closing
@@ -18,6 +17,7 @@ sys.path.insert(0, str(ROOT))  # this file is called by its path
 
 from core.env_file import read_text, values_in  # noqa: E402  (found by the line above)
 from core.paths import IS_INSTALLED, data_folder, printed_messages_path, settings_path  # noqa: E402  (as above)
+from core.ports import require_free_port  # noqa: E402  (as above)
 from core.processes import ProcessGroup  # noqa: E402  (as above)
 
 FOLDER, ENV_FILE = data_folder(), settings_path()
@@ -36,7 +36,7 @@ class DemoError(Exception):
 def main():
     parent = os.getppid()
     listen_for_the_end()
-    port = chosen_port()
+    port = require_free_port(os.environ.get("PORT") or "8000", advice=f"choose another: {ON_ANOTHER_PORT}")
     chosen_sample()
     if not os.access(FOLDER, os.W_OK):
         raise DemoError(f"Cannot write to {FOLDER}. Run this in a folder that you own.")
@@ -70,22 +70,6 @@ def listen_for_the_end():
 
 def stop(number, _frame):
     raise KeyboardInterrupt
-
-
-def chosen_port():
-    """PORT, if it is a number and nobody listens there."""
-    text = os.environ.get("PORT") or "8000"
-    if not (text.isdecimal() and 0 < int(text) < 65536):
-        raise DemoError(f"PORT must be a number between 1 and 65535, not {text!r}.")
-    with socket.socket() as probe:
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind(("127.0.0.1", int(text)))
-        except PermissionError:
-            raise DemoError(f"Port {text} needs root privileges; choose another: {ON_ANOTHER_PORT}.") from None
-        except OSError:
-            raise DemoError(f"Port {text} is taken by another program; choose another: {ON_ANOTHER_PORT}.") from None
-    return int(text)
 
 
 def chosen_sample():

@@ -48,6 +48,7 @@ class AwayMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         if maintenance.is_resting():
             return unavailable(request, page="503_upgrade.html", retry_after=RETRY_AFTER_UPGRADE)
+        maintenance.end_if_finished()
         if time.monotonic() < AwayMiddleware.away_until:
             return unavailable(request)
         return self.get_response(request)

@@ -2,6 +2,7 @@
 
 import os
 import runpy
+import socket
 from unittest import mock
 
 import environ
@@ -12,6 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from cluster_portal import command
 from core.env_file import values_in
 from ops import checks
+from tests.live import free_port
 
 KEY = "SECRET_KEY=invented-key-for-a-test-0123456789-abcdefghijklmnopqrstuvwxyz\n"
 
@@ -108,26 +110,56 @@ def test_plain_http_is_no_demonstration(start, line, is_demo):
 
 
 def test_serve_listens_on_the_port_of_the_site_and_says_so(env_file, capsys):
-    env_file.write_text(f"{KEY}SITE_URL=http://localhost:8100\n")
+    port = free_port()
+    env_file.write_text(f"{KEY}SITE_URL=http://localhost:{port}\n")
 
     command.use_real_port(None)
 
     assert (os.environ["BIND"], capsys.readouterr().out) == (
-        "127.0.0.1:8100",
-        "The portal is at http://localhost:8100\n",
+        f"127.0.0.1:{port}",
+        f"The portal is at http://localhost:{port}\n",
     )
 
 
 @pytest.mark.parametrize(
     ("site", "expected"),
-    [("http://localhost:8000", "http://localhost:8200"), ("https://portal.example", "https://portal.example")],
+    [("http://localhost:8000", "http://localhost:{port}"), ("https://portal.example", "https://portal.example")],
 )
 def test_links_of_a_local_portal_follow_the_port(env_file, site, expected):
     env_file.write_text(f"{KEY}SITE_URL={site}\n")
+    port = free_port()
 
-    command.use_real_port("8200")
+    command.use_real_port(str(port))
 
-    assert values_in(env_file.read_text()) == values_in(KEY) | {"SITE_URL": expected}
+    assert values_in(env_file.read_text()) == values_in(KEY) | {"SITE_URL": expected.format(port=port)}
+
+
+def test_busy_port_is_not_stored(env_file, capsys):
+    env_file.write_text(KEY)
+
+    with socket.create_server(("127.0.0.1", 0)) as other, pytest.raises(SystemExit, match=r"^Port \d+ is taken.*$"):
+        command.use_real_port(str(other.getsockname()[1]))
+
+    assert env_file.read_text() == KEY
+    assert capsys.readouterr().out == ""
+
+
+def test_invalid_port_is_not_stored(env_file):
+    env_file.write_text(KEY)
+
+    with pytest.raises(SystemExit, match="between 1 and 65535"):
+        command.use_real_port("70000")
+
+    assert env_file.read_text() == KEY
+
+
+def test_unix_socket_needs_no_port(env_file):
+    env_file.write_text(KEY)
+    os.environ["BIND"] = f"unix:{env_file.parent}/web.sock"
+
+    command.use_real_port(None)
+
+    assert env_file.read_text() == KEY
 
 
 def test_help_works_before_the_setup(env_file, capsys):

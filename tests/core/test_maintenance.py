@@ -2,6 +2,7 @@
 
 import multiprocessing
 import os
+import runpy
 import signal
 import time
 
@@ -42,9 +43,19 @@ def test_who_began_before_the_upgrade_rests_until_it_is_replaced(client, db, upg
 
     monkeypatch.setattr(maintenance, "BEGAN", time.time())
     assert (client.get("/").status_code, maintenance.is_outdated()) == (200, False)
-
-    maintenance.end_if_finished()  # as the new web process does
     assert maintenance.read() is None
+
+
+def test_loading_the_application_lifts_nothing(upgrading, monkeypatch):
+    maintenance.finish()
+    monkeypatch.setattr(maintenance, "BEGAN", time.time())
+    monkeypatch.setattr("ops.checks.refuse_to_start", lambda: None)
+    monkeypatch.setattr("core.db.failover.read_from_standby", lambda: None)
+    monkeypatch.setattr("django.core.wsgi.get_wsgi_application", lambda: None)  # it would configure logging again
+
+    runpy.run_module("cluster_portal.wsgi")
+
+    assert maintenance.read() is not None
 
 
 def test_a_new_process_ends_no_upgrade_that_still_goes_on(upgrading, monkeypatch):
