@@ -2,15 +2,14 @@
 
 import datetime as dt
 import re
-from collections.abc import Callable, Iterable, Iterator
-from functools import cached_property
+from collections.abc import Iterable, Iterator
 from html import escape
 from operator import attrgetter
-from types import SimpleNamespace
 from typing import Any
 
 from django.contrib.admin.templatetags.admin_list import result_headers
-from django.contrib.admin.utils import display_for_field, display_for_value, quote
+from django.contrib.admin.templatetags.admin_urls import add_preserved_filters
+from django.contrib.admin.utils import display_for_field, display_for_value, lookup_field
 from django.core.exceptions import ObjectDoesNotExist
 from django.db.models import Model
 from django.http import HttpRequest
@@ -22,7 +21,6 @@ from django.utils.translation import gettext as _
 from core.admin import cells
 from persian.numbers import DASH
 
-ANY_KEY = "9081726354"  # stands for a row's key in a URL
 CHECKBOX = "action_checkbox"
 SHORT = 20  # characters
 TAGS = re.compile(r"<[^>]+>")
@@ -46,19 +44,12 @@ def shown_columns(admin: Any, names: Iterable[str]) -> list[str]:
     return [name for name in admin.list_columns or available if name in available]
 
 
-def column_source(admin: Any, column: Any) -> tuple[Any, Callable[[Model], Any]]:
-    """A column's model field, if it is one, and the function that reads it. The precedence is Django's."""
-    if callable(column):
-        return None, column
-    if field := next((field for field in admin.opts.fields if field.name == column), None):
-        return field, attrgetter(column)
-    if column != "__str__" and hasattr(admin, column):
-        return None, getattr(admin, column)
-    read = attrgetter(column.replace("__", ".")) if column != "__str__" else str
-    return None, lambda row: value() if callable(value := read(row)) else value
-
-
-def cell_html(admin: Any, field: Any, value: Any, *, is_linked: bool) -> Any:
+def cell_html(admin: Any, column: Any, row: Model, *, is_linked: bool) -> Any:
+    """Return a row's HTML in this column, or a bool for a flag."""
+    try:
+        field, _attribute, value = lookup_field(column, row, admin)
+    except ObjectDoesNotExist:
+        return ""
     if isinstance(value, bool):
         return value
     if isinstance(value, dt.date):
@@ -71,29 +62,6 @@ def cell_html(admin: Any, field: Any, value: Any, *, is_linked: bool) -> Any:
     elif not isinstance(value, str):
         value = display_for_value(value, "")
     return conditional_escape(value)
-
-
-def value_reader(admin: Any, column: Any, *, is_linked: bool = False) -> Callable[[Model], Any]:
-    """A function that gives a row's HTML in this column, or a bool for a flag.
-
-    The column is resolved once, and a text or date that several rows share is formatted once.
-    """
-    field, source = column_source(admin, column)
-    value_of, written = getattr(source, "value_of", source), getattr(source, "written", lambda value: value)
-    formatted: dict[Any, Any] = {}
-
-    def read(row: Model) -> Any:
-        try:
-            value = value_of(row)
-            if type(value) not in (str, dt.date):
-                return cell_html(admin, field, written(value), is_linked=is_linked)
-            if value not in formatted:
-                formatted[value] = cell_html(admin, field, written(value), is_linked=is_linked)
-        except ObjectDoesNotExist:
-            return ""
-        return formatted[value]
-
-    return read
 
 
 class Table:
@@ -113,9 +81,6 @@ class Table:
         self.cell_classes = {name: escape(self.classes("field", name)) for name in self.shown}
         links = changelist.list_display_links
         self.linked = set() if links is None else {self.name, *map(column_name, links)}
-        self.readers = {
-            name: value_reader(admin, column, is_linked=name in self.linked) for name, column in self.columns.items()
-        }
         self.menus = [
             sorted(admin.row_actions(request, row), key=attrgetter("is_destructive")) for row in changelist.result_list
         ]
@@ -149,9 +114,12 @@ class Table:
             marks.append("beside" if name in self.on_phone else "wide-only")
         return " ".join([*marks, f"{prefix}-{name}"])
 
+    def value(self, row: Model, name: str) -> Any:
+        return cell_html(self.admin, self.columns[name], row, is_linked=name in self.linked)
+
     def cell(self, row: Model, name: str) -> str:
         """Every part is escaped already, so they are joined without ``format_html``, which is slow."""
-        html = self.readers[name](row)
+        html = self.value(row, name)
         if isinstance(html, bool):
             html = cells.fine(_("Yes")) if html else format_html('<span class="quiet">{}</span>', _("No"))
         html = html or SafeString(DASH)
@@ -164,25 +132,19 @@ class Table:
     def second_line(self, row: Model) -> Iterator[Any]:
         """A flag is written as its heading. A date or number follows its heading, as it says nothing alone."""
         for name, heading in self.details.items():
-            value = self.readers[name](row)
+            value = self.value(row, name)
             if isinstance(value, bool):
                 yield heading if value else ""
             elif value != DASH:
                 yield SafeString(f"{heading}: {value}") if value[:1].isdigit() else value
-        if self.changelist.is_mixed and self.readers["is_sample"](row):
+        if self.changelist.is_mixed and self.value(row, "is_sample"):
             yield _("Sample")
 
     def link(self, row: Model, html: SafeString) -> SafeString:
         changelist = self.changelist
-        url = self.admin.row_url(self.request, row) or self.record_url.replace(ANY_KEY, str(quote(row.pk)), 1)
+        context = {"preserved_filters": changelist.preserved_filters, "opts": changelist.opts}
+        url = self.admin.row_url(self.request, row) or add_preserved_filters(context, changelist.url_for_result(row))
         if changelist.is_popup:
             key = row.serializable_value(changelist.to_field or changelist.pk_attname)
             return format_html('<a href="{}" data-popup-opener="{}">{}</a>', url, key, html)
         return SafeString(f'<a href="{escape(url)}">{html}</a>')
-
-    @cached_property
-    def record_url(self) -> str:
-        """Reversed once for all rows."""
-        changelist = self.changelist
-        url = changelist.url_for_result(SimpleNamespace(**{"pk": ANY_KEY, changelist.pk_attname: ANY_KEY}))
-        return f"{url}?{changelist.preserved_filters}" if changelist.preserved_filters else str(url)

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable
+from functools import partial
 from html import unescape
 from typing import Any
 
@@ -10,7 +11,7 @@ from django.db.models import Min, Model, Q
 from django.http import HttpRequest
 from django.utils import translation
 
-from core.admin.table import TAGS, column_name, shown_columns, value_reader
+from core.admin.table import TAGS, cell_html, column_name, shown_columns
 from persian.text import normalise, search_key
 
 ASIDE = re.compile(r'<small>.*?</small>|<span class="status.*?</span>')
@@ -20,7 +21,7 @@ WORD = re.compile(r"\d+|[^\W\d_]+")
 def title_reader(admin: Any, request: HttpRequest) -> Callable[[Model], str]:
     """A function that gives a row's title as plain text, in the active language."""
     columns = {column_name(column): column for column in admin.get_list_display(request)}
-    read = value_reader(admin, columns[admin.list_name or shown_columns(admin, columns)[0]], is_linked=True)
+    read = partial(cell_html, admin, columns[admin.list_name or shown_columns(admin, columns)[0]], is_linked=True)
     return lambda row: str(normalise(unescape(TAGS.sub("", ASIDE.sub("", str(read(row))))), one_line=True))
 
 
