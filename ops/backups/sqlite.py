@@ -7,10 +7,12 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 
+from django.conf import settings
 from django.db import connection
 
 from ops.backups import BackupError
 from ops.backups.database_copy import Copied, count_rows, read_copy
+from ops.disk_space import is_disk_full
 
 PART = "database.sqlite3.gz"
 CHUNK = 1024 * 1024
@@ -26,12 +28,14 @@ def living_file() -> Path:
 
 
 @contextmanager
-def opened(path: Path) -> Iterator[sqlite3.Connection]:
-    """Connect, converting SQLite errors to BackupError with the file's name."""
+def opened(path: Path, *, writes_to: Path | None = None) -> Iterator[sqlite3.Connection]:
+    """Connect, converting SQLite errors to BackupError with the file's name, or ``writes_to`` if that is full."""
     try:
         with closing(sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)) as database:
             yield database
     except sqlite3.Error as error:
+        if writes_to and is_disk_full(error):
+            raise BackupError(f"{writes_to}: No space left on device.") from error
         raise BackupError(f"{path}: {error}.") from error
 
 
@@ -47,7 +51,7 @@ def copy(folder: Path) -> Copied:
     if not living_file().exists():
         raise BackupError(f"There is no database {living_file()}. Check DATABASE_URL.")
     try:
-        with opened(living_file()) as source:
+        with opened(living_file(), writes_to=Path(settings.BACKUP_ROOT)) as source:
             source.execute("VACUUM INTO ?", [str(plain)])
         with opened(plain) as made:
             copied = read_copy(packed, sqlite3.sqlite_version, made.execute, count_rows(made.execute, tables_of(made)))

@@ -2,6 +2,7 @@
 
 import errno
 import os
+import sqlite3
 import stat
 from concurrent.futures import ThreadPoolExecutor
 from threading import Event
@@ -176,6 +177,23 @@ def test_a_full_disk_is_named_and_leaves_nothing_half_done(backup_folder, monkey
         call_command("backup")
 
     assert [path.name for path in backup_folder.iterdir()] == [".lock"]
+
+
+@pytest.mark.sqlite
+def test_full_disk_during_snapshot_names_the_folder(backup_folder, monkeypatch):
+    def connect_to_full_disk(_path, **options):
+        database = FullDisk(":memory:", **options)
+        database.executescript("PRAGMA max_page_count = 1")
+        return database
+
+    class FullDisk(sqlite3.Connection):
+        def execute(self, *_statement):
+            return super().execute("CREATE TABLE needs_a_page (id)")
+
+    monkeypatch.setattr(sqlite3, "connect", connect_to_full_disk)
+
+    with pytest.raises(CommandError, match=rf"^No backup was made\. {backup_folder}: No space left on device\.$"):
+        call_command("backup")
 
 
 def test_the_one_just_made_stays_whatever_the_clock_said_before(backup_folder, settings):
