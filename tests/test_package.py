@@ -1,53 +1,35 @@
 """The package that people install: built here, installed elsewhere, with a folder of its own for each portal."""
 
-import os
 import re
-import shutil
 import signal
 import sqlite3
 import subprocess
-import sys
 import time
 import tomllib
-import venv
 import zipfile
 from contextlib import closing, contextmanager
-from importlib.metadata import distribution
 from urllib.request import urlopen
 
 import pytest
 from django.conf import settings
 from packaging.requirements import Requirement
-from packaging.utils import canonicalize_name
 
 from deploy.demo import is_ready
-from tests import clock
 from tests.live import free_port
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
 from tests.releases.stored import RELEASES, restore_sqlite, unpack
+from tests.support.package import asked_by, build, call, install, own_environment
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite]  # what is installed is the same for both databases
 ROOT = settings.BASE_DIR
 NAME = "cluster_portal_program"
 FOLDER = "خوشه ۱ 50% + نمونه"  # people's folders are called so
 TAKEN = 200, {"return": {"status": 200}, "entries": [{"messageid": 1, "status": 5}]}
-# To pack static files as small as can be takes longer than to start the portal.
-QUICKLY = """
-import brotli
-from functools import partial
-brotli.compress = partial(brotli.compress, quality=1)
-"""
 PAGES = [
     *("/", "/progress/1403/", "/progress/1403/plans/1/", "/council/meetings/", "/council/decisions/", "/members/"),
     *("/trainings/", "/market/findings/", "/handover/", "/accounts/login/"),
 ]
-
-
-def build(source, kind, folder):
-    command = [sys.executable, "-m", "hatchling", "build", "--target", kind, "--directory", folder]
-    subprocess.run(command, cwd=source, check=True, capture_output=True)
-    return next(folder.iterdir())
 
 
 @pytest.fixture(scope="module")
@@ -57,57 +39,7 @@ def wheel(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def program(wheel, tmp_path_factory):
-    """The command, in an environment that has only those libraries which the package asks for, and the tests' clock."""
-    home = tmp_path_factory.mktemp("installed")
-    venv.create(home, symlinks=True)
-    command = [sys.executable, "-m", "pip", "--python", home / "bin" / "python", "install", "--quiet"]
-    subprocess.run([*command, "--no-index", "--no-deps", "--no-compile", wheel], check=True)
-    place = next(home.glob("lib/*/site-packages"))
-    for library in libraries([*asked_by(place), "time-machine"]):
-        for first in {file.parts[0] for file in library.files} - {"..", "__pycache__"}:
-            if not (place / first).exists():
-                (place / first).symlink_to(library.locate_file(first))
-    (place / "quickly.py").write_text(QUICKLY)
-    (place / "quickly.pth").write_text("import quickly\n")  # Debian's own sitecustomize would stand before ours
-    shutil.copy(clock.__file__, place / "test_clock.py")
-    (place / "test_clock.pth").write_text("import test_clock; test_clock.start()\n")
-    return home / "bin" / "cluster-portal"
-
-
-def asked_by(place):
-    text = next(place.glob("cluster_portal-*.dist-info/METADATA")).read_text()
-    return re.findall(r"^Requires-Dist: (.+)$", text, re.MULTILINE)
-
-
-def libraries(lines):
-    """What is asked for, and what that asks for, from this environment. Each has the version that is wanted."""
-    found, waiting = {}, [("", Requirement(line)) for line in lines]
-    seen = set()
-    while waiting:
-        extra, wanted = waiting.pop()
-        if (wanted.marker and not wanted.marker.evaluate({"extra": extra})) or (extra, str(wanted)) in seen:
-            continue
-        seen.add((extra, str(wanted)))
-        there = found.setdefault(canonicalize_name(wanted.name), distribution(wanted.name))
-        assert wanted.specifier.contains(there.version, prereleases=True), f"{wanted}, not {there.version}"
-        waiting += [(name, Requirement(line)) for line in there.requires or [] for name in ("", *wanted.extras)]
-    return found.values()
-
-
-def own_environment(**more):
-    return {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", clock.OFFSET: os.environ[clock.OFFSET]} | more
-
-
-def call(program, *words, folder, **environment):
-    return subprocess.run(
-        [program, *words],
-        cwd=folder,
-        env=own_environment(**environment),
-        capture_output=True,
-        text=True,
-        timeout=600,
-        check=False,
-    )
+    return install(wheel, tmp_path_factory.mktemp("installed"))
 
 
 def test_the_wheel_holds_the_whole_program_and_the_source_package_builds_the_same(wheel, tmp_path):
