@@ -143,7 +143,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     list_phone = ["shown_roles"]
     list_filter = [tab_filter("is_active__exact", ACTIVITY, default="1"), RoleFilter, "is_staff"]
     search_fields = ["full_name", "email", "mobile"]
-    ordering = ["full_name", "pk"]
+    ordering = ["sort_text", "pk"]
     readonly_fields = ["shown_proof", "invited_at", "last_login", "joined_at"]
     fieldsets = [
         (None, {"fields": ["full_name", "email", "mobile", "shown_proof", "language"]}),
@@ -184,7 +184,8 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     def formfield_for_manytomany(self, db_field, request, **kwargs):
         order = Case(*(When(name=name, then=place) for place, name in enumerate(roles.WORDS)), default=len(roles.WORDS))
-        kwargs["queryset"] = assignable_groups(request.user).order_by(order, "name")
+        offered = assignable_groups(request.user).exclude(name=roles.FIRM_REPRESENTATIVE)  # it comes with a firm
+        kwargs["queryset"] = offered.order_by(order, "name")
         return super().formfield_for_manytomany(db_field, request, **kwargs)
 
     def get_form(self, request, obj=None, **kwargs):

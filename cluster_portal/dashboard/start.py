@@ -21,6 +21,7 @@ from ops.backups.retention import last_backup
 from ops.monitoring.dashboard import MAY_LOOK
 from persian.digits import localised
 from persian.jalali import today
+from post.channels import can_send_messages
 from post.outcome import if_sent
 from trainings.admin.acts import ANNOUNCE
 from trainings.models import Course
@@ -190,7 +191,15 @@ class Start:
         )
         form = self.link("", "members.review_firm", settings.SITE_URL + reverse("members:register_start"))
         online = Step("online", _("Let others register online"), hint, facts.has_application, address=form.url)
-        return Track(_("Admit members"), "members", [known, online])
+        steps = [known, online] if can_send_messages() else [self.phone_step(), known, online]
+        return Track(_("Admit members"), "members", steps)
+
+    def phone_step(self) -> Step:
+        url = reverse("admin:council_cluster_change", args=[self.cluster.pk], fragment="id_office_phone")
+        title, hint = _("Enter the secretariat’s phone number"), _("Visitors call it to enrol or to get an account.")
+        return Step(
+            "phone", title, hint, bool(self.cluster.office_phone), [self.link(_("Add the number"), PROFILE, url)]
+        )
 
     def courses(self, facts: Facts) -> Track:
         draft = Course.objects.order_by("-pk").first() if facts.has_course and not facts.has_announced else None

@@ -23,6 +23,7 @@ from members.services.duplicates import spellings
 from members.staff import merge_views
 from members.staff import views as member
 from members.staff.corrections import delete_page
+from members.staff.first_account import account_page
 from members.staff.status import status_badge
 from persian.cities import city_name
 from persian.contacts import mobile_of
@@ -65,6 +66,7 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     ]  # fmt: skip
     own_pages = [
         path("review/", views.review_queue, name="members_review_queue"),
+        path("account/", account_page, name="members_firm_account"),
         path("<int:pk>/review/", views.firm_review, name="members_review"),
         path("<int:pk>/standing/<slug:act>/", views.firm_standing, name="members_firm_standing"),
         path("<int:pk>/action/<slug:name>/", member.member_action, name="members_firm_action"),

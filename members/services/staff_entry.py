@@ -14,10 +14,11 @@ from filing.services import record_change
 from filing.versions import RowChanged
 from members.codes import new_code
 from members.firm_fields import firm_field
-from members.models import Channel, Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
+from members.models import Channel, Firm, FirmReview, RepresentativeInvitation, ReturnRound
 from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
 from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
+from members.services.first_account import unrepresented
 from members.services.leaving import refuse_registered_again
 from members.services.membership import require_past
 from members.services.people import invite_representative
@@ -137,9 +138,8 @@ def takeover_address(firm: Firm) -> str:
 
 def without_access(firms: Any) -> Any:
     """Those members whom nobody represents and who have no open invitation."""
-    people = Representative.objects.current().filter(user__is_active=True)
     invited = RepresentativeInvitation.objects.open()
-    return firms.active().exclude(pk__in=people.values("firm")).exclude(pk__in=invited.values("firm"))
+    return unrepresented(firms).exclude(pk__in=invited.values("firm"))
 
 
 @transaction.atomic

@@ -12,6 +12,7 @@ from accounts.models import User
 from members.conflicts import is_barred
 from members.models import Firm, FirmReview, JointAction
 from members.services.directory import is_stale
+from members.services.first_account import ADMINISTER, unrepresented
 from members.services.membership import left_day
 from members.staff import registry
 from members.staff.actions import ACTIONS, EDIT, MERGE
@@ -21,6 +22,7 @@ from members.staff.surveys import survey_entries, survey_figure
 from persian.jalali import format_day
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy
+from post.channels import can_send_messages
 
 Act, State = FirmReview.Act, Firm.State
 MEMBERSHIP = Kind("membership", gettext_lazy("Membership"))
@@ -61,6 +63,9 @@ def menu_of(firm: Firm, user: User) -> list[Action]:
             url = reverse("admin:members_firm_action", args=[firm.pk, name])
             is_next = name == "confirm" and is_stale(firm)
             found.append(Action(action.title, url, "check" if is_next else "", is_next, action.is_dangerous))
+    if user.has_perms(ADMINISTER) and not can_send_messages() and unrepresented(Firm.objects.filter(pk=firm.pk)):
+        url = reverse("admin:members_firm_account", query={"firm": firm.tracking_code})
+        found.append(Action(_("Create an account"), url, "members", is_default=True))
     found += correction_links(firm, user, CORRECTIONS)
     if user.has_perms([EDIT, MERGE]):
         found.append(Action(_("Merge with another record"), reverse("admin:members_firm_merge", args=[firm.pk])))
