@@ -16,6 +16,7 @@ from filing.versions import VersionedFormMixin
 from members.consents import agreed_since
 from members.firm_fields import FoundingYearField
 from members.models import Capability, Firm, FirmDocument
+from members.models.firm import NUMBER_OF_KIND
 from persian.forms import NormalisedCharField
 from persian.identifiers import canonical_code, check_entity_id, check_postal_code
 from persian.jalali import format_day
@@ -85,6 +86,8 @@ class ProfileForm(VersionedFormMixin, forms.ModelForm):
 class ReviewedForm(forms.ModelForm):
     """The fields that a reviewer accepts. Says nothing of other firms: who has the same identifier, reviewers see."""
 
+    use_required_attribute = False  # which number is required depends on the chosen type
+
     national_id = CodeField(
         label=Firm._meta.get_field("national_id").verbose_name, required=False, validators=[check_entity_id]
     )
@@ -108,14 +111,23 @@ class ReviewedForm(forms.ModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["legal_kind"].choices = Firm.legal_kinds(self.instance)
-        self.fields["city"].required = self["legal_kind"].value() != Firm.LegalKind.PRODUCER
+        self.require_details(self["legal_kind"].value())
+
+    def require_details(self, kind):
+        """A firm gives its number and city, unless staff entered it without them."""
+        if kind in NUMBER_OF_KIND:
+            number, missing = NUMBER_OF_KIND[kind]
+            self.fields[number].error_messages["required"] = missing
+            for name in (number, "city"):
+                self.fields[name].required = kind != self.instance.legal_kind or bool(getattr(self.instance, name))
 
     def add_error(self, field, error):
-        """The model may object to the mobile number, which this form lacks or has refused already."""
-        if "contact_phone" in getattr(error, "error_dict", ()) and "contact_phone" not in self.cleaned_data:
-            others = {name: found for name, found in error.error_dict.items() if name != "contact_phone"}
-            missing = {} if "contact_phone" in self.fields else {"legal_kind": error.error_dict["contact_phone"]}
-            error = forms.ValidationError(others | missing)
+        """The model may object to a field that is refused already, or to a mobile number that this form lacks."""
+        if hasattr(error, "error_dict"):
+            new = {name: found for name, found in error.error_dict.items() if name not in self.errors}
+            if "contact_phone" in new and "contact_phone" not in self.fields:
+                new["legal_kind"] = new.pop("contact_phone")
+            error = forms.ValidationError(new)
         super().add_error(field, error)
 
     def clean_national_id(self):
@@ -125,7 +137,7 @@ class ReviewedForm(forms.ModelForm):
         return self.cleaned_data["licence_number"] or None
 
     def validate_constraints(self):
-        """The firm's identifier is checked in ``Firm.clean()``; that another firm has it is for reviewers to see."""
+        """That another firm has the same identifier is for reviewers to see."""
 
 
 class ReviewedNowForm(VersionedFormMixin, ReviewedForm):

@@ -20,10 +20,13 @@ from members.exchange.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PA
 from members.exchange.licences import lost_zeros, pad_licences
 from members.exchange.rows import NUMBERS, Row, make_firm, read_row
 from members.exchange.standing import differs, find_standing, is_untouched
+from members.matching import match_key
 from members.models import Firm
 from members.models.firm import NO_PRODUCERS
+from persian.contacts import read_mobile
 from persian.digits import localised
 from spreadsheets.importing import spec
+from spreadsheets.importing.contacts import usable_by
 from spreadsheets.importing.inspection import shown_heads, survey
 from spreadsheets.reading.cells import is_merged, unmerged
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
@@ -36,6 +39,10 @@ EVERY = 200  # rows between two words about how far it is
 KNOWN_BY = {"name", "tracking_code", PAGE.name, *NUMBERS}
 SHARED_MOBILE = gettext_lazy("Several producers share this mobile number. Each of them is imported.")
 TAKEN_AS_PRODUCER = gettext_lazy("No national ID or licence number is given, so this is an individual producer.")
+SAME_NUMBER = gettext_lazy("The same number also appears in row %(row)s.")
+SAME_NAME = gettext_lazy(
+    "The same name also appears in row %(row)s. If these are two firms, give each its national ID or licence number."
+)
 MERGED_CELLS = gettext_lazy("The row has merged cells. A value that spans several rows is imported for each of them.")
 
 
@@ -102,11 +109,14 @@ def check_file(
         return checked
     total = sum(len(sheet.table.rows) for sheet in sheets)
     for sheet in sheets:
+        phones = (cells.get("contact_phone") for _number, cells in sheet.table.listed())
+        has_mobiles = "contact_phone" in sheet.table.names and any(map(usable_by(read_mobile), filter(None, phones)))
         for number, cells in sheet.table.listed():
             if merged := [name for name, cell in cells.items() if is_merged(cell) and name not in KNOWN_BY]:
                 cells.update({name: unmerged(cells[name]) for name in merged})
                 checked.layout.warnings.add(MERGED_CELLS, sheet.name, number)
-            checked.rows.append(row := read_row(number, cells, checked.columns, checked.refuse, sheet.name))
+            row = read_row(number, cells, checked.columns, checked.refuse, sheet.name, has_mobiles=has_mobiles)
+            checked.rows.append(row)
             for word in row.left_out:
                 text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": spec.LEFT_OUT}
                 checked.layout.skipped.add(text, sheet.name, number)
@@ -114,7 +124,7 @@ def check_file(
                 checked.layout.skipped.add(text, sheet.name, number)
             if len(checked.rows) % EVERY == 0:
                 tell(len(checked.rows), total)
-    settle(checked, names, Row(sheets[0].table.head_row), said)
+    settle(checked, names, said)
     tell(total, total)
     return checked
 
@@ -138,14 +148,14 @@ def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]
     return checked, sheets
 
 
-def settle(checked: Checked, names: set[str], headings: Row, said: dict[str, Any]) -> None:
+def settle(checked: Checked, names: set[str], said: dict[str, Any]) -> None:
     """What is there, what is still to be asked, and what each row makes of it."""
     if said.get("digits"):
         pad_licences(checked.rows, said["digits"])
     doubtful = find_standing(checked.rows, said.get("alike", {}))
     asked_about = {pair["key"] for pair in doubtful}
     new = [row for row in checked.rows if row.there is None and row.key not in asked_about]
-    missing = fill_missing(new, checked, names, headings, said.get("values"))
+    missing = fill_missing(new, checked, names, said.get("values"))
     for row in checked.rows:
         emptied = emptied_by(row, checked, said.get("empties")) if row.there else ()
         for name, reasons in make_firm(row, emptied, missing if row.key not in asked_about else REQUIRED).items():
@@ -169,9 +179,7 @@ def settle(checked: Checked, names: set[str], headings: Row, said: dict[str, Any
     }
 
 
-def fill_missing(
-    new: list[Row], checked: Checked, found: set[str], headings: Row, values: dict[str, str] | None
-) -> list[str]:
+def fill_missing(new: list[Row], checked: Checked, found: set[str], values: dict[str, str] | None) -> list[str]:
     """Gives new firms what was said for the whole list; gives the columns that some of them still lack.
 
     ``found``: the file's columns. ``values``: None while the person was asked nothing.
@@ -185,16 +193,7 @@ def fill_missing(
     producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
     names |= {"name"} if producers else set()
     checked.given = tuple(name for name in COLUMNS if name in names and name not in GIVEN_ONLY)
-    missing = [name for name in REQUIRED if any(is_open(row, name, found) for row in new)]
-    if len(producers) == len(new) or names & {*NUMBERS}:
-        return missing
-    if values is not None:
-        text = _(
-            "Firms are identified by this number or by their business licence number. Add this column to the "
-            "spreadsheet."
-        )
-        checked.refuse(headings, NUMBERS[0], ValidationError(text))
-    return [*missing, NUMBERS[0]]
+    return [name for name in REQUIRED if any(is_open(row, name, found) for row in new)]
 
 
 def is_open(row: Row, name: str, found: set[str]) -> bool:
@@ -207,7 +206,7 @@ def is_open(row: Row, name: str, found: set[str]) -> bool:
 
 
 def emptied_by(row: Row, checked: Checked, empties: Any) -> list[str]:
-    """The blank cells that empty what is there. A member's desk does that itself; a firm always has its number."""
+    """The blank cells that empty what is there. A member's desk does that itself; a file never removes a number."""
     emptied = []
     for name in row.blank.difference(REQUIRED, NUMBERS):
         value = getattr(row.there, name)
@@ -237,15 +236,18 @@ def words_asked(checked: Checked) -> list[dict[str, Any]]:
 def refuse_twins(checked: Checked) -> None:
     """One firm may stand once; an export may hold several with one number, such as one that left and came back."""
     seen: dict[Any, Row] = {}
+    identified = {match_key(row.name): row for row in checked.rows if row.has_number or row.is_named}
     for row in checked.rows:
         name, number = row.identifier
         if number is None and not row.is_named:
             continue
         key = row.there.pk if row.there and row.is_named else (name, number)
-        if key in seen:
-            text = _("The same number also appears in row %(row)s.") % {"row": place_in_words(seen[key], row)}
-            checked.refuse(row, name, ValidationError(text))
-        seen.setdefault(key, row)
+        first = seen.setdefault(key, row)
+        if name == "name" and not row.is_named:
+            first = identified.get(number or "", first)
+        if first is not row:
+            text = SAME_NAME if name == "name" else SAME_NUMBER
+            checked.refuse(row, name, ValidationError(text % {"row": place_in_words(first, row)}))
 
 
 def check_producers(new: list[Row], checked: Checked) -> None:
@@ -257,7 +259,7 @@ def check_producers(new: list[Row], checked: Checked) -> None:
             checked.refuse(row, "legal_kind", ValidationError(NO_PRODUCERS))
         if row.mobile and times[row.mobile] > 1:
             checked.layout.warnings.add(SHARED_MOBILE, row.sheet, row.number)
-        if "legal_kind" not in row.values and row.blank & {*NUMBERS}:
+        if "legal_kind" not in row.values:
             checked.layout.warnings.add(TAKEN_AS_PRODUCER, row.sheet, row.number)
 
 

@@ -74,7 +74,7 @@ ALL = [
         "founded", _("Founded in year"), "سال تاسیس، تاریخ تأسیس، تأسیس، تاریخ ثبت شرکت، سال ثبت، Founded، "
         "Year Founded، Established، Date Of Incorporation، Founding Year", Year(),
     ),
-    column("city", _("City"), "شهرستان، نام شهر، شهر محل فعالیت، Town، Location", is_required=True),
+    column("city", _("City"), "شهرستان، نام شهر، شهر محل فعالیت، Town، Location"),
     column(
         "address", _("Address"), "آدرس، نشانی شرکت، آدرس شرکت، آدرس پستی، نشانی پستی، محل شرکت، Postal Address", Lines()
     ),

@@ -18,7 +18,6 @@ from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unkn
 from spreadsheets.importing.wizard import shown
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
 
-TYPED = ("city",)  # typed once for the whole file
 ANSWERS = ("same", "other")
 State = ImportJob.State
 MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can be
@@ -74,9 +73,8 @@ def asked(job: ImportJob) -> Checked:
         choices = tuple(columns.kinds[name].offered())
         if choices:
             choices = (("", _("given in a column of the file")), *choices)
-        is_column = not choices and name not in TYPED
         checked.missing.append(
-            Missing(name, columns.title(name), choices, is_column=is_column, said=said.get(name, ""))
+            Missing(name, columns.title(name), choices, is_column=not choices, said=said.get(name, ""))
         )
     for group in questions.get("words", []):
         name = group["column"]

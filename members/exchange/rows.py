@@ -9,7 +9,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from members.exchange.columns import GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
-from members.matching import match_key
+from members.matching import FORMS, match_key, words_of
 from members.models import Firm
 from persian.contacts import Reader, mobile_of, read_mobile
 from persian.digits import to_latin
@@ -48,7 +48,7 @@ class Row:
     given: tuple[str, ...] = ()
     action: str = "new"
     sheet: str = ""  # its name, where the file has several
-    may_be_producer: bool = False  # it has no number but a column for a phone, and the cluster allows producers
+    may_be_producer: bool = False  # it describes no firm, and the cluster allows producers
     left_out: list[str] = field(default_factory=list)  # words that the user chose to ignore
     dropped: list[str] = field(default_factory=list)  # sentences about contacts that could not be read
 
@@ -71,7 +71,18 @@ class Row:
         if self.legal_kind == Kind.PRODUCER:
             return producer_key(self.mobile, self.name)
         name = "national_id" if self.legal_kind == Kind.COMPANY else "licence_number"
-        return name, self.values.get(name)
+        return (name, self.values.get(name)) if self.has_number else ("name", match_key(self.name) or None)
+
+    @property
+    def has_number(self) -> bool:
+        return bool({*self.values, *self.bad} & {*NUMBERS})
+
+    @property
+    def describes_firm(self) -> bool:
+        """Whether it has a number, a legal form in its name, ten or more people, or a manager with another name."""
+        names = {match_key(self.name), match_key(self.values.get("contact_person", ""))} - {""}
+        is_micro = self.values.get("size", Firm.Size.MICRO) == Firm.Size.MICRO
+        return self.has_number or not FORMS.isdisjoint(words_of(self.name)) or not is_micro or len(names) > 1
 
     @property
     def name(self) -> str:
@@ -87,8 +98,16 @@ def producer_key(mobile: str, name: str) -> tuple[str, str | None]:
     return "contact_phone", f"{mobile}/{match_key(name)}" if mobile and name else None
 
 
-def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: Refuse, sheet: str = "") -> Row:
-    """Each cell as its column reads it."""
+def read_row(
+    number: int,
+    cells: dict[str, Any],
+    columns: FirmColumns,
+    refuse: Refuse,
+    sheet: str = "",
+    *,
+    has_mobiles: bool = True,
+) -> Row:
+    """Each cell as its column reads it. A sheet of names without any mobile number lists firms, not producers."""
     row = Row(number, sheet=sheet)
     for name, cell in cells.items():
         if name in GIVEN_ONLY or name == PAGE.name or (name in CONTACTS and not says_nothing(cell)):
@@ -104,8 +123,8 @@ def read_row(number: int, cells: dict[str, Any], columns: FirmColumns, refuse: R
             row.blank.add(name)
         else:
             row.values[name] = value
-    has_number = {*row.values, *row.bad} & {*NUMBERS}
-    row.may_be_producer = not has_number and "contact_phone" in cells and columns.allows_producers
+    lists_people = "contact_phone" in cells and (has_mobiles or "name" not in cells)
+    row.may_be_producer = lists_people and not row.describes_firm and columns.allows_producers
     read_contacts(row, cells, columns)
     row.is_number = isinstance(cells.get("licence_number"), float)
     code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
@@ -141,6 +160,8 @@ def make_firm(row: Row, emptied: Iterable[str], asked: Iterable[str]) -> dict[st
     ``emptied``: blank cells that clear a value. ``asked``: columns with an open question.
     """
     said = row.values | dict.fromkeys(emptied)
+    if row.there and row.has_number and not (row.there.official_number or row.there.is_producer):
+        said["legal_kind"] = row.legal_kind  # its first number shows whether it is a company or a shop
     row.given = tuple(said)
     row.lists = {name: said[name] or [] for name in LISTS if name in said}
     row.firm = copy(row.there) if row.there else Firm(legal_kind=row.legal_kind)

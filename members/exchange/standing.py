@@ -1,4 +1,4 @@
-"""Match imported rows to existing firms by identifier, export code or the user's answer."""
+"""Match imported rows to existing firms by number, name, export code or the user's answer."""
 
 from collections.abc import Collection
 from typing import Any
@@ -15,10 +15,11 @@ AT_A_TIME = 500
 MOST_ZEROS = 4  # that a licence number begins with
 SAME = "same"
 Key = tuple[str, str | None]
-KIND_BY = {
-    "national_id": Firm.LegalKind.COMPANY,
-    "licence_number": Firm.LegalKind.GUILD,
-    "contact_phone": Firm.LegalKind.PRODUCER,
+LOOKUPS = {  # by the column that identifies a row: the stored field, and the firms that are known by it
+    "national_id": ("national_id", Q(legal_kind=Firm.LegalKind.COMPANY)),
+    "licence_number": ("licence_number", Q(legal_kind=Firm.LegalKind.GUILD)),
+    "contact_phone": ("contact_phone", Q(legal_kind=Firm.LegalKind.PRODUCER)),
+    "name": ("match_key", Q(national_id=None, licence_number=None) & ~Q(legal_kind=Firm.LegalKind.PRODUCER)),
 }
 GONE = (Firm.State.LEFT, Firm.State.MERGED)  # a former member gets its old record back when the row is approved
 
@@ -43,7 +44,7 @@ def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]
                 facts = {
                     "name": row.name,
                     "there": str(firm),
-                    "number": firm.national_id or firm.licence_number or firm.contact_phone,
+                    "number": firm.official_number or firm.contact_phone,
                 }
                 doubtful.append({"row": row.number, "key": row.key} | facts)
             elif answer != SAME:
@@ -63,6 +64,8 @@ def identifier(firm: Firm) -> tuple[str, str | None]:
     """As ``Row.identifier``."""
     if firm.is_producer:
         return producer_key(firm.contact_mobile, firm.name)
+    if not firm.official_number:
+        return "name", firm.match_key
     if firm.legal_kind == Firm.LegalKind.COMPANY:
         return "national_id", firm.national_id
     return "licence_number", firm.licence_number
@@ -79,7 +82,7 @@ def is_own(row: Row, firm: Firm | None) -> bool:
     ):
         return True
     (name, number), (known_name, known) = row.identifier, identifier(firm)
-    return number is None or (name == known_name and bare(number) == bare(known))
+    return number is None or "name" in (name, known_name) or (name == known_name and bare(number) == bare(known))
 
 
 def by_code(rows: list[Row]) -> dict[str, Firm]:
@@ -94,11 +97,11 @@ def by_code(rows: list[Row]) -> dict[str, Firm]:
 def by_number(identifiers: Collection[Key], among: Q | None = None) -> dict[Key, Firm]:
     """Of several applications of one firm the active one, else the newest. At most four queries for each kind."""
     found: dict[tuple[str, str | None], Firm] = {}
-    for name, kind in KIND_BY.items():
+    for name, (stored, known_by_it) in LOOKUPS.items():
         numbers = [number for of, number in identifiers if of == name and number]
-        if kind == Firm.LegalKind.PRODUCER:
+        if name == "contact_phone":
             numbers = [one for number in numbers for one in spellings(number.partition("/")[0])]
-        firms = Firm.objects.filter(legal_kind=kind, **{f"{name}__in": numbers}).filter(among or ~Q(state__in=GONE))
+        firms = Firm.objects.filter(known_by_it, **{f"{stored}__in": numbers}).filter(among or ~Q(state__in=GONE))
         for firm in full(firms.order_by("pk")) if numbers else []:
             key = identifier(firm)
             if is_undone(firm):
@@ -163,7 +166,7 @@ def is_untouched(firm: Firm) -> bool:
 
 
 def is_undone(firm: Firm) -> bool:
-    """Its import was undone, so a corrected file imports it again. A reviewer's rejection always has reasons."""
+    """Its import was undone, so a corrected file imports it again. A reviewer's rejection always has a message."""
     others = [review for review in firm.reviews.all() if review.act != FirmReview.Act.IMPORTED]
     is_imported = len(others) < len(firm.reviews.all())
-    return firm.state == Firm.State.REJECTED and is_imported and len(others) == 1 and not others[0].reasons
+    return firm.state == Firm.State.REJECTED and is_imported and len(others) == 1 and not others[0].message

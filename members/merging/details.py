@@ -41,6 +41,11 @@ def value_of(firm: Firm, name: str) -> Any:
     return set(getattr(firm, name).all()) if name in LISTS else getattr(firm, name) or None
 
 
+def has_only_number(firm: Firm, other: Firm) -> bool:
+    """A producer does not lack a number: as a company, a private person's name could become public."""
+    return bool(firm.official_number) and not (other.official_number or other.is_producer)
+
+
 def default_sides(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = False) -> dict[str, str]:
     """For each detail on which the duplicate says something else: whose value is used unless staff choose."""
     is_update = duplicate.state == State.APPLIED and speaks_for(duplicate, keep)
@@ -52,6 +57,10 @@ def default_sides(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = Fals
             continue
         if name in LISTS:
             sides[name] = BOTH if own - other and other - own else DUPLICATE if other - own else KEEP
+        elif name == "legal_kind" and has_only_number(keep, duplicate):
+            sides[name] = KEEP
+        elif name == "legal_kind" and has_only_number(duplicate, keep):
+            sides[name] = DUPLICATE
         elif name in Firm.CONTACTS and unverified:
             sides[name] = KEEP if duplicate.pk in unverified else DUPLICATE
         elif name == "name_en" and keep.is_listed and not duplicate.is_listed and not (prefers_duplicate or is_update):

@@ -36,10 +36,12 @@ from persian.jalali import MAX_YEAR
 from persian.wording import gettext_lazy as _
 
 CONFIRMED_FOR = dt.timedelta(days=365)  # a firm's profile counts as fresh for a year after it was confirmed
-NO_PRODUCERS = _(
-    "A national ID or a licence number is needed. Individual producers can be allowed in the cluster profile."
-)
+NO_PRODUCERS = _("This cluster admits only firms. Individual producers can be allowed in the cluster profile.")
 NO_MOBILE = _("An individual producer needs a mobile number, such as 09123456789.")
+NUMBER_OF_KIND = {  # by legal type: the field, and the error if it is missing
+    "company": ("national_id", _("Enter the company’s 11-digit national ID.")),
+    "guild": ("licence_number", _("Enter the business licence number.")),
+}
 
 
 def allows_producers():
@@ -190,7 +192,7 @@ class Firm(models.Model):
     founded = models.PositiveSmallIntegerField(
         _("year founded"), null=True, blank=True, validators=[MinValueValidator(1300), MaxValueValidator(MAX_YEAR)]
     )
-    city = NormalisedCharField(_("city"), max_length=60)
+    city = NormalisedCharField(_("city"), max_length=60, blank=True)
     address = NormalisedTextField(_("address (never public)"), max_length=500, blank=True)
     postal_code = CodeField(_("postal code"), max_length=10, validators=[check_postal_code])
     size = models.CharField(_("size"), max_length=6, choices=Size.choices)
@@ -265,13 +267,6 @@ class Firm(models.Model):
                 _("Another active firm has this national ID."),
                 condition=Q(state__in=["active", "suspended"]),
             ),
-            always(
-                Q(legal_kind="company", national_id__isnull=False)
-                | Q(legal_kind="guild", licence_number__isnull=False)
-                | Q(legal_kind="producer"),
-                "firm_has_its_identifier",
-                _("A company needs a national ID, and a licensed shop needs a licence number."),
-            ),
             always(~Q(state="active") | Q(active_since__isnull=False), "firm_active_since_a_day"),
         ]
 
@@ -286,6 +281,11 @@ class Firm(models.Model):
     def contact_mobile(self):
         """Where an SMS to the firm's contact can be sent; '' when the telephone takes none."""
         return mobile_of(self.contact_phone)
+
+    @property
+    def official_number(self):
+        """Its national ID or licence number. A firm that staff entered may have neither."""
+        return self.national_id or self.licence_number
 
     @property
     def is_erased(self):
@@ -331,15 +331,13 @@ class Firm(models.Model):
         """A name and a mobile number are enough for a producer."""
         if self.is_producer:
             self.size = self.size or self.Size.MICRO
-            exclude = {*(exclude or ()), *(() if self.city else ["city"])}
         super().clean_fields(exclude)
 
     def clean(self):
-        """The other kind's identifier is not kept, so that a mistake of the first form does not stay in the row."""
-        if self.legal_kind == self.LegalKind.COMPANY and not self.national_id:
-            raise ValidationError({"national_id": _("Enter the company’s 11-digit national ID.")})
-        if self.legal_kind == self.LegalKind.GUILD and not self.licence_number:
-            raise ValidationError({"licence_number": _("Enter the business licence number.")})
+        """A firm may have no number, but not only that of the other legal type."""
+        name, missing = NUMBER_OF_KIND.get(self.legal_kind, ("", ""))
+        if name and self.official_number and not getattr(self, name):
+            raise ValidationError({name: missing})
         if self.is_producer and not self.contact_mobile:
             raise ValidationError({"contact_phone": NO_MOBILE})
 

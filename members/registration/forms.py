@@ -9,7 +9,7 @@ from core.forms.layouts import Drawn, Folded, laid_out
 from council.models import Section
 from members.firm_fields import FoundingYearField
 from members.models import Capability, Firm, FirmDocument
-from members.models.firm import NO_MOBILE
+from members.models.firm import NO_MOBILE, NUMBER_OF_KIND
 from persian.contacts import mobile_of
 from persian.digits import localised
 from persian.forms import EmailField, NormalisedCharField, PhoneField, WebsiteField
@@ -145,12 +145,9 @@ class WhoForm(StepForm):
             if kind and kind != of_kind:
                 self.errors.pop(name, None)
                 self.cleaned_data[name] = ""
-        self.require(kind, "company", "national_id", _("Enter the company’s 11-digit national ID."))
-        self.require(kind, "guild", "licence_number", _("Enter the business licence number."))
-
-    def require(self, kind, of_kind, name, words):
-        if kind == of_kind and name not in self.errors and not self.cleaned_data.get(name):
-            self.add_error(name, words)
+        number, missing = NUMBER_OF_KIND.get(kind, ("", ""))
+        if number and number not in self.errors and not self.cleaned_data.get(number):
+            self.add_error(number, missing)
 
 
 class WhatForm(StepForm):

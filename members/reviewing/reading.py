@@ -62,7 +62,7 @@ def documents_of(firm, asked):
 
 def check_rows(firm, form, people):
     """Each check with what the firm wrote and the box to say what was found."""
-    identifier = firm.contact_phone if firm.is_producer else firm.national_id or firm.licence_number
+    identifier = firm.contact_phone if firm.is_producer else firm.official_number
     written = {
         "identifier": [firm.get_legal_kind_display(), identifier, firm.guild],
         "name": [firm.name, firm.name_en],

@@ -108,11 +108,9 @@ def pass_on(*, firm, by, seen, message="", reasons=(), note="", checklist=()):
 
 @transaction.atomic
 def reject_firm(*, firm, by, seen, message, reasons=(), note="", checklist=()):
-    """The application ends here, with reasons; the firm may apply again. Raises ValidationError."""
+    """The application ends here, with a message; the firm may apply again. Raises ValidationError."""
     firm = hold_for_review(firm, by=by, seen=seen)
     refuse_second_judgement(firm, by)
-    if not reasons:
-        raise ValidationError(_("Choose at least one reason for the rejection."), code="reasons")
     require_letter(message)
     return told(
         move_firm(

@@ -50,7 +50,6 @@ LABELS = {
 class MemberForm(ReviewedForm):
     """``duplicates`` holds pairs of a similar record and the reasons; staff confirm that it is somebody else."""
 
-    use_required_attribute = False
     hides_optional = True
 
     founded = FoundingYearField(label=Firm._meta.get_field("founded").verbose_name, required=False)
@@ -72,8 +71,11 @@ class MemberForm(ReviewedForm):
         capabilities: Any = self.fields["capabilities"]
         capabilities.queryset = Capability.objects.filter(Q(children=None) | own)
         self.fields["sections"].required = False
-        self.fields["size"].required = self.fields["city"].required
         self.fields["language"].required = False
+
+    def require_details(self, kind: str) -> None:
+        """Staff may not know a firm's number or city, but its dues depend on its size."""
+        self.fields["size"].required = kind != Firm.LegalKind.PRODUCER
 
     def clean_postal_code(self) -> str | None:
         return self.cleaned_data["postal_code"] or None

@@ -18,7 +18,7 @@ NAMES = ["پروین", "تارا", "کاوه", "مینا"]
 
 @pytest.fixture
 def users(db):
-    return [build.user(full_name=name, is_staff=True, is_superuser=True) for name in reversed(NAMES)]
+    return [build.user(name=name, is_staff=True, is_superuser=True) for name in reversed(NAMES)]
 
 
 @pytest.mark.parametrize("query", [{}, {"o": "1"}])

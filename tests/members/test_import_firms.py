@@ -86,7 +86,7 @@ def test_one_bad_row_of_a_hundred_is_named_with_its_column_and_nothing_is_writte
     [
         ({"name": ""}, "نام بنگاه"),
         ({"name": "ن" * 161}, "نام بنگاه"),
-        ({"id": ""}, "شناسه ملی"),
+        ({"id": "12345678901"}, "شناسه ملی"),
     ],
 )
 def test_each_mistake_names_its_column(changed, head):

@@ -60,24 +60,24 @@ def test_missing_columns_are_asked_once_and_the_answer_is_remembered(client, fac
     rows = [["عنوان واحد", "نوع حقوقی", "شناسه ملی"], ["آوای کارون", "شرکت سهامی خاص", COMPANY]]
     job = sent(xlsx(rows), by=facilitator)
     path = f"/admin/members/importjob/{job.pk}/change/"
-    assert (job.state, job.findings["questions"]) == (State.MATCHING, {"missing": ["name", "city", "size"]})
+    assert (job.state, job.findings["questions"]) == (State.MATCHING, {"missing": ["name", "size"]})
     page = client.get(path).content.decode()
     assert "عنوان واحد" in page
     assert 'name="value-size"' in page
 
     data = {"act": "answer", "column-0-0": "name", "column-0-1": "legal_kind", "column-0-2": "national_id"}
-    client.post(path, data | {"value-city": "اهواز", "value-size": "micro"})
+    client.post(path, data | {"value-size": "micro"})
 
     assert again(job).state == State.READY, job.problems
     assert "آوای کارون" in client.get(path).content.decode()
     client.post(path, {"act": "write"})
     again(job)
-    assert list(Firm.objects.values_list("name", "city", "size")) == [("آوای کارون", "اهواز", "micro")]
+    assert list(Firm.objects.values_list("name", "city", "size")) == [("آوای کارون", "", "micro")]
     assert sent(xlsx(rows)).counts == {"new": 0, "changed": 0, "unchanged": 1}  # what is there needs no answer
     rows[1][2] = build_firms.entity_id(710_002)
     assert sent(xlsx(rows)).findings["questions"]["alike"][0]["there"] == "آوای کارون"
     rows[1][0] = "فناوران دز"
-    assert sent(xlsx(rows)).findings["questions"] == {"missing": ["city", "size"]}
+    assert sent(xlsx(rows)).findings["questions"] == {"missing": ["size"]}
 
 
 def test_two_columns_cannot_be_the_same(client, facilitator):
@@ -180,16 +180,16 @@ def test_unknown_words_are_asked_once_for_the_whole_list_and_remembered(client, 
     assert sent(xlsx([[*HEADS, "حوزه فعالیت"], *rows]), by=facilitator).counts["changed"] == 2
 
 
-def test_a_blank_city_is_asked_for_new_firms_only(client, facilitator):
+def test_a_blank_size_is_asked_for_new_firms_only(client, facilitator):
     client.force_login(facilitator)
-    written(client, sent(xlsx([HEADS, KAROON]), by=facilitator))
-    new = [*NAKHL[:5], "نامشخص", *NAKHL[6:]]
+    heads = ["Company Name", "Staff"]
+    written(client, sent(xlsx([heads, ["Karoon", 12]]), by=facilitator))
 
-    job = sent(xlsx([HEADS, row(city=""), new]), by=facilitator)
-    assert job.findings["questions"] == {"missing": ["city"]}
-    written(client, answered(client, job, **{"value-city": "آبادان"}))
+    job = sent(xlsx([heads, ["Karoon", ""], ["Dez", "نامشخص"]]), by=facilitator)
+    assert job.findings["questions"] == {"missing": ["size"]}
+    written(client, answered(client, job, **{"value-size": "micro"}))
 
-    assert list(Firm.objects.order_by("pk").values_list("city", flat=True)) == ["اهواز", "آبادان"]
+    assert list(Firm.objects.order_by("pk").values_list("size", flat=True)) == ["small", "micro"]
 
 
 def test_a_licence_that_came_as_a_number_is_asked_about_though_no_firm_is_there(client, facilitator):
@@ -222,14 +222,13 @@ def test_one_answer_holds_for_all_rows_that_look_like_firms(client, facilitator)
     assert job.counts == {"new": 0, "changed": 0, "unchanged": 3}
 
 
-def test_a_list_without_the_numbers_of_firms_says_so_once(client, facilitator):
+def test_a_list_without_the_numbers_of_firms_is_imported(client, facilitator):
     client.force_login(facilitator)
     job = sent(xlsx([["Company Name", "Town", "Staff"], ["Karoon", "Ahvaz", 7], ["Dez", "Dezful", 12]]), by=facilitator)
-    assert job.findings["questions"] == {"missing": ["national_id"]}
 
-    job = answered(client, job)
+    written(client, job)
 
-    assert (job.state, [problem[:2] for problem in job.problems]) == (State.REFUSED, [[1, "شناسه ملی"]])
+    assert dict(Firm.objects.values_list("name", "national_id")) == {"Karoon": None, "Dez": None}
 
 
 def test_more_firms_than_a_request_has_time_for_are_approved_by_several(client, staff, monkeypatch):

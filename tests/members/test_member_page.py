@@ -50,7 +50,7 @@ def test_what_each_type_of_member_lacks_is_said_and_nothing_typed_is_lost(office
         ({}, "needs a mobile number"),
         ({"contact_phone": "03533334444"}, "needs a mobile number"),
         ({"contact_phone": "twelve"}, "digits"),
-        (company, "national ID"),
+        (company | {"size": ""}, "Select an option for “Size”"),
         (company | {"national_id": taken, "is_different": "on"}, "Another active firm has this national ID"),
     ]:
         with case(error=error):

@@ -299,12 +299,12 @@ def test_the_facilitator_passes_a_firm_on_and_staff_need_only_accept_it(client, 
     assert send(client, staff, firm, "approve").status_code == 302
 
 
-def test_a_rejection_needs_a_reason_and_is_told(client, staff, firm_a):
+def test_a_rejection_needs_a_message_and_is_told(client, staff, firm_a):
     firm = application(user=firm_a)
     reason("outside", use="reject", text="بنگاه بیرون از استان است.")
 
-    refused = send(client, staff, firm, "reject", message="متن")
-    assert (refused.status_code, errors(refused)) == (422, {"__all__": ["حداقل یک دلیل برای رد انتخاب کنید."]})
+    refused = send(client, staff, firm, "reject", message="")
+    assert (refused.status_code, list(errors(refused))) == (422, ["message"])
 
     send(client, staff, firm, "reject", reasons=["outside"])
     firm.refresh_from_db()
