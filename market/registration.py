@@ -83,6 +83,8 @@ def register_privacy() -> None:
     mistakes.register("market.AnswerPartner.firm", mistakes.Refuse(lambda: Q(answer__in=sealed_rows.sealed_bids())))
     mistakes.name_by("market.NeedAnswer", lambda bid: f"{bid.need} ({bid.firm})")
     mistakes.name_by("market.AnswerPartner", lambda partner: partner.answer.need)
+    mistakes.register("market.FindingPlan.finding", mistakes.Refuse())
+    mistakes.name_by("market.FindingPlan", lambda link: f"{link.plan} ({link.plan.year})")
     mistakes.count_only("market.NeedLetters")
     mistakes.register("market.NeedQuestion.firm", mistakes.Delete(is_listed=False))
     hidden_rows.register("filing.StateChange", "bids", sealed_rows.audit_entries, about=sealed_rows.AUDITED_MODELS)

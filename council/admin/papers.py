@@ -1,18 +1,21 @@
 """The papers of a meeting: who was invited and how, calling again, the confirmed minutes and their corrections."""
 
+from functools import partial
+
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import path
+from django.urls import path, reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from core.admin.pages import for_who_may
-from core.forms.errors import refusal_in
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may, frame
+from core.forms.errors import refusal_told
 from council import services
-from council.admin.pages import find_meeting, frame, show
+from council.admin.pages import find_meeting
 from council.calling.paper import invitations_pdf, unreached
 from council.forms import CallAgainForm, CorrectionForm
 from council.models import Meeting, Minutes
@@ -72,13 +75,9 @@ def resend_obstacle(meeting):
 def meeting_call_again(request, object_id):
     """Send the invitation of a called meeting again, as the meeting stands now."""
     meeting, form = find_meeting(object_id), CallAgainForm(request.POST)
-    try:
+    with refusal_told(request):
         seen = form.cleaned_data["round"] if form.is_valid() else None
-        outcome = services.call_again(meeting=meeting, by=request.user, seen=seen).outcome
-    except ValidationError as refusal:
-        show(request, refusal)
-    else:
-        outcome.report(request)
+        services.call_again(meeting=meeting, by=request.user, seen=seen).outcome.report(request)
     return redirect("admin:council_meeting_papers", meeting.pk)
 
 
@@ -100,25 +99,26 @@ def meeting_paper_invitations(request, object_id):
 def meeting_correct(request, object_id):
     """Add a dated note to confirmed minutes; what was typed stays in the form when it is refused."""
     meeting = find_meeting(object_id)
-    form = CorrectionForm(request.POST if request.method == "POST" else None)
-    if form.is_bound and form.is_valid() and correct(request, meeting, form):
-        return redirect("admin:council_meeting_papers", meeting.pk)
-    context = frame(
+
+    def check():
+        if meeting.state not in services.SETTLED:
+            raise ValidationError(_("The minutes have not been finalised yet. Correct them in the editor."))
+
+    return confirm_step(
         request,
-        Meeting,
+        model=Meeting,
         title=_("Correct finalised minutes"),
-        meeting=meeting,
-        meeting_name=meeting_name(meeting),
-        form=form,
-        is_settled=meeting.state in services.SETTLED,
+        subject=meeting_name(meeting),
+        consequences=[
+            _(
+                "The confirmed minutes do not change. The correction appears with today’s date on the public page and "
+                "in the PDF, and cannot be edited or deleted."
+            )
+        ],
+        check=check,
+        form_class=CorrectionForm,
+        button=_("Add correction"),
+        perform=partial(services.add_correction, meeting=meeting, by=request.user),
+        done=_("The correction was added to the minutes with today’s date."),
+        back=reverse("admin:council_meeting_papers", args=[meeting.pk]),
     )
-    return render(request, "admin/council/correct.html", context)
-
-
-def correct(request, meeting, form):
-    """Whether the note was added; the form says why it was not."""
-    with refusal_in(form):
-        services.add_correction(meeting=meeting, text=form.cleaned_data["text"], by=request.user)
-        messages.success(request, _("The correction was added to the minutes with today’s date."))
-        return True
-    return False

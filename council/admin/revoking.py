@@ -2,7 +2,6 @@
 
 from functools import partial
 
-from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied
@@ -16,20 +15,14 @@ from accounts.current_user import signed_in_user
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
+from core.forms.reasons import reason_form
 from core.governance import gettext as _
-from core.governance import gettext_lazy
 from core.refusals import BlockedError
 from council import services
 from council.admin.pages import find_meeting
 from council.models import Decision, Meeting
 from filing.audit.dry_run import rehearse
 from persian.direction import reference
-
-
-class RevocationForm(forms.Form):
-    why = forms.CharField(
-        label=gettext_lazy("Reason for revoking (public)"), max_length=1000, widget=forms.Textarea({"rows": 3})
-    )
 
 
 @for_who_may("council.adopt_decision")
@@ -63,7 +56,7 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
             )
         ],
         check=check,
-        form_class=RevocationForm,
+        form_class=reason_form(_("Reason for revoking (public)")),
         button=_("Revoke decision"),
         perform=revoke,
         back=back,

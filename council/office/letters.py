@@ -2,8 +2,7 @@
 
 import hashlib
 
-from django.utils import translation
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as _
 
 from accounts import roles
 from accounts.models import User
@@ -32,8 +31,7 @@ def tell_office(*, name: str, contact: str, text: str, key: str, author: User | 
     """The same page sent again writes nothing new. A reply goes to the writer."""
     for place, (address, language) in enumerate(readers()):
         digest = hashlib.sha256(f"{key}/{contact}/{text}".encode()).hexdigest()[:40]
-        with translation.override(language):
-            subject = _("Message from %(name)s") % {"name": name}
-            context = {"name": name, "contact": contact, "text": text}
-            content = {"subject": subject, "key": f"office/{digest}/{place}", "reply_to": contact}
-            send_letter(address, "council/email/written", context, kind=CONTACT, author=author or contact, **content)
+        subject = _("Message from %(name)s")
+        context = {"name": name, "contact": contact, "text": text}
+        content = {"language": language, "subject": subject, "key": f"office/{digest}/{place}", "reply_to": contact}
+        send_letter(address, "council/email/written", context, kind=CONTACT, author=author or contact, **content)

@@ -5,6 +5,7 @@ from django.db import transaction
 from django.db.models import Max
 from django.utils.translation import gettext as _
 
+from core.refusals import require_reason
 from council.models import ActionItem, Meeting
 from council.services.locks import require_open
 from filing.services import move_row, record_change
@@ -48,8 +49,7 @@ def close_action_item(*, item, state, by, note="", on=None):
 @transaction.atomic
 def reopen_action_item(*, item, by, why):
     """It was closed too early; it stands on the next agenda again. What its owner reported is past and in the book."""
-    if not why.strip():
-        raise ValidationError(_("Give a reason for reopening the action item."))
+    require_reason(why, _("Give a reason for reopening the action item."))
     nothing = {"report": "", "reported_at": None, "reported_by": None}
     return move(item, State.OPEN, by=by, why=why, closed_on=None, closing_note="", **nothing)
 

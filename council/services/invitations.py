@@ -20,7 +20,7 @@ from council.calling.links import answer_links, newest_rows
 from council.calling.proposals import records_of, shown_proposals
 from council.documents import calendar
 from council.documents.addresses import absolute
-from council.models import Cluster, Invitation, Meeting
+from council.models import Invitation, Meeting
 from council.services.locks import hold_meeting, raise_version
 from filing.services import record_change
 from persian.digits import localised
@@ -197,7 +197,6 @@ def letter_context(meeting, guest, title):
         "url": absolute("council:meeting_detail", meeting.key),
         "own_page": absolute("council:desk"),
         "answer": answer_links(meeting, guest),
-        "cluster": Cluster.objects.first(),
     }
 
 

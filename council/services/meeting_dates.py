@@ -10,6 +10,7 @@ from django.db import transaction
 
 from accounts.models import User
 from core.governance import gettext as _
+from core.refusals import require_reason
 from council import redating
 from council.electorate import Quorum, quorum_of
 from council.models import Attendance, Decision, Meeting, Seat
@@ -34,8 +35,7 @@ def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by:
     meeting, reason = hold_meeting(meeting), normalise(reason)
     require_correctable(meeting)
     require_possible(meeting, held_on)
-    if not reason:
-        raise ValidationError({"reason": _("Give a reason for the correction.")})
+    require_reason(reason, _("Give a reason for the correction."), field="reason")
     old = meeting.held_on
     if meeting.state == State.PUBLISHED:
         write(meeting, "held_on", held_on, reason, by)

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from core.refusals import require_reason
 from council.models import Decision, Meeting, Minutes
 from council.services.locks import hold_meeting
 from filing.models import StateChange
@@ -20,9 +21,7 @@ State = Meeting.State
 @transaction.atomic
 def take_back_step(*, meeting: Meeting, by: User, why: str) -> Meeting:
     """Confirmed → held → the state before; cancelled → draft. Audited. Raises ValidationError."""
-    why = normalise(why, one_line=True)
-    if not why:
-        raise ValidationError({"why": _("Give a reason for undoing this.")})
+    why = require_reason(normalise(why, one_line=True), _("Give a reason for undoing this."))
     meeting = hold_meeting(meeting)
     if meeting.state == State.PUBLISHED:
         text = _("Published minutes cannot be withdrawn. Make a correction to replace the wrong value.")

@@ -9,7 +9,7 @@ from council.calling.guests import Guest, people_on
 from council.documents import calendar
 from council.documents.addresses import absolute
 from council.message_kinds import MINUTES
-from council.models import ActionItem, Cluster, Decision, Meeting, Seat
+from council.models import ActionItem, Decision, Meeting, Seat
 from persian.jalali import format_day, today
 from post.models import Message
 from post.outcome import can_reach, queue
@@ -58,7 +58,6 @@ def compose(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: li
             "url": absolute("council:meeting_detail", meeting.key),
             "file": absolute("council:minutes_file", meeting.key),
             "desk": absolute("council:desk") if guest.account else "",
-            "cluster": Cluster.objects.first(),
         }
         made: Message = letter(
             guest.address,

@@ -1,10 +1,7 @@
 """What a submitter is told of how the idea stands, with the way to its page."""
 
-from django.utils import translation
-
 from core.governance import gettext_lazy
-from council.documents.addresses import absolute
-from council.models import Cluster
+from council.documents.addresses import absolute_lazy
 from ideas.links import submitters, token_for
 from ideas.message_kinds import PROGRESS, SCORER_RELEASED
 from post.models import Message
@@ -27,39 +24,38 @@ def tell_submitter(idea, occasion):
 
     Each carries its recipient's own link. The version is part of the key, so that no step is told twice.
     """
-    people, cluster = submitters(idea), Cluster.objects.first()
+    people = submitters(idea)
     for place, person in enumerate(people):
-        with translation.override(person.user.language if idea.firm_id and person.user else idea.language):
-            url = absolute("ideas:track", token_for(idea, person))
-            send_letter(
-                person.address,
-                "ideas/email/state",
-                {"occasion": occasion, "idea": idea, "url": url, "cluster": cluster},
-                subject=SUBJECTS[occasion] % {"idea": idea.title},
-                key=f"{key_prefix(idea, occasion)}{place}",
-                at_once=occasion == "submitted",
-                kind=PROGRESS,
-                about=idea,
-                facts={"occasion": occasion},
-                owner=person.user,
-            )
+        send_letter(
+            person.address,
+            "ideas/email/state",
+            {"occasion": occasion, "idea": idea, "url": absolute_lazy("ideas:track", token_for(idea, person))},
+            subject=SUBJECTS[occasion],
+            language=person.user.language if idea.firm_id and person.user else idea.language,
+            key=f"{key_prefix(idea, occasion)}{place}",
+            at_once=occasion == "submitted",
+            kind=PROGRESS,
+            about=idea,
+            facts={"occasion": occasion},
+            owner=person.user,
+        )
     return len(people)
 
 
 def tell_released_scorer(score):
     user = score.scorer
     if user.is_active and not user.is_sample:
-        with translation.override(user.language):
-            send_letter(
-                user.email or user.mobile,
-                "members/email/withdrawn",
-                {},
-                subject=gettext_lazy("You no longer need to score the idea “%(idea)s”") % {"idea": score.idea},
-                key=f"scorer-released/{score.pk}",
-                kind=SCORER_RELEASED,
-                about=score.idea,
-                owner=user,
-            )
+        send_letter(
+            user.email or user.mobile,
+            "members/email/withdrawn",
+            {"idea": score.idea},
+            subject=gettext_lazy("You no longer need to score the idea “%(idea)s”"),
+            language=user.language,
+            key=f"scorer-released/{score.pk}",
+            kind=SCORER_RELEASED,
+            about=score.idea,
+            owner=user,
+        )
 
 
 def key_prefix(idea, occasion):

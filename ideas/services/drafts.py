@@ -2,15 +2,15 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils import timezone, translation
+from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 import accounts.drafts
 from accounts.contact_codes import CODE_LIVES, new_code, written_code
 from accounts.drafts import AT_ONCE, KEPT_FOR, AlreadySent, delete_papers, draft_token, forget_old_drafts, hold_draft
 from accounts.services import confirmed_addresses
-from council.documents.addresses import absolute
-from council.models import Cluster
+from council.documents.addresses import absolute_lazy
 from filing.uploads import store_file
 from ideas.message_kinds import DRAFT_CODE
 from ideas.models import IdeaAttachment, IdeaDraft
@@ -77,22 +77,18 @@ def send_code(*, draft):
     code = new_code(draft, sent_at=None)
     if code is None:
         return False
-    with translation.override(draft.language):
-        context = {
-            "code": written_code(draft, code),
-            "url": absolute("ideas:submit_draft", draft_token(draft, proves_contact=True)),
-            "cluster": Cluster.objects.first(),
-        }
-        send_letter(
-            draft.contact,
-            "ideas/email/draft",
-            context,
-            subject=_("The code for your idea"),
-            key=f"idea-draft/{draft.pk}/{draft.code_sent_at.timestamp()}",
-            secret_until=draft.code_sent_at + CODE_LIVES,
-            kind=DRAFT_CODE,
-            code=code,
-        )
+    url = absolute_lazy("ideas:submit_draft", draft_token(draft, proves_contact=True))
+    send_letter(
+        draft.contact,
+        "ideas/email/draft",
+        {"code": lambda: written_code(draft, code), "url": url},
+        subject=gettext_lazy("The code for your idea"),
+        language=draft.language,
+        key=f"idea-draft/{draft.pk}/{draft.code_sent_at.timestamp()}",
+        secret_until=draft.code_sent_at + CODE_LIVES,
+        kind=DRAFT_CODE,
+        code=code,
+    )
     return True
 
 

@@ -26,7 +26,7 @@ def scorers():
     may = Permission.objects.filter(content_type__app_label="ideas", codename="score_idea")
     by_role = memberships_in_force().filter(group__permissions__in=may).values("user")
     which = Q(pk__in=by_role) | Q(user_permissions__in=may)
-    return get_user_model().objects.filter(which, is_active=True).distinct().order_by("full_name", "pk")
+    return get_user_model().objects.filter(which, is_active=True).distinct()
 
 
 @transaction.atomic

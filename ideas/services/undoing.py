@@ -7,13 +7,13 @@ from django.urls import reverse
 from accounts.models import User
 from actionplans.models import ActionPlan
 from core.governance import gettext as _
-from core.refusals import BlockedError
+from core.refusals import BlockedError, require_reason
 from filing.services import move_row
 from ideas.models import Idea
 from ideas.notices.letters import outcome_of, tell_submitter
 from ideas.services.conflicts import refuse_handling
 from ideas.services.scoring import release_scorer
-from ideas.services.states import lock_idea, require_words
+from ideas.services.states import lock_idea
 from post.outcome import Outcome
 
 State = Idea.State
@@ -37,7 +37,7 @@ def undo_step(*, idea: Idea, state: str, by: User, why: str) -> Outcome | None:
     """Return an idea from ``state`` to where it was before. None if the submitter was not told of that step."""
     idea = lock_idea(idea)
     require_undoable(idea, by, state)
-    require_words(why, "why", _("Enter a reason."))
+    require_reason(why)
     if state == State.CONVERTED:
         move_row(idea, State.ADOPTED, by=by, why=why, plan=None, activity=None, converted_at=None)
         return None

@@ -18,7 +18,7 @@ from accounts.closed_forms import closed_form
 from accounts.start import Offer
 from accounts.waiting import Desk
 from core.admin.pages import REFUSED, read_or_write
-from core.forms.errors import refusal_told
+from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
 from filing.idempotency import claim, content_digest
 from filing.uploads import store_file
@@ -43,15 +43,11 @@ def posted(request):
 
 
 def send(request, form, **filer):
-    """File what a valid form holds; gives the case, or None with the reason in the form.
+    """File what a valid form holds; gives the case. Raises ValidationError.
 
     ``filer``: ``firm`` or ``institution``, or neither.
     """
-    try:
-        case, is_first = file_once(request, form, filer)
-    except ValidationError as refusal:
-        take(form, refusal)
-        return None
+    case, is_first = file_once(request, form, filer)
     if is_first:
         messages.success(request, _("Thank you. Your case code is %(code)s. Staff will review it.") % {"code": case})
         twins = earlier(case)
@@ -87,15 +83,6 @@ def file_once(request, form, filer):
     return ProcurementCase.objects.get(code=page.result), False
 
 
-def take(form, refusal):
-    """A refusal of the service, each reason at its field where the form has it."""
-    if not hasattr(refusal, "error_dict"):
-        form.add_error(None, refusal.messages)
-        return
-    for name, words in refusal.message_dict.items():
-        form.add_error(name if name in form.fields else None, words)
-
-
 def earlier(case):
     """The codes of the filer's own cases with the same need number: of others nobody is told here."""
     if not case.need_number:
@@ -129,11 +116,8 @@ def correction(request, case):
         return None
     form = CorrectionForm(request.POST, request.FILES, by=request.user, case=case)
     if form.is_valid():
-        try:
+        with refusal_in(form, at_fields=True):
             correct_case(case=case, by=request.user, seen=form.cleaned_data["seen"], **form.facts())
-        except ValidationError as refusal:
-            take(form, refusal)
-        else:
             messages.success(request, _("The report was corrected."))
             return None
     return form
@@ -181,9 +165,9 @@ def firm_case_new(request, firm):
         back, form = reverse("market:firm_cases", args=[firm.tracking_code]), CaseForm(by=request.user, is_firm=True)
         return closed_form(request, _("Only active firms can report purchases."), back=back, form=form, status=404)
     form = CaseForm(posted(request), request.FILES or None, by=request.user, is_firm=True, initial={"key": new_key()})
-    if request.method == "POST" and form.is_valid():
-        case = send(request, form, firm=firm)
-        if case:
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            case = send(request, form, firm=firm)
             return redirect("market:firm_case", firm.tracking_code, case.code)
     return show(request, firm, "firm_new", status=REFUSED if form.errors else 200, form=form)
 
@@ -290,9 +274,9 @@ def own_case_new(request):
         posted(request), request.FILES or None, by=request.user, institutions=institutions,
         initial={"key": new_key()},
     )  # fmt: skip
-    if request.method == "POST" and form.is_valid():
-        case = send(request, form, institution=form.cleaned_data.get("institution") or institutions[0])
-        if case:
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            case = send(request, form, institution=form.cleaned_data.get("institution") or institutions[0])
             return redirect("market:own_case", case.code)
     return show_own(request, "own_new", institutions, status=REFUSED if form.errors else 200, form=form)
 

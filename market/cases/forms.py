@@ -90,6 +90,9 @@ class CaseForm(forms.Form):
         Group("upload", "firm_agrees", title=gettext_lazy("Evidence")),
     )  # fmt: skip
 
+    class Media:
+        js = [forms.Script("js/rials.js", defer=True)]
+
     def __init__(self, *args, by, institutions=(), is_firm=False, **kwargs):
         super().__init__(*args, **kwargs)
         self.by, self.file = by, None

@@ -1,10 +1,8 @@
 """What the filer of a case is told when it counts or was rejected: by e-mail, else by SMS."""
 
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from council.documents.addresses import absolute
-from council.models import Cluster
+from council.documents.addresses import absolute_lazy
 from market.message_kinds import CASE_DECISION, drop_unsent
 from market.models import ProcurementCase
 from market.needs.people import agents_of, as_recipients
@@ -47,12 +45,9 @@ def recipients(case):
 
 
 def write_to(to, case):
-    with translation.override(case.firm.language if case.firm_id else to.language):
-        url = absolute(*place_of(case))
-        context = {"person": to.name, "case": case, "url": url, "cluster": Cluster.objects.first()}
-        subject, key = SUBJECTS[case.state] % {"code": case.code}, f"{key_prefix(case)}{to.key}"
-        options = {"subject": subject, "key": key, "about": case, "owner": to.user}
-        return letter(to.address, "market/email/case", context, kind=CASE_DECISION, **options)
+    context = {"case": case, "code": case.code, "url": absolute_lazy(*place_of(case))}
+    options = {"subject": SUBJECTS[case.state], "key": f"{key_prefix(case)}{to.key}", "kind": CASE_DECISION}
+    return letter(to, "market/email/case", context, language=case.firm and case.firm.language, about=case, **options)
 
 
 def place_of(case):

@@ -4,10 +4,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.utils import translation
-
-from council.documents.addresses import absolute
-from council.models import Cluster
+from core import cluster_settings
+from council.documents.addresses import absolute_lazy
 from market.models import Need
 from members.models import Firm
 from members.recipients import Recipient
@@ -20,10 +18,10 @@ from post.services import letter
 
 @dataclass(frozen=True)
 class Composer:
-    """Writes messages about one request. Creating it is one query."""
+    """Writes messages about one request. Creating it is at most one query."""
 
     need: Need
-    cluster: Any = field(default_factory=Cluster.objects.first)
+    cluster: Any = field(default_factory=cluster_settings.cluster)
 
     def write(
         self,
@@ -40,33 +38,20 @@ class Composer:
     ) -> Message:
         """A message in the recipient's language, not queued yet. Without ``firm`` it leads to the buyer's page.
 
-        ``subject`` is a lazy text that may hold ``%(need)s``. Context values that are callables run in that language.
+        ``subject`` is a lazy text that may hold ``%(need)s``.
         """
         need = self.need
         page = ("market:firm_need", firm.tracking_code) if firm else ("market:need_desk",)
-        with translation.override(to.language):
-            common = {
-                "person": to.name,
-                "need": need,
-                "firm": firm,
-                "town": city_name(need.city) if need.city else "",
-                "deadline": format_moment(need.deadline),
-                "url": absolute(*page, need.number),
-                "cluster": self.cluster,
-            }
-            made: Message = letter(
-                to.address,
-                f"market/email/{template}",
-                common | {name: value() if callable(value) else value for name, value in (context or {}).items()},
-                subject=str(subject) % {"need": need},
-                key=key,
-                kind=kind,
-                about=need,
-                facts=(facts or {}) | ({"firm": firm.pk} if firm else {}),
-                owner=to.user,
-                **options,
-            )
-            return made
+        common = {
+            "need": need,
+            "firm": firm,
+            "town": lambda: city_name(need.city) if need.city else "",
+            "deadline": lambda: format_moment(need.deadline),
+            "url": absolute_lazy(*page, need.number),
+            "cluster": self.cluster,
+        }
+        options |= {"kind": kind, "about": need, "facts": (facts or {}) | ({"firm": firm.pk} if firm else {})}
+        return letter(to, f"market/email/{template}", common | (context or {}), subject=subject, key=key, **options)
 
 
 def keyed(key: str, recipients: list[Recipient]) -> Iterator[tuple[str, Recipient]]:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from django.utils.translation import gettext_lazy as _
 
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
 from market import message_kinds as kinds
 from market.models import AnswerPartner
 from market.needs.links import partner_token
@@ -47,7 +47,7 @@ def compose(composer: Composer, kind: str, partner: AnswerPartner, firm: Firm, t
     is_withdrawn = partner.answer.state == partner.answer.State.WITHDRAWN
     context = {"kind": kind, "leader": partner.answer.firm, "partner": partner.firm, "is_withdrawn": is_withdrawn}
     if kind == ASKED:
-        context["url"] = lambda: absolute("market:need_together", partner_token(partner, to))
+        context["url"] = absolute_lazy("market:need_together", partner_token(partner, to))
     return composer.write(
         kinds.PARTNER_REQUEST if kind == ASKED else kinds.PARTNER_CHANGE,
         "joint",

@@ -3,11 +3,10 @@
 None of them contains a bid, and only the winner learns who won.
 """
 
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
 from compat.aliases import moved_names
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
 from market import message_kinds as kinds
 from market.needs.links import start_token, stop_token
 from market.needs.people import as_recipients, audience_for, buyer_people, involved_firms
@@ -39,9 +38,8 @@ def tell_of_need(need, firms):
 
 def announcement(composer, firm, to, key, *, asks):
     """``asks``: the firm has never said whether it wants these messages."""
-    with translation.override(to.language):
-        start_url = absolute("market:need_letters_start", start_token(firm, to)) if asks else ""
-        stop_url = absolute("market:need_letters_stop", stop_token(firm))
+    start_url = absolute_lazy("market:need_letters_start", start_token(firm, to)) if asks else ""
+    stop_url = absolute_lazy("market:need_letters_stop", stop_token(firm))
     subject = _("New tender: %(need)s") if composer.need.is_state_purchase else _("New buyer request: %(need)s")
     context = {"kind": "new", "start_url": start_url, "stop_url": stop_url}
     facts = {"asks": int(asks)}

@@ -7,12 +7,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from accounts.personal_data import addresses_of
 from accounts.services import open_account
-from council.documents.addresses import absolute
-from council.models import Cluster, Institution
+from council.documents.addresses import absolute, absolute_lazy
+from council.models import Institution
 from council.office.letters import tell_office
 from council.services.agents import appoint_agent
 from filing.services import record_change
@@ -75,16 +76,16 @@ def decline_application(*, application: BuyerApplication, by: User | None = None
     if not BuyerApplication.objects.filter(pk=application.pk, declined_at=None).update(declined_at=clock.now()):
         raise ValidationError(_("This application has already been dealt with."))
     record_change(application, by=by, old="", new="rejected")
-    with translation.override(application.language):
-        send_letter(
-            application.contact,
-            "market/email/buyer_declined",
-            {"url": absolute("council:contact"), "cluster": Cluster.objects.first()},
-            subject=_("Your application for a buyer account was declined"),
-            key=f"buyer-declined/{uuid.uuid4()}",
-            kind=BUYER_DECLINED,
-            about=application,
-        )
+    send_letter(
+        application.contact,
+        "market/email/buyer_declined",
+        {"url": absolute_lazy("council:contact")},
+        subject=gettext_lazy("Your application for a buyer account was declined"),
+        language=application.language,
+        key=f"buyer-declined/{uuid.uuid4()}",
+        kind=BUYER_DECLINED,
+        about=application,
+    )
 
 
 def erase_person(user: User) -> None:

@@ -5,13 +5,13 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from core.refusals import require_reason
 from filing.models import StateChange
 from filing.services import move_row, record_change, require_step
 from market.cases.letters import tell_filer
 from market.models import Need, ProcurementCase
 from market.services import cases
 from persian import clock
-from persian.text import normalise
 
 State = ProcurementCase.State
 UNREVIEWED = dict.fromkeys(["able_members", "checked_by", "checked_at", "decided_by", "decided_at"]) | {
@@ -23,12 +23,6 @@ UNREVIEWED = dict.fromkeys(["able_members", "checked_by", "checked_at", "decided
 def reopening_permission(case: ProcurementCase) -> str:
     """That of the step which is undone."""
     return cases.CHECK if case.is_open else cases.DECIDE
-
-
-def require_reason(why: str) -> str:
-    if not (why := normalise(why).strip()):
-        raise ValidationError({"why": _("Enter a reason. It will be recorded in the audit log.")}, code="reason")
-    return why
 
 
 def require_reopenable(case: ProcurementCase, by: User) -> None:

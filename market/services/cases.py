@@ -6,6 +6,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from accounts.colleagues import staff_with
+from core.refusals import require_reason
 from council.models import Seat
 from filing.services import record_change, require_step
 from market.cases.letters import tell_filer
@@ -246,9 +247,7 @@ def twin_words(twin):
 def reject_case(*, case, by, seen, reason):
     """The case does not count; the filer reads why. Raises ValidationError."""
     case = hold(case, by=by, seen=seen)
-    case.rejected_because = reason.strip()
-    if not case.rejected_because:
-        raise ValidationError({"reason": _("Enter a reason. The reporter will see it.")}, code="reason")
+    case.rejected_because = require_reason(reason, _("Enter a reason. The reporter will see it."), field="reason")
     case.decided_by, case.decided_at = by, clock.now()
     fields = ["decided_by", "decided_at", "rejected_because"]
     move(case, State.REJECTED, by=by, why=case.rejected_because, fields=fields)
@@ -270,8 +269,7 @@ def release_case(*, case, by, seen, names_buyer, names_firm, why):
         )
     if names_firm and not (case.firm_id and case.firm_agrees):
         raise ValidationError({"names_firm": _("The firm did not agree to be named.")}, code="not_agreed")
-    if not why.strip():
-        raise ValidationError({"why": _("Enter a reason. It will be recorded in the audit log.")}, code="reason")
+    why = require_reason(why)
     old = release_words(case)
     if case.released_at is None or case.amount_withheld:
         case.amount_withheld = not ((names_buyer or names_firm) and may_show_amount(case))

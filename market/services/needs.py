@@ -8,6 +8,7 @@ from django.db.models import Case, Q, When
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.refusals import require_reason
 from filing import services
 from filing.numbering import insert_numbered
 from filing.services import record_change, record_changes
@@ -178,8 +179,8 @@ def withdraw_need(*, need, by, why=""):
     need.why = normalise(why)
     if need.state == State.OPEN and not need.is_open:
         raise ValidationError(_("The deadline has passed. Record the outcome as “not bought” instead."), code="over")
-    if need.state == State.OPEN and not need.why:
-        raise ValidationError({"why": _("Enter a reason. The firms that bid will see it.")})
+    if need.state == State.OPEN:
+        required_reason(why)
     move_need(need, State.WITHDRAWN, by=by, why=need.why)
     if need.opened_at:
         need.delivery = notices.tell_cancelled(need, standing_answers(need))
@@ -241,10 +242,7 @@ def check_outcome(outcome, winner, answers):
 
 
 def required_reason(why):
-    why = normalise(why)
-    if not why:
-        raise ValidationError({"why": _("Enter a reason. The firms that bid will see it.")})
-    return why
+    return require_reason(why, _("Enter a reason. The firms that bid will see it."))
 
 
 def check_day(need, day):

@@ -1,12 +1,16 @@
 """Read-only admin for vacancies. They are managed on their own pages."""
 
+from typing import Any
+
 from django.contrib import admin
-from django.urls import path, reverse
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.urls import path
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
-from core.admin.admin import column
+from core.admin.admin import column, isolated
 from core.admin.tabs import ChoiceTabs
 from filing.admin import ReadOnlyAdmin
 from persian.digits import localised
@@ -14,6 +18,7 @@ from persian.jalali import format_day
 from trainings.admin.corrections import vacancy_mistake
 from trainings.admin.people import SeenAdmin
 from trainings.models import Vacancy
+from trainings.models.vacancy import CHANGE
 
 
 @admin.register(Vacancy)
@@ -23,7 +28,7 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
     list_display = ["shown_number", "shown_title", "kind", "shown_poster", "state", "shown_day", "is_sample"]
     list_name = "shown_title"
     list_details = ["shown_poster"]
-    list_display_links = ["shown_number"]
+    list_display_links = ["shown_number", "shown_title"]
     list_filter = [("state", ChoiceTabs), "kind"]
     list_select_related = ["firm", "institution"]
     open_states = [Vacancy.State.OPEN]
@@ -31,13 +36,16 @@ class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases
     exclude = ["row_version", "told_up_to", "told_at", "asked_at", "revised_at", "is_paused"]
     own_pages = [path("<int:pk>/mistake/", vacancy_mistake, name="trainings_vacancy_mistake")]
 
+    def change_view(self, request: Any, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
+        """Leads to the page where it is changed and closed. A role that may only read keeps the record."""
+        is_redirected = request.method != "POST" and request.user.has_perm(CHANGE)
+        if is_redirected and (vacancy := self.get_object(request, object_id)):
+            return redirect("trainings:job_desk", vacancy.number)
+        return super().change_view(request, object_id, *args, **kwargs)
+
     shown_number = column(_("number"), "number", localised)
 
-    @admin.display(description=_("job or internship"))
-    def shown_title(self, vacancy: Vacancy) -> SafeString:
-        """Leads to the page where it is changed and closed."""
-        page = reverse("trainings:job_desk", args=[vacancy.number])
-        return format_html('<a href="{}"><bdi>{}</bdi></a>', page, vacancy)
+    shown_title = column(_("job or internship"), "", isolated, order=None)
 
     @admin.display(description=_("Offered by"))
     def shown_poster(self, vacancy: Vacancy) -> SafeString:

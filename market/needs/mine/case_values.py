@@ -1,6 +1,7 @@
 """The values with which a decided request prefills the form that reports it as a purchase."""
 
-from django.http import HttpRequest
+from typing import Any
+
 from django.utils.translation import gettext as _
 
 from accounts.models import User
@@ -32,13 +33,10 @@ def known_values(need: Need) -> dict[str, str]:
     }
 
 
-def case_form(request: HttpRequest, need: Need, *, key: str) -> CaseForm:
+def case_form(need: Need, user: User, data: Any = None, files: Any = None) -> CaseForm:
     """Prefilled on GET. On POST it holds what was typed, or the known values if they were sent with one click."""
-    if request.method != "POST":
-        return CaseForm(by=request.user, initial=known_values(need) | {"key": key})
-    if request.POST.get("as_it_is"):
-        return CaseForm(known_values(need) | {"key": request.POST.get("key", "")}, by=request.user)
-    return CaseForm(request.POST, request.FILES, by=request.user)
+    known = known_values(need)
+    return CaseForm(known if data and data.get("as_it_is") else data, files, by=user, initial=known)
 
 
 def won_form(need: Need, user: User) -> WonForm:

@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from core.forms.layouts import Drawn, English, Group, laid_out
+from core.forms.reasons import reason_form
 from council.institution_field import InstitutionField
 from council.models import Section
 from filing.file_types import ACCEPTED
@@ -166,13 +167,10 @@ class AddendumForm(DeadlineForm):
         return super().clean_deadline() if self.cleaned_data["deadline"] else None
 
 
-class WhyForm(forms.Form):
-    why = NormalisedCharField(
-        label=gettext_lazy("reason"),
-        help_text=gettext_lazy("Visible only to the firms that bid and the secretariat, not to the public."),
-        max_length=1000,
-        widget=forms.Textarea(LINES),
-    )
+WhyForm = reason_form(
+    gettext_lazy("reason"),
+    help_text=gettext_lazy("Visible only to the firms that bid and the secretariat, not to the public."),
+)
 
 
 class OutcomeForm(WhyForm):

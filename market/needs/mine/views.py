@@ -1,7 +1,7 @@
 """The needs of the buyers that one acts for: drafting, opening, reading the answers, recording the outcome."""
 
 import uuid
-from functools import wraps
+from functools import partial, wraps
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -18,13 +18,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.institution_field import drops_unsaved_institutions
 from council.models import Institution, InstitutionAgent
 from filing.idempotency import claim, content_digest
 from filing.versions import TRIES, RowChanged
-from market.cases.firm_views import take
 from market.cases.forms import CaseForm
 from market.closed import closed_page
 from market.models import Need
@@ -338,18 +338,22 @@ def need_case(request, number):
             return closed_form(request, reason, back=back, form=CaseForm(by=request.user), status=REFUSED)
         messages.info(request, reason)
         return redirect("market:need_desk", need.number)
-    form = case_form(request, need, key=uuid.uuid4().hex)
-    if request.method == "POST" and form.is_valid() and report(request, need, form):
-        return redirect("market:need_desk", need.number)
-    return show(request, "case", status=REFUSED if form.is_bound else 200, need=need, form=form)
-
-
-def report(request, need, form):
-    """Whether it was filed; a refusal stands in the form."""
-    try:
-        case = report_need(need=need, by=request.user, institution=filer_of(need, request.user), **form.facts())
-    except ValidationError as refusal:
-        take(form, refusal)
-        return False
-    messages.success(request, _("Case %(case)s was submitted and is awaiting staff review.") % {"case": case})
-    return True
+    report = partial(report_need, need=need, by=request.user, institution=filer_of(need, request.user))
+    return confirm_step(
+        request,
+        title=_("Report the purchase"),
+        subject=need,
+        consequences=[
+            _(
+                "The form is pre-filled from the request. Staff will check the case, and it will be added to the "
+                "public statistics without names."
+            )
+        ],
+        form_class=partial(case_form, need, request.user),
+        button=_("Submit the report"),
+        save=lambda form: report(**form.facts()),
+        done=lambda case: _("Case %(case)s was submitted and is awaiting staff review.") % {"case": case},
+        back=reverse("market:need_desk", args=[need.number]),
+        template=PORTAL_PAGE,
+        context={"room": "market"},
+    )
