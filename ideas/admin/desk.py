@@ -1,168 +1,250 @@
-"""The desk of one idea: what was submitted, how it stands, and every act that is open to this person now."""
+"""The actions and related rows on the record page of an idea."""
 
-from collections.abc import Callable
-from typing import NamedTuple
+from functools import partial
 
 from django.contrib import admin, messages
-from django.core.exceptions import PermissionDenied, ValidationError
-from django.http import Http404
-from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.translation import gettext_lazy as _
+from django.shortcuts import redirect
+from django.template.defaultfilters import linebreaksbr
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.text import capfirst
+from django.utils.translation import pgettext
 
 from actionplans.forms import editable_proposals
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.actions import Action
+from core.admin.pages import for_who_may
+from core.admin.record_parts import Row, RowList, admin_url
+from core.forms.reasons import reason_form
+from core.governance import gettext as _
 from ideas import services
 from ideas.admin import forms
 from ideas.admin.undoing import UNDO
-from ideas.models import Idea
+from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.notices.letters import outcome_of
 from ideas.results import result_of
 from ideas.services.conflicts import conflict_of, has_other_screener
 from ideas.services.erasing import erase_submitter
+from persian.direction import reference
+from persian.jalali import format_moment
+from persian.numbers import number
 
 State = Idea.State
 SCREEN, SHORTLIST, CONVERT = "ideas.screen_idea", "ideas.shortlist_idea", "ideas.convert_idea"
 
 
-class Act(NamedTuple):
-    """``run(idea, by, **cleaned)`` raises ValidationError; ``states`` in which the form is offered.
-
-    ``judges``: not offered to who must not judge the idea; the service refuses it too.
-    """
-
-    permission: str
-    states: tuple
-    form: type
-    run: Callable
-    done: str
-    judges: bool = True
-
-
-def on(service):
-    return lambda idea, by, **values: service(idea=idea, by=by, **values)
-
-
-ACTS = {
-    "pass": Act(
-        SCREEN, (State.SUBMITTED,), forms.PlainForm, on(services.pass_screening),
-        _("The idea passed screening. Now choose who will score it."),
-    ),
-    "ask": Act(
-        SCREEN, (State.SUBMITTED,), forms.AskForm, on(services.ask_submitter), _("The question was saved."),
-    ),
-    "reject": Act(
-        SCREEN, (State.SUBMITTED, State.ASKED, State.SCORED, State.SHORTLISTED), forms.RejectForm,
-        on(services.reject_idea), _("The idea was rejected."),
-    ),
-    "assign": Act(
-        SCREEN, (State.SCREENED,), forms.ScorersForm, on(services.assign_scorers),
-        _("They will see the idea on their dashboard."),
-    ),
-    "drop": Act(
-        SCREEN, (State.SCREENED,), forms.DropForm,
-        lambda idea, by, score: services.drop_scorer(score=score, by=by),
-            _("This person is no longer asked to score the idea."),
-    ),
-    "shortlist": Act(
-        SHORTLIST, (State.SCORED, State.SHORTLISTED), forms.ShortlistForm, on(services.shortlist_idea),
-        _("The idea is on the agenda. Link it to a decision in the meeting editor."),
-    ),
-    "leave": Act(
-        SHORTLIST, (State.SHORTLISTED,), forms.LeaveForm, on(services.leave_shortlist),
-        _("The idea was removed from the agenda."),
-    ),
-    "withdraw": Act(
-        SHORTLIST, (State.SHORTLISTED,), forms.WithdrawForm,
-        lambda idea, by, proposal: services.withdraw_proposal(proposal=proposal, by=by),
-        _("The idea was removed from the decision. It is still shortlisted."),
-    ),
-    "plan": Act(
-        CONVERT, (State.ADOPTED,), forms.PlanForm, on(services.convert_to_plan), _("This is the draft plan."),
-        judges=False,
-    ),
-    "activity": Act(
-        CONVERT, (State.ADOPTED,), forms.ActivityForm, on(services.convert_to_activity),
-        _("The activity was added to this draft plan. Set its weight and dates."), judges=False,
-    ),
-    "erase": Act(
-        SCREEN, tuple(State), forms.EraseForm, lambda idea, by, name: erase_submitter(idea=idea, by=by),
-        _("The person’s data was erased."), judges=False,
-    ),
-}  # fmt: skip
-
-
 @for_who_may(SCREEN)
 def idea_desk(request, pk):
-    """POST ``act``: one of ``ACTS``. A refusal comes back with what was typed."""
-    rows = Idea.objects.visible_to(request.user).select_related("call", "firm", "user", "decision", "plan__year")
-    idea = get_object_or_404(rows, pk=pk)
-    name = request.POST.get("act", "") if request.method == "POST" else None
-    form = None
-    if name is not None:
-        form = bound(request, idea, name)
-        answer = take(request, idea, name, form) if form.is_valid() else None
-        if answer:
-            return answer
-        idea = get_object_or_404(rows, pk=pk)
-    return render(request, "admin/ideas/desk.html", read(request, idea, name, form), status=REFUSED if form else 200)
+    """An earlier URL of the record page, which still takes its actions."""
+    if request.method == "POST":
+        return admin.site.get_model_admin(Idea).act_view(request, str(pk))
+    return redirect("admin:ideas_idea_change", pk)
 
 
-def bound(request, idea, name):
-    """The form of the act, with what was sent. Raises Http404, PermissionDenied."""
-    if name not in ACTS:
-        raise Http404
-    if not request.user.has_perm(ACTS[name].permission):
-        raise PermissionDenied
-    return ACTS[name].form(request.POST, idea=idea)
+def may_handle(idea, user):
+    """Somebody with a conflict of interest handles an idea only if nobody else can."""
+    return not conflict_of(idea, user) or not has_other_screener(idea)
 
 
-def take(request, idea, name, form):
-    """Run the act; None, with the reason in the form, when it is refused."""
-    try:
-        made = ACTS[name].run(idea, request.user, **form.cleaned_data)
-    except ValidationError as refusal:
-        form.add_error(None, refusal.messages)
-        return None
-    messages.success(request, ACTS[name].done)
-    if name in ("ask", "reject"):
-        outcome_of(made, made.state).report(request)
-    if name in ("plan", "activity"):
-        plan = made if name == "plan" else made.plan
-        return redirect("admin:actionplans_actionplan_change", plan.pk)
-    return redirect("admin:ideas_idea_desk", idea.pk)
+def actions(request, idea):
+    on = {"idea": idea, "by": request.user}
+    state = idea.state if may_handle(idea, request.user) or idea.state in Idea.PUBLIC else None
+    found = [*screening(request, idea, state, on), *deciding(request, idea, state, on)]
+    if undo := UNDO.get(state):
+        found.append(Action("undo", undo.title, url=admin_url(idea, "undo"), permission=undo.permission))
+    erase = Action(
+        "erase",
+        _("Erase personal data"),
+        consequences=[
+            _(
+                "The name, contact details, files, question and answer will be permanently deleted. The idea itself is "
+                "kept."
+            ),
+            _("This cannot be undone."),
+        ],
+        form_class=partial(forms.EraseForm, idea=idea),
+        perform=lambda name: erase_submitter(**on),
+        done=_("The person’s data was erased."),
+        permission=SCREEN,
+        is_offered=not idea.is_removed,
+        is_destructive=True,
+    )
+    return [*found, erase]
 
 
-def read(request, idea, name, form):
-    """Everything that the page shows, in fixed queries; to who must not judge the idea neither grades nor scorers."""
-    barred = conflict_of(idea, request.user)
-    may_handle = not barred or not has_other_screener(idea)
-    undo = UNDO.get(idea.state) if may_handle or idea.state == State.CONVERTED else None
-    offered = {
-        one: form if one == name else act.form(idea=idea)
-        for one, act in ACTS.items()
-        if idea.state in act.states and request.user.has_perm(act.permission) and (may_handle or not act.judges)
-    }
-    if idea.state == State.SHORTLISTED and not Idea.objects.turned_down().filter(pk=idea.pk).exists():
-        offered.pop("reject", None)
-    if idea.is_removed:
-        offered.pop("erase", None)
-    asked = idea.scores.select_related("scorer").defer("feasibility", "effect", "cost", "fit", "comment")
-    scores = idea.scores.visible_to(request.user).filter(is_final=True).select_related("scorer")
-    scores = [] if barred else list(scores)
-    return admin.site.each_context(request) | {
-        "opts": Idea._meta,
-        "title": _("Manage idea"),
-        "idea": idea,
-        "forms": offered,
-        "refused": form,
-        "sections": list(idea.sections.all()),
-        "files": list(idea.attachments.select_related("file")),
-        "asked": list(asked) if may_handle else [],
-        "undo": undo if undo and request.user.has_perm(undo.permission) else None,
-        "proposals": list(idea.proposals.select_related("decision__agenda_item__meeting__year")),
-        "editable": editable_proposals().filter(idea_proposals__idea=idea),
-        "scores": scores,
-        "result": result_of(scores, idea.weights),
-        "barred": barred,
-        "may_handle": may_handle,
-    }
+def screening(request, idea, state, on):
+    """``state``: None for a user who must not handle the idea. ``on``: the arguments that the services share."""
+    step = partial(Action, permission=SCREEN)
+    is_turned_down = state == State.SHORTLISTED and Idea.objects.turned_down().filter(pk=idea.pk).exists()
+
+    def report(text, changed):
+        messages.success(request, text)
+        outcome_of(changed, changed.state).report(request)
+
+    return [
+        step(
+            "pass",
+            _("Send for scoring"),
+            consequences=[
+                _("If the idea is new, clear and relevant to the cluster, at least two people will score it.")
+            ],
+            perform=partial(services.pass_screening, **on),
+            done=_("The idea passed screening. Now choose who will score it."),
+            is_offered=state == State.SUBMITTED,
+            is_primary=True,
+        ),
+        step(
+            "ask",
+            _("Ask the submitter"),
+            form_class=reason_form(_("Question for the submitter"), name="question", max_length=2000),
+            perform=partial(services.ask_submitter, **on),
+            done=partial(report, _("The question was saved.")),
+            is_offered=state == State.SUBMITTED,
+        ),
+        step(
+            "reject",
+            _("Decline and notify the submitter"),
+            form_class=reason_form(_("Reason (shown to the submitter)"), name="reason", max_length=2000),
+            perform=partial(services.reject_idea, **on),
+            done=partial(report, _("The idea was rejected.")),
+            is_offered=is_turned_down or state in (State.SUBMITTED, State.ASKED, State.SCORED),
+            is_destructive=True,
+        ),
+        step(
+            "assign",
+            _("Request scores"),
+            consequences=[_("The submitter and their firm’s representatives are not listed.")],
+            form_class=partial(forms.ScorersForm, idea=idea),
+            perform=partial(services.assign_scorers, **on),
+            done=_("They will see the idea on their dashboard."),
+            is_offered=state == State.SCREENED,
+            is_primary=True,
+        ),
+        step(
+            "drop",
+            _("Remove scorer"),
+            form_class=partial(forms.DropForm, idea=idea),
+            perform=partial(services.drop_scorer, by=request.user),
+            done=_("This person is no longer asked to score the idea."),
+            is_offered=state == State.SCREENED,
+            in_menu=False,
+        ),
+    ]
+
+
+def deciding(request, idea, state, on):
+    """From the shortlist to a plan."""
+    shortlisted = partial(Action, permission=SHORTLIST, is_offered=state == State.SHORTLISTED)
+    adopted = partial(Action, permission=CONVERT, is_offered=state == State.ADOPTED)
+    return [
+        shortlisted(
+            "shortlist",
+            _("Add to agenda") if state == State.SCORED else _("Move to another agenda item"),
+            form_class=partial(forms.ShortlistForm, idea=idea),
+            perform=partial(services.shortlist_idea, **on),
+            done=_("The idea is on the agenda. Link it to a decision in the meeting editor."),
+            is_offered=state in (State.SCORED, State.SHORTLISTED),
+            is_primary=state == State.SCORED,
+        ),
+        shortlisted(
+            "leave",
+            _("Remove from the agenda"),
+            form_class=reason_form(max_length=200, required=False),
+            perform=partial(services.leave_shortlist, **on),
+            done=_("The idea was removed from the agenda."),
+        ),
+        shortlisted(
+            "withdraw",
+            _("Remove from the decision"),
+            form_class=partial(forms.WithdrawForm, idea=idea),
+            perform=partial(services.withdraw_proposal, by=request.user),
+            done=_("The idea was removed from the decision. It is still shortlisted."),
+            in_menu=False,
+        ),
+        adopted(
+            "plan",
+            _("Create draft plan"),
+            form_class=partial(forms.PlanForm, idea=idea),
+            perform=partial(services.convert_to_plan, **on),
+            done=_("This is the draft plan."),
+            success_url=admin_url,
+            is_primary=True,
+        ),
+        adopted(
+            "activity",
+            _("Turn into an activity"),
+            form_class=partial(forms.ActivityForm, idea=idea),
+            perform=partial(services.convert_to_activity, **on),
+            done=_("The activity was added to this draft plan. Set its weight and dates."),
+            success_url=lambda activity: admin_url(activity.plan),
+        ),
+    ]
+
+
+def notes(request, idea):
+    if conflict := conflict_of(idea, request.user):
+        return [conflict]
+    hidden = _("Scores are shown once everyone asked has responded. At least two are needed.")
+    final = _("Once everyone has scored, the scores are final. This cannot be undone.")
+    return [f"{hidden} {final}"] if idea.state == State.SCREENED else []
+
+
+def lists(request, idea):
+    """Somebody with a conflict of interest sees no scores, and the scorers only while handling the idea."""
+    user = request.user
+    scores = {} if conflict_of(idea, user) else idea.scores.visible_to(user).filter(is_final=True).in_bulk()
+    asked = idea.scores.select_related("scorer").defer(*QUESTIONS, "comment") if may_handle(idea, user) else []
+    files = idea.attachments.select_related("file")
+    return [
+        RowList(_("Files"), [Row(row.file.name, reverse("filing:file", args=[row.file_id])) for row in files]),
+        RowList(_("Scorers"), [scorer_row(row, scores.get(row.pk)) for row in asked]),
+        result_list(result_of(list(scores.values()), idea.weights)),
+        RowList(_("With the council"), list(proposal_rows(idea))),
+    ]
+
+
+def scorer_row(row, score):
+    """``score``: the same row with its grades, once the reader may see them."""
+    if score:
+        grades = (
+            f"{IdeaScore._meta.get_field(name).verbose_name} {number(getattr(score, name))}" for name in QUESTIONS
+        )
+        return Row(
+            row.scorer, detail=format_html("{}<br><bdi>{}</bdi>", " · ".join(grades), linebreaksbr(score.comment))
+        )
+    if row.has_conflict:
+        return Row(row.scorer, aside=_("conflict of interest"), detail=row.conflict)
+    if row.given_at:
+        return Row(row.scorer, aside=_("has scored"))
+    asked = pgettext("a scorer", "asked")
+    return Row(row.scorer, detail=f"{asked} {format_moment(row.assigned_at)}", action="drop", values={"score": row.pk})
+
+
+def result_list(result):
+    if not result:
+        return RowList("", [])
+    text = _("Weight %(weight)s%% · spread %(spread)s")
+    rows = [
+        Row(
+            capfirst(line.label),
+            aside=number(line.mean, 2),
+            detail=text % {"weight": number(line.weight), "spread": number(line.spread)},
+        )
+        for line in result.lines
+    ]
+    total = _("Weighted average: %(mean)s out of 5, from %(count)s scorers. Largest difference: %(spread)s.")
+    total %= {"mean": number(result.mean, 2), "count": number(result.count), "spread": number(result.spread)}
+    return RowList(_("Scoring results"), [Row(total), *rows], count=result.count)
+
+
+def proposal_rows(idea):
+    editable = editable_proposals().filter(idea_proposals__idea=idea)
+    for row in idea.proposals.select_related("decision__agenda_item__meeting__year"):
+        decision, meeting = row.decision, row.decision.agenda_item.meeting
+        yield Row(
+            meeting,
+            admin_url(meeting, "board"),
+            aside=reference(decision.number) if decision.number else "",
+            detail=f"{row.get_act_display()} · {decision.get_state_display()}",
+            action="withdraw" if decision in editable else "",
+            values={"proposal": row.pk},
+        )

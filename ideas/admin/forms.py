@@ -6,6 +6,7 @@ from django.utils.translation import gettext
 
 from actionplans.models import ActionPlan
 from core.forms.choices import ManyRowsField
+from core.forms.reasons import reason_field
 from core.governance import gettext_lazy as _
 from council.models import AgendaItem, Meeting, ProgramYear
 from ideas import services
@@ -16,10 +17,6 @@ from persian.forms import NormalisedCharField
 from persian.text import search_key
 
 
-def text_box(rows=4):
-    return forms.Textarea({"rows": rows})
-
-
 class DeskForm(forms.Form):
     """``idea``: the one on whose desk it stands."""
 
@@ -28,18 +25,6 @@ class DeskForm(forms.Form):
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, **kwargs)
         self.idea = idea
-
-
-class PlainForm(DeskForm):
-    """A button that asks nothing."""
-
-
-class AskForm(DeskForm):
-    question = NormalisedCharField(label=_("Question for the submitter"), max_length=2000, widget=text_box())
-
-
-class RejectForm(DeskForm):
-    reason = NormalisedCharField(label=_("Reason (shown to the submitter)"), max_length=2000, widget=text_box())
 
 
 class ScorersForm(DeskForm):
@@ -57,10 +42,12 @@ class ScorersForm(DeskForm):
         free = services.scorers().exclude(idea_scores__idea=idea)
         self.fields["scorers"].queryset = free.exclude(pk__in=barred_people(idea).values("pk"))
         self.fields["scorers"].label_from_instance = str
+        if not self.fields["scorers"].queryset:
+            self.fields["scorers"].help_text = _("No one else is eligible to score it.")
 
 
 class DropForm(DeskForm):
-    score = forms.ModelChoiceField(None)
+    score = forms.ModelChoiceField(None, widget=forms.HiddenInput)
 
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, idea=idea, **kwargs)
@@ -83,12 +70,8 @@ class ShortlistForm(DeskForm):
         self.fields["agenda_item"].label_from_instance = lambda item: f"{item.meeting} · {item}"
 
 
-class LeaveForm(DeskForm):
-    why = NormalisedCharField(label=_("Reason (for the audit log)"), max_length=200, required=False)
-
-
 class WithdrawForm(DeskForm):
-    proposal = forms.ModelChoiceField(None)
+    proposal = forms.ModelChoiceField(None, widget=forms.HiddenInput)
 
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, idea=idea, **kwargs)
@@ -154,12 +137,7 @@ class ProposeForm(forms.Form):
         choices=IdeaProposal.Act.choices,
         initial=IdeaProposal.Act.ADOPT,
     )
-    reason = NormalisedCharField(
-        label=_("Reason for declining (shown to the submitters)"),
-        max_length=2000,
-        required=False,
-        widget=text_box(3),
-    )
+    reason = reason_field(_("Reason for declining (shown to the submitters)"), max_length=2000, required=False)
 
     def __init__(self, *args, by, **kwargs):
         super().__init__(*args, **kwargs)

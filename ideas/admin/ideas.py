@@ -1,26 +1,31 @@
-"""The lists of ideas and calls, and the page that puts ideas to a decision. Each idea opens on its desk."""
+"""The lists of ideas and calls, and the page that puts ideas to a decision."""
 
-from django.contrib import admin, messages
+from functools import partial
+
+from django.contrib import admin
 from django.contrib.admin.options import IncorrectLookupParameters
-from django.core.exceptions import PermissionDenied
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Avg, Exists, ExpressionWrapper, F, FloatField, OuterRef, Q
 from django.db.models.functions import Coalesce
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404
 from django.urls import path, reverse
+from django.utils.decorators import method_decorator
 from django.utils.html import format_html
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
 from core.admin.admin import WorkingDaysAdmin, column, isolated
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
 from core.admin.tabs import ALL, ChoiceTabs, period_tabs
-from core.forms.errors import refusal_in
 from core.governance import gettext as _
+from core.refusals import BlockedError
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
 from council.models import Decision
-from council.proposal_links import back_to_proposal
+from council.proposal_links import proposal_url
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin, VersionedModelForm
 from ideas import queues, services
@@ -28,6 +33,7 @@ from ideas.admin import desk, undoing
 from ideas.admin.forms import ProposeForm
 from ideas.models import QUESTIONS, Idea, IdeaCall
 from persian.digits import localised
+from persian.direction import contact
 from persian.jalali import format_day, format_moment
 from persian.numbers import number
 
@@ -36,21 +42,30 @@ from persian.numbers import number
 def ideas_propose(request, pk):
     """At first the ideas of the decision's own agenda item are ticked."""
     decision = get_object_or_404(Decision.objects.select_related("agenda_item__meeting__year"), pk=pk)
-    own = Idea.objects.to_decide().filter(agenda_item=decision.agenda_item)
-    form = ProposeForm(request.POST if request.method == "POST" else None, by=request.user, initial={"ideas": own})
-    if request.method == "POST" and form.is_valid():
-        with refusal_in(form):
-            services.propose_ideas(decision=decision, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The ideas are linked to the decision and will be decided when it is adopted."))
-            return back_to_proposal(decision)
-    context = admin.site.each_context(request) | {
-        "opts": Idea._meta,
-        "title": _("Put ideas to the council"),
-        "decision": decision,
-        "form": form,
-        "is_open": editable_proposals().filter(pk=decision.pk).exists(),
-    }
-    return render(request, "admin/ideas/propose.html", context, status=REFUSED if form.errors else 200)
+
+    def check():
+        if not editable_proposals().filter(pk=decision.pk).exists():
+            raise ValidationError(
+                _("This decision has already been made. Ideas can only be linked to proposed decisions.")
+            )
+        if not ProposeForm(by=request.user).fields["ideas"].queryset.exists():
+            text = _("No shortlisted ideas are awaiting a decision. First add a scored idea to an agenda.")
+            raise BlockedError(text, url=reverse("admin:ideas_idea_changelist") + "?waits=shortlist", code="empty")
+
+    return confirm_step(
+        request,
+        model=Idea,
+        title=_("Put ideas to the council"),
+        subject=f"{decision.agenda_item.meeting} · {Truncator(decision.shown_text).chars(200)}",
+        check=check,
+        form_class=partial(ProposeForm, by=request.user),
+        initial={"ideas": Idea.objects.to_decide().filter(agenda_item=decision.agenda_item)},
+        button=_("Link to the decision"),
+        perform=partial(services.propose_ideas, decision=decision, by=request.user),
+        done=_("The ideas are linked to the decision and will be decided when it is adopted."),
+        back=proposal_url(decision),
+        context={"help_page": "ideas"},
+    )
 
 
 FINAL = Q(scores__is_final=True)
@@ -68,6 +83,10 @@ class StateFilter(ChoiceTabs):
             raise IncorrectLookupParameters
         return super().queryset(request, queryset)
 
+    def tabs(self, changelist):
+        """The open states share “Current”, where the filter of pending tasks tells them apart."""
+        return [tab for tab in super().tabs(changelist) if tab.is_selected or tab.key not in IdeaAdmin.open_states]
+
 
 def weighted_mean():
     """The mean of final scores by the weights of the call, 25 each without one; None before all are in."""
@@ -84,7 +103,6 @@ class IdeaAdmin(ReadOnlyAdmin, CouncilAdmin):
     list_display = ["shown_title", "state", "shown_submitter", "call", "shown_mean", "shown_time", "is_sample"]
     list_details = ["shown_submitter", "call"]
     list_tones = {"converted": "fine", "adopted": "fine", "submitted": "run", "rejected": "stop"}
-    list_display_links = None
     list_filter = [WaitsFilter, ("state", StateFilter), ("call", admin.RelatedOnlyFieldListFilter)]
     list_select_related = ["call", "firm"]
     open_states = ["submitted", "asked", "screened", "scored", "shortlisted", "adopted"]
@@ -94,25 +112,39 @@ class IdeaAdmin(ReadOnlyAdmin, CouncilAdmin):
         path("<int:pk>/undo/", undoing.undo_page, name="ideas_idea_undo"),
         path("propose/<int:pk>/", ideas_propose, name="ideas_propose"),
     ]
+    help_page = "ideas"
+    record_fieldsets = [
+        (gettext_lazy("Idea"), {"fields": ["problem", "solution", "expected_effect", "question", "answer", "reason"]}),
+        (
+            gettext_lazy("Details"),
+            {"fields": ["shown_submitter", "shown_contact", "shown_consent", "call", "sections", "plan", "activity"]},
+        ),
+    ]
+    record_notes = staticmethod(desk.notes)
+    record_actions = staticmethod(desk.actions)
+    record_lists = staticmethod(desk.lists)
 
     def get_queryset(self, request):
         barred = Exists(Idea.objects.barred_to(request.user).filter(pk=OuterRef("pk")))
         rows = super().get_queryset(request).visible_to(request.user)
         return rows.annotate(mean=weighted_mean(), is_barred=barred)
 
-    def change_view(self, request, object_id, form_url="", extra_context=None):
-        """An idea is worked on at its desk. Raises PermissionDenied for who reads none."""
-        if not self.has_view_permission(request):
-            raise PermissionDenied
-        idea = self.get_object(request, object_id)
-        if idea is None:
-            return self._get_obj_does_not_exist_redirect(request, self.opts, object_id)
-        return redirect("admin:ideas_idea_desk", idea.pk)
+    @method_decorator(for_who_may(desk.SCREEN))
+    def change_view(self, request, *args, **kwargs):
+        """The record holds the submitter's contact, so reading the list is not enough."""
+        return super().change_view(request, *args, **kwargs)
 
-    @admin.display(description=gettext_lazy("idea"), ordering="sort_text")
-    def shown_title(self, idea):
-        url = reverse("admin:ideas_idea_desk", args=[idea.pk])
-        return format_html('<a href="{}"><bdi>{}</bdi></a>', url, idea)
+    def record_summary(self, request, obj):
+        return _("Submitted") + f" {format_moment(obj.submitted_at)}"
+
+    @admin.display(description=gettext_lazy("email or mobile number"))
+    def shown_contact(self, idea):
+        is_known = idea.contact and not idea.is_removed
+        return format_html('<bdi dir="ltr">{}</bdi>', contact(idea.contact)) if is_known else ""
+
+    shown_consent = column(gettext_lazy("may be named publicly"), "is_named", bool)
+
+    shown_title = column(gettext_lazy("idea"), "", isolated, order="sort_text")
 
     shown_submitter = column(gettext_lazy("submitted by"), "submitter", isolated, order=None)
 

@@ -1,6 +1,5 @@
 """The confirmation page that undoes the latest step on an idea."""
 
-from functools import partial
 from typing import Any, NamedTuple
 
 from django import forms
@@ -68,9 +67,10 @@ def undo_page(request: Any, pk: int) -> HttpResponse:
         title=undo.title,
         subject=idea,
         consequences=[consequence],
-        form_class=partial(UndoForm, initial={"state": state}),
+        form_class=UndoForm,
+        initial={"state": state},
         check=lambda: require_undoable(idea, request.user, state),
         perform=perform,
-        back=reverse("admin:ideas_idea_desk", args=[pk]),
+        back=reverse("admin:ideas_idea_change", args=[pk]),
         done=_("Saved."),
     )

@@ -3,10 +3,9 @@
 from functools import partial
 
 from django import forms
-from django.contrib import messages
 from django.contrib.auth.decorators import login_required, permission_required
 from django.core.paginator import Paginator
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -14,9 +13,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.actions import Action, Actions
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import REFUSED, read_or_write
-from core.forms.errors import refusal_in
 from ideas import services
 from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.results import result_of
@@ -58,10 +57,6 @@ class ScoreForm(forms.Form):
                 error_messages={"required": gettext_lazy("Choose a score from 1 to 5.")},
             )
         self.order_fields([*QUESTIONS, "comment"])
-
-    @property
-    def grades(self):
-        return {name: self.cleaned_data[name] for name in QUESTIONS}
 
     @property
     def questions(self):
@@ -131,49 +126,44 @@ def scoring_idea(request, pk):
     rows = Idea.objects.visible_to(request.user).select_related("call", "firm")
     idea = get_object_or_404(rows, pk=pk, scores__scorer=request.user)
     own = idea.scores.get(scorer=request.user)
-    act = request.POST.get("act", "score") if request.method == "POST" else ""
-    scoring = ScoreForm(request.POST if act == "score" else None, initial=typed_before(own))
-    declaring = ConflictForm(request.POST if act == "conflict" else None)
-    if act == "score" and scoring.is_valid() and take_score(request, idea, scoring):
-        return redirect("ideas:scoring_list")
-    if act == "conflict" and declaring.is_valid() and take_conflict(request, idea, declaring):
-        return redirect("ideas:scoring_list")
+    score = Action(
+        "score",
+        "",
+        form_class=partial(ScoreForm, initial=typed_before(own)),
+        perform=lambda comment, **grades: services.give_score(
+            idea=idea, by=request.user, grades=grades, comment=comment
+        ),
+        done=_("Your score was saved. You can change it until everyone has scored."),
+    )
+    conflict = Action(
+        "conflict",
+        "",
+        form_class=ConflictForm,
+        perform=partial(services.declare_conflict, idea=idea, by=request.user),
+        done=_("Thank you. Others will score this idea."),
+    )
+    actions = Actions(request, [score, conflict], default="score")
+    if response := actions.dispatch(reverse("ideas:scoring_list")):
+        return response
     idea.refresh_from_db(fields=["state", "scored_at"])
-    if act and idea.state != Idea.State.SCREENED:
-        back, form = reverse("ideas:scoring_idea", args=[idea.pk]), declaring if act == "conflict" else scoring
+    if actions.posted and idea.state != Idea.State.SCREENED:
+        back, form = reverse("ideas:scoring_idea", args=[idea.pk]), actions.posted.form
         return closed_form(request, _("Scoring for this idea has closed."), back=back, form=form, status=REFUSED)
-    return idea_page(request, idea, own, scoring, declaring, status=REFUSED if act else 200)
+    return idea_page(request, idea, own, actions)
 
 
 def typed_before(own):
     return {name: getattr(own, name) for name in QUESTIONS} | {"comment": own.comment} if own.given_at else {}
 
 
-def take_score(request, idea, form):
-    """Whether it was kept; the refusal stands in the form."""
-    with refusal_in(form):
-        services.give_score(idea=idea, by=request.user, grades=form.grades, comment=form.cleaned_data["comment"])
-        messages.success(request, _("Your score was saved. You can change it until everyone has scored."))
-        return True
-    return False
-
-
-def take_conflict(request, idea, form):
-    with refusal_in(form):
-        services.declare_conflict(idea=idea, by=request.user, conflict=form.cleaned_data["conflict"])
-        messages.success(request, _("Thank you. Others will score this idea."))
-        return True
-    return False
-
-
-def idea_page(request, idea, own, scoring, declaring, *, status):
+def idea_page(request, idea, own, actions):
     scores = list(idea.scores.visible_to(request.user).given().select_related("scorer")) if idea.is_revealed else []
     context = {
         "room": "ideas",
         "idea": idea,
         "own": own,
-        "scoring": scoring,
-        "declaring": declaring,
+        "scoring": actions.offered["score"].form,
+        "declaring": actions.offered["conflict"].form,
         "is_open": idea.state == Idea.State.SCREENED,
         "barred": conflict_of(idea, request.user),
         "scores": scores,
@@ -182,4 +172,4 @@ def idea_page(request, idea, own, scoring, declaring, *, status):
         "sections": list(idea.sections.all()),
         "files": idea.attachments.select_related("file"),
     }
-    return render(request, "ideas/scoring_idea.html", context, status=status)
+    return render(request, "ideas/scoring_idea.html", context, status=actions.status)

@@ -1,29 +1,32 @@
-"""The desk of one finding: accepting and rejecting it, its plans, closing it on a report, opening it again."""
+"""A finding in the admin: accepting and rejecting it, its plans, closing it on a report, opening it again."""
 
-from typing import NamedTuple
+from functools import partial
 
 from django import forms
-from django.contrib import admin, messages
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.contrib import admin
 from django.db.models import Q
-from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import path
-from django.utils.translation import gettext as _
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import path, reverse
+from django.utils.html import format_html
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import waiting
 from actionplans.models import ActionPlan, IndicatorReading
+from core.admin.actions import Action
 from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.autocomplete import NewestOrFound
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.pages import for_who_may
+from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.tabs import ChoiceTabs
 from core.db.periods import in_force
+from core.forms.reasons import reason_form
+from core.governance import gettext as _
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin
 from council.forms import item_label, newest_held
 from council.models import AgendaItem, Seat
 from council.models.cluster import in_language
-from filing.audit.labels import reason_in_words, state_in_words
-from filing.models import StateChange
+from filing.audit.history import audit_events
 from filing.versions import VersionedAdmin
 from market.admin.mistakes import finding_mistake
 from market.findings.queues import JUDGE, QUEUES
@@ -47,17 +50,11 @@ class PlanField(forms.ModelChoiceField):
         return _("%(year)s, %(plan)s (%(state)s)") % words
 
 
-class WhyForm(forms.Form):
-    """A reason; the service says when it is missing."""
+WhyForm = reason_form(pgettext_lazy("handover", "Reason"), max_length=MOST_SIGNS)
 
-    hides_optional = True
 
-    why = NormalisedCharField(
-        label=pgettext_lazy("handover", "Reason"),
-        max_length=MOST_SIGNS,
-        required=False,
-        widget=forms.Textarea({"rows": 2}),
-    )
+class AcceptForm(forms.Form):
+    seen = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
 class LinkForm(forms.Form):
@@ -93,13 +90,20 @@ class CloseForm(forms.Form):
         self.reports = {candidate.value: candidate.report for candidate in candidates}
         choices = [(candidate.value, label_of(candidate)) for candidate in candidates]
         self.fields["report"].choices = [("", _("Choose a report")), *choices]
-        self.has_ready = any(not candidate.lacks for candidate in candidates)
-        self.has_reports = bool(candidates)
+        if not candidates:
+            self.fields["report"].help_text = _(
+                "The linked plans have no reports yet. First record progress or an indicator reading, with evidence, "
+                "for the supervisor to verify."
+            )
+        elif all(candidate.lacks for candidate in candidates):
+            self.fields["report"].help_text = _(
+                "None of the reports can close this finding yet. What is missing is shown beside each one."
+            )
 
-    def proof(self):
-        """``{"entry": …}`` or ``{"reading": …}`` of what was chosen."""
-        value = self.cleaned_data["report"]
-        return {value.partition("-")[0]: self.reports[value]}
+    def clean(self):
+        """The arguments of ``close_finding``: the report is its ``entry`` or its ``reading``."""
+        if value := self.cleaned_data.pop("report", ""):
+            self.cleaned_data[value.partition("-")[0]] = self.reports[value]
 
 
 def label_of(candidate):
@@ -121,112 +125,121 @@ def label_of(candidate):
 
 
 State = Finding.State
-DONE = {
-    "accept": gettext_lazy("The finding was accepted and is now public."),
-    "reject": gettext_lazy("The finding was rejected. It stays here with the reason."),
-    "link": gettext_lazy("The plan was linked."),
-    "unlink": gettext_lazy("The plan was unlinked."),
-    "close": gettext_lazy("The finding was closed with this evidence."),
-    "reopen": gettext_lazy("The finding was reopened."),
-}
 
 
-class Forms(NamedTuple):
-    """The forms of the page, by the act that each sends; the one that was sent is bound."""
+def finding_actions(request, finding):
+    on, step = {"finding": finding, "by": request.user}, partial(Action, permission=JUDGE)
+    is_closable = finding.is_closable
 
-    reject: WhyForm
-    link: LinkForm
-    close: CloseForm
-    reopen: WhyForm
+    def unlink():
+        link = get_object_or_404(finding.links.all(), pk=sent_number(request.POST.get("link", "")))
+        services.unlink_plan(link=link, by=request.user)
+
+    return [
+        step(
+            "accept",
+            _("Accept the finding"),
+            consequences=[
+                _(
+                    "Once accepted, the finding is public on the findings board. It can be hidden again only by "
+                    "rejecting it with a reason."
+                )
+            ],
+            form_class=partial(AcceptForm, prefix="accept", initial={"seen": finding.row_version}),
+            perform=lambda seen: services.accept_finding(**on, seen=sent_number(seen, -1)),
+            done=_("The finding was accepted and is now public."),
+            is_offered=finding.state == State.IDENTIFIED,
+            is_primary=True,
+        ),
+        step(
+            "close",
+            _("Close the finding"),
+            consequences=[
+                _(
+                    "A finding can be closed only with a report from a linked plan that has evidence and has been "
+                    "verified by the supervisor."
+                )
+            ],
+            form_class=partial(CloseForm, finding=finding, prefix="close"),
+            perform=partial(services.close_finding, **on),
+            done=_("The finding was closed with this evidence."),
+            is_offered=is_closable,
+            is_primary=is_closable and any(not candidate.lacks for candidate in candidates_of(finding)),
+        ),
+        step(
+            "link",
+            _("Link a plan"),
+            consequences=[_("You can also link a draft plan. It counts once the council approves it.")],
+            form_class=partial(LinkForm, finding=finding, prefix="link"),
+            perform=partial(services.link_plan, **on),
+            done=_("The plan was linked."),
+            is_offered=finding.is_open,
+            is_primary=finding.state == State.ACCEPTED,
+        ),
+        step(
+            "unlink",
+            _("Unlink"),
+            perform=unlink,
+            done=_("The plan was unlinked."),
+            is_offered=finding.is_open,
+            in_menu=False,
+        ),
+        Action(
+            "site",
+            _("Public page") if finding.is_public else _("Page (not public)"),
+            url=reverse("market:finding_detail", args=[finding.number]),
+        ),
+        step(
+            "reopen",
+            _("Reopen the finding"),
+            form_class=partial(WhyForm, prefix="reopen"),
+            perform=partial(services.reopen_finding, **on),
+            done=_("The finding was reopened."),
+            is_offered=not finding.is_open,
+        ),
+        step(
+            "reject",
+            _("Reject the finding"),
+            consequences=[_("Neither the finding nor the reason will be public. You can reopen it later.")],
+            form_class=partial(WhyForm, prefix="reject"),
+            perform=partial(services.reject_finding, **on),
+            done=_("The finding was rejected. It stays here with the reason."),
+            is_offered=State.REJECTED in Finding.TRANSITIONS[finding.state],
+            is_destructive=True,
+        ),
+        step("mistake", _("Delete: entered by mistake"), url=admin_url(finding, "mistake"), is_destructive=True),
+    ]
 
 
-def forms_of(finding, act, data):
-    def bound(name):
-        return data if act == name else None
-
-    return Forms(
-        reject=WhyForm(bound("reject"), prefix="reject"),
-        link=LinkForm(bound("link"), finding=finding, prefix="link"),
-        close=CloseForm(bound("close"), finding=finding, prefix="close"),
-        reopen=WhyForm(bound("reopen"), prefix="reopen"),
-    )
+def finding_lists(request, finding):
+    plans = [
+        Row(
+            link.plan,
+            admin_url(link.plan),
+            f"{link.plan.year} · {link.plan.get_state_display()}",
+            link.note,
+            action="unlink",
+            values={"link": link.pk},
+        )
+        for link in finding.links.select_related("plan__year")
+    ]
+    empty = _("None yet. The finding is marked as addressed once a plan approved by the council is linked.")
+    lists = [RowList(_("Plans addressing this finding"), plans, empty=empty if finding.is_open else "")]
+    if finding.state == State.CLOSED:
+        plan = finding.closing_report.plan
+        url = reverse("reports:plan_history", args=[plan.year.year, plan.number]) + finding.report_anchor
+        lists.append(
+            RowList(_("Basis for closing"), [Row(plan, url, format_day(finding.closed_on), finding.closing_note)])
+        )
+    return lists
 
 
 @for_who_may("market.view_finding")
 def finding_desk(request, pk):
-    """POST ``act``: one of ``DONE``. A refusal comes back with what was typed. Constant queries."""
-    rows = Finding.objects.visible_to(request.user).with_proof()
-    rows = rows.select_related(
-        "section",
-        "agenda_item__meeting__year",
-        "owner_seat",
-        "owner_institution",
-        "closing_entry__activity__plan__year",
-        "closing_reading__indicator__plan__year",
-    )
-    finding = get_object_or_404(rows, pk=pk)
-    is_post, act, problem = request.method == "POST", request.POST.get("act", ""), None
-    if is_post and not request.user.has_perm(JUDGE):
-        raise PermissionDenied
-    forms = forms_of(finding, act if is_post else "", request.POST)
-    if is_post:
-        problem = take(request, finding, act, forms)
-        if problem is None:
-            messages.success(request, DONE[act])
-            return redirect("admin:market_finding_desk", finding.pk)
-        finding = get_object_or_404(rows, pk=pk)
-    context = admin.site.each_context(request) | {
-        "opts": Finding._meta,
-        "title": _("Manage finding"),
-        "finding": finding,
-        "links": finding.links.select_related("plan__year").order_by("plan__year__year", "plan__number"),
-        "forms": forms,
-        "bound": forms._asdict().get(act) if is_post else None,
-        "problem": problem,
-        "may_judge": request.user.has_perm(JUDGE),
-        "may_reject": State.REJECTED in Finding.TRANSITIONS[finding.state],
-        "lines": list(lines_of(finding)),
-    }
-    return render(request, "admin/market/finding_desk.html", context, status=200 if problem is None else REFUSED)
-
-
-def take(request, finding, act, forms):
-    """Run one act; None when it was done, else the refusals, which stand above the page or at their field."""
-    if act not in DONE:
-        return [_("Choose an action.")]
-    form = forms._asdict().get(act)
-    if form is not None and not form.is_valid():
-        return []
-    try:
-        run(request, finding, act, form)
-    except ValidationError as refusal:
-        return refusal.messages
-    return None
-
-
-def run(request, finding, act, form):
-    """Raises ValidationError."""
-    by = request.user
-    if act == "accept":
-        services.accept_finding(finding=finding, by=by, seen=sent_number(request.POST.get("accept-seen", ""), -1))
-    elif act == "reject":
-        services.reject_finding(finding=finding, by=by, why=form.cleaned_data["why"])
-    elif act == "link":
-        services.link_plan(finding=finding, by=by, **form.cleaned_data)
-    elif act == "unlink":
-        link = get_object_or_404(finding.links.all(), pk=sent_number(request.POST.get("link", "")))
-        services.unlink_plan(link=link, by=by)
-    elif act == "close":
-        services.close_finding(finding=finding, by=by, note=form.cleaned_data["note"], **form.proof())
-    else:
-        services.reopen_finding(finding=finding, by=by, why=form.cleaned_data["why"])
-
-
-def lines_of(finding):
-    """(when, what, who, why) of each line of the book about it, the first on top. One query."""
-    lines = StateChange.objects.filter(model="market.finding", object_key=finding.key).select_related("by")
-    for line in lines.order_by("pk"):
-        yield line.at, state_in_words(line.model, line.new), line.by or _("system"), reason_in_words(line.why)
+    """An earlier URL of the record page, which still takes its actions."""
+    if request.method == "POST":
+        return admin.site.get_model_admin(Finding).act_view(request, str(pk))
+    return redirect("admin:market_finding_change", pk)
 
 
 class WaitsFilter(waiting.WaitsFilter):
@@ -268,18 +281,44 @@ class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAd
         path("<int:pk>/desk/", finding_desk, name="market_finding_desk"),
         path("<int:pk>/mistake/", finding_mistake, name="market_finding_mistake"),
     ]
+    help_page = "market"
+    opens_on_record = True
+    record_fieldsets = [
+        (
+            gettext_lazy("Details"),
+            {"fields": ["text", "severity", "owner_seat", "owner_institution", "rejected_because"]},
+        ),
+        fieldsets[1],
+    ]
+    record_actions = staticmethod(finding_actions)
+    record_lists = staticmethod(finding_lists)
 
     def get_queryset(self, request):
-        return Finding.objects.visible_to(request.user)
+        return Finding.objects.visible_to(request.user).with_proof()
+
+    def record_summary(self, request, obj):
+        return format_html(
+            "{} · <bdi>{}</bdi>", capfirst(obj.get_kind_display()), obj.section or _("the whole cluster")
+        )
+
+    def record_notes(self, request, obj):
+        if obj is None:
+            return [_("Describe what was found, not who is to blame. A firm that reported it is never named publicly.")]
+        if obj.state == State.IDENTIFIED:
+            return [_("It is visible only in the admin until it is accepted.")]
+        doubt = _(
+            "The supervisor returned the report used to close this finding. Reopen the finding, or wait until the "
+            "report is verified again."
+        )
+        return [doubt] if obj.is_in_doubt else []
+
+    def record_history(self, request, obj):
+        return audit_events(obj)
 
     def get_form(self, request, obj=None, change=False, **kwargs):
-        """What the lists offer is made at its own page. Seats are those of today, and the one that stands."""
+        """Seats are those of today, and the one that stands."""
         widgets = {"agenda_item": NewestOrFound(Finding.agenda_item.field, request)}
         form = super().get_form(request, obj, change, widgets=widgets, **kwargs)
-        for name in OTHERS & set(form.base_fields):
-            widget = form.base_fields[name].widget
-            widget.can_add_related = widget.can_change_related = widget.can_delete_related = False
-            widget.can_view_related = False
         if "agenda_item" in form.base_fields:
             form.base_fields["agenda_item"].queryset = newest_held(AgendaItem.objects.all())
             form.base_fields["agenda_item"].label_from_instance = item_label
@@ -305,5 +344,4 @@ class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAd
     shown_title = column(gettext_lazy("title"), "shown_title", isolated, order="title")
 
 
-OTHERS = {"section", "agenda_item", "owner_seat", "owner_institution"}
 COLUMNS = {field.name for field in Finding._meta.concrete_fields}

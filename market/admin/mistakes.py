@@ -33,6 +33,6 @@ def finding_mistake(request: Any, pk: int) -> HttpResponse:
     return confirm_deletion(
         request,
         get_object_or_404(Finding, pk=pk),
-        back=reverse("admin:market_finding_desk", args=[pk]),
+        back=reverse("admin:market_finding_change", args=[pk]),
         success_url=reverse("admin:market_finding_changelist"),
     )

@@ -1,5 +1,7 @@
 """What happens to a case: filed, checked, counted or rejected, released. Each act is one transaction under its lock."""
 
+from http import HTTPStatus
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
@@ -30,6 +32,8 @@ CHECK, DECIDE, RELEASE = "market.check_case", "market.decide_case", "market.rele
 
 class CaseChanged(ValidationError):  # noqa: N818  (what happened, not a fault)
     """Somebody else acted on the case since this page was shown. Nothing was written."""
+
+    status = HTTPStatus.CONFLICT
 
 
 def quarter_of(day):

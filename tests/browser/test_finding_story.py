@@ -84,7 +84,7 @@ def test_a_gap_of_the_study_is_closed_by_the_verified_indicator_of_plan_4(
 ):
     desk = as_person(facilitator)
     row = write_down(desk)
-    desk.goto(f"/admin/market/finding/{row.pk}/desk/")
+    desk.goto(f"/admin/market/finding/{row.pk}/change/")
     press(desk, "[value=accept]")
     desk.select_option("#id_link-plan", str(plan.pk))
     desk.fill("#id_link-note", "با دوره‌های شبکه")

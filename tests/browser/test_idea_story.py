@@ -103,7 +103,7 @@ def test_an_idea_travels_to_a_plan(
     assert idea.title in desk.page.content()  # beside the proposal, in the meeting's editor
     press(desk.page, f"[value='adopt-{decision.pk}']")
     assert Decision.objects.get(pk=decision.pk).state == "adopted"
-    desk.page.goto(f"/admin/ideas/idea/{idea.pk}/desk/")
+    desk.page.goto(f"/admin/ideas/idea/{idea.pk}/change/")
     desk.page.select_option("[name=year]", str(decision.agenda_item.meeting.year_id))
     press(desk.page, "[name=act][value=plan]")
     assert "/admin/actionplans/actionplan/" in desk.page.url

@@ -20,7 +20,7 @@ MOBILE = "+989161234567"
 
 
 def desk(idea):
-    return f"/admin/ideas/idea/{idea.pk}/desk/"
+    return f"/admin/ideas/idea/{idea.pk}/change/"
 
 
 def tied(tie, person, state="screened"):

@@ -23,7 +23,7 @@ GRADES = {"feasibility": "4", "effect": "5", "cost": "3", "fit": "2"}
 
 
 def desk(idea):
-    return f"/admin/ideas/idea/{idea.pk}/desk/"
+    return f"/admin/ideas/idea/{idea.pk}/change/"
 
 
 def act(client, idea, what, **values):

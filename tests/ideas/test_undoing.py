@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
 def undo(client, idea):
     address = url("admin:ideas_idea_undo", idea.pk)
-    assert address in client.get(url("admin:ideas_idea_desk", idea.pk)).text
+    assert address in client.get(url("admin:ideas_idea_change", idea.pk)).text
     submit_form(client, address, {"why": "Wrong idea"}).accepted()
     idea.refresh_from_db()
 
@@ -88,7 +88,7 @@ def test_refusals(facilitator, staff):
 
 def test_only_clerk_handles_but_never_scores(desk, facilitator, supervisor, council_member):
     idea = build_ideas.idea(user=facilitator)
-    submit_form(desk, url("admin:ideas_idea_desk", idea.pk), button="Send for scoring").accepted()
+    submit_form(desk, url("admin:ideas_idea_change", idea.pk), button="Send for scoring").accepted()
     services.assign_scorers(idea=idea, scorers=[supervisor, council_member], by=facilitator)
     with pytest.raises(ValidationError, match="your own idea"):
         services.give_score(idea=idea, by=facilitator, grades=dict.fromkeys(QUESTIONS, 5))

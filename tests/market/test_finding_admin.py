@@ -136,7 +136,7 @@ def test_the_desk_takes_a_finding_its_whole_way(desk, client):
     row.refresh_from_db()
     assert (row.state, row.links.count()) == (State.ACCEPTED, 0)
     assert desk(row, "reject", why="تکراری").status_code == 302
-    steps = [line.text for line in shown(client.get(f"{LIST}{row.pk}/desk/")).all("ol")[-1].all("li")]
+    steps = [line.text for line in shown(client.get(f"{LIST}{row.pk}/change/")).all("ol")[-1].all("li")]
     assert len(steps) == 8
     assert "برنامه متصل شد: شماره ۴ سال ۱۴۰۳" in steps[1]
     assert f"بسته‌شده بر اساس گزارش: {number_of(proof.indicator.key)} · {format_day(proof.as_of)}" in steps[3]
@@ -162,7 +162,7 @@ def test_each_offered_report_says_what_it_lacks(client, facilitator):
     client.force_login(facilitator)
     row, plan = make.addressed(make.approved_plan(4))
     make.reading(plan, verified=False)
-    page = shown(client.get(f"{LIST}{row.pk}/desk/"))
+    page = shown(client.get(f"{LIST}{row.pk}/change/"))
     assert [option.text for option in page.one("select", name="close-report").all("option")] == [
         "یک گزارش انتخاب کنید",
         "برنامه ۴ سال ۱۴۰۳: شاخص آزمایشی، ۱۰۰ نفر، ۳۱ شهریور ۱۴۰۳: در انتظار بررسی ناظر",
@@ -225,7 +225,7 @@ def test_who_reads_the_desk_and_who_acts(client, cast):
     reads, acts = set(), set()
     for role, person in cast.items():
         client.logout() if person is None else client.force_login(person)
-        if client.get(f"{LIST}{row.pk}/desk/").status_code == 200:
+        if client.get(f"{LIST}{row.pk}/change/").status_code == 200:
             reads.add(role)
         if client.post(f"{LIST}{row.pk}/desk/", {"act": "x"}).status_code == 422:
             acts.add(role)
@@ -243,7 +243,7 @@ def test_the_desk_takes_a_fixed_number_of_queries(client, facilitator, django_as
         make.reading(other)
         make.entry(other)
     with django_assert_num_queries(11):
-        client.get(f"{LIST}{row.pk}/desk/")
+        client.get(f"{LIST}{row.pk}/change/")
 
 
 # What waits ----------------------------------------------------------------------------------------------------------

@@ -246,7 +246,7 @@ def test_reopened_finding_keeps_its_date(client, staff, time_machine):
     findings.reject_finding(finding=finding, by=staff, **WHY)
     time_machine.move_to(in_days(9))
     client.force_login(staff)
-    url = reverse("admin:market_finding_desk", args=[finding.pk])
+    url = reverse("admin:market_finding_change", args=[finding.pk])
     submit_form(client, url, {"reopen-why": "Wrong one"}, button="Reopen the finding")
     assert findings.accept_finding(finding=finding, by=staff).accepted_on == finding.accepted_on
 
