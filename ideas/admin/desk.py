@@ -1,4 +1,4 @@
-"""The actions and related rows on the record page of an idea."""
+"""The actions and related rows on the record page of an idea, which ``IdeaAdmin`` annotates with ``is_barred``."""
 
 from functools import partial
 
@@ -40,14 +40,14 @@ def idea_desk(request, pk):
     return redirect("admin:ideas_idea_change", pk)
 
 
-def may_handle(idea, user):
+def may_handle(idea):
     """Somebody with a conflict of interest handles an idea only if nobody else can."""
-    return not conflict_of(idea, user) or not has_other_screener(idea)
+    return not idea.is_barred or not has_other_screener(idea)
 
 
 def actions(request, idea):
     on = {"idea": idea, "by": request.user}
-    state = idea.state if may_handle(idea, request.user) or idea.state in Idea.PUBLIC else None
+    state = idea.state if may_handle(idea) or idea.state in Idea.PUBLIC else None
     found = [*screening(request, idea, state, on), *deciding(request, idea, state, on)]
     if undo := UNDO.get(state):
         found.append(Action("undo", undo.title, url=admin_url(idea, "undo"), permission=undo.permission))
@@ -181,8 +181,8 @@ def deciding(request, idea, state, on):
 
 
 def notes(request, idea):
-    if conflict := conflict_of(idea, request.user):
-        return [conflict]
+    if idea.is_barred:
+        return [conflict_of(idea, request.user)]
     hidden = _("Scores are shown once everyone asked has responded. At least two are needed.")
     final = _("Once everyone has scored, the scores are final. This cannot be undone.")
     return [f"{hidden} {final}"] if idea.state == State.SCREENED else []
@@ -191,8 +191,8 @@ def notes(request, idea):
 def lists(request, idea):
     """Somebody with a conflict of interest sees no scores, and the scorers only while handling the idea."""
     user = request.user
-    scores = {} if conflict_of(idea, user) else idea.scores.visible_to(user).filter(is_final=True).in_bulk()
-    asked = idea.scores.select_related("scorer").defer(*QUESTIONS, "comment") if may_handle(idea, user) else []
+    scores = {} if idea.is_barred else idea.scores.visible_to(user).filter(is_final=True).in_bulk()
+    asked = idea.scores.select_related("scorer").defer(*QUESTIONS, "comment") if may_handle(idea) else []
     files = idea.attachments.select_related("file")
     return [
         RowList(_("Files"), [Row(row.file.name, reverse("filing:file", args=[row.file_id])) for row in files]),

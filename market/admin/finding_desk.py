@@ -54,7 +54,13 @@ WhyForm = reason_form(pgettext_lazy("handover", "Reason"), max_length=MOST_SIGNS
 
 
 class AcceptForm(forms.Form):
-    seen = forms.CharField(required=False, widget=forms.HiddenInput)
+    """Always carries the current version, because the page of a refusal shows the current text."""
+
+    seen = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *, finding, **posted):
+        version = finding.row_version
+        super().__init__({"accept-seen": version} if posted else None, initial={"seen": version}, prefix="accept")
 
 
 class LinkForm(forms.Form):
@@ -129,7 +135,7 @@ State = Finding.State
 
 def finding_actions(request, finding):
     on, step = {"finding": finding, "by": request.user}, partial(Action, permission=JUDGE)
-    is_closable = finding.is_closable
+    is_closable, seen = finding.is_closable, sent_number(request.POST.get("accept-seen", ""), -1)
 
     def unlink():
         link = get_object_or_404(finding.links.all(), pk=sent_number(request.POST.get("link", "")))
@@ -145,8 +151,8 @@ def finding_actions(request, finding):
                     "rejecting it with a reason."
                 )
             ],
-            form_class=partial(AcceptForm, prefix="accept", initial={"seen": finding.row_version}),
-            perform=lambda seen: services.accept_finding(**on, seen=sent_number(seen, -1)),
+            form_class=partial(AcceptForm, finding=finding),
+            perform=lambda **_current: services.accept_finding(**on, seen=seen),
             done=_("The finding was accepted and is now public."),
             is_offered=finding.state == State.IDENTIFIED,
             is_primary=True,

@@ -63,10 +63,12 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
         desk.page.goto("/admin/")
         desk.page.click("text=گزارش‌های خرید در انتظار بررسی")
         desk.page.locator("#result_list tr", has_text=code).get_by_role("link").first.click()
-        desk.page.select_option("#id_supply", "yes")
-        desk.page.fill("#id_able_members", "۳")
+        desk.page.click(".page-actions a[href='#check']")
+        desk.page.select_option("#id_check_supply", "yes")
+        desk.page.fill("#id_check_able_members", "۳")
         press(desk.page, "[value=check]")
         assert axe(desk.page) == []
+        desk.page.click(".page-actions a[href='#count']")
         press(desk.page, "[value=count]")
     desk.page.goto(reverse("admin:market_casefigures_add"))
     assert axe(desk.page) == []

@@ -44,7 +44,7 @@ def press(page, button):
 
 def write_down(page):
     page.goto("/admin/market/finding/add/")
-    page.locator(".english summary").click()
+    page.locator("details:has(#id_title_en) > summary").click()
     page.select_option("#id_kind", "gap")
     page.select_option("#id_severity", "high")
     page.select_option("#id_origin", "study")
@@ -85,7 +85,9 @@ def test_a_gap_of_the_study_is_closed_by_the_verified_indicator_of_plan_4(
     desk = as_person(facilitator)
     row = write_down(desk)
     desk.goto(f"/admin/market/finding/{row.pk}/change/")
+    desk.click(".page-actions a[href='#accept']")
     press(desk, "[value=accept]")
+    desk.click(".page-actions a[href='#link']")
     desk.select_option("#id_link-plan", str(plan.pk))
     desk.fill("#id_link-note", "با دوره‌های شبکه")
     press(desk, "[value=link]")
@@ -95,6 +97,8 @@ def test_a_gap_of_the_study_is_closed_by_the_verified_indicator_of_plan_4(
     reading = build.reading(plan.indicators.get(), 100, by=facilitator)
     make.attach(reading=reading)
     desk.reload()
+    desk.click(".page-actions .menu summary")
+    desk.click(".page-actions a[href='#close']")
     try_to_close(desk, reading)
     assert "هنوز این گزارش را تأیید نکرده است" in desk.locator("#errors").inner_text()
     assert desk.input_value("#id_close-note") == "صد نفر آموزش دیدند."

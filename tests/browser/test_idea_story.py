@@ -78,7 +78,9 @@ def test_an_idea_travels_to_a_plan(
     desk = as_person(facilitator)
     desk.page.goto("/admin/ideas/idea/?waits=screen")
     desk.page.click(f"a:has-text('{idea.title}')")
+    desk.page.click(".page-actions a[href='#pass']")
     press(desk.page, "[name=act][value=pass]")
+    desk.page.click(".page-actions a[href='#assign']")
     for person in (council_member, supervisor):
         desk.page.check(f"[name=scorers][value='{person.pk}']")
     press(desk.page, "[name=act][value=assign]")
@@ -93,17 +95,19 @@ def test_an_idea_travels_to_a_plan(
     desk.page.reload()
     assert "۴٫۰۰" in desk.page.inner_text("#content-main")  # (4.5 + 4.5 + 3 + 4) × 25 ÷ 100
     assert axe(desk.page) == []
+    desk.page.click(".page-actions a[href='#shortlist']")
     desk.page.select_option("[name=agenda_item]", str(decision.agenda_item_id))
     press(desk.page, "[name=act][value=shortlist]")
 
     desk.page.goto(f"/admin/ideas/idea/propose/{decision.pk}/")
     assert desk.page.is_checked("[name=ideas]")
     assert axe(desk.page) == []
-    press(desk.page, "#content-main form button[type=submit]")
+    press(desk.page, "#content-main form button")
     assert idea.title in desk.page.content()  # beside the proposal, in the meeting's editor
     press(desk.page, f"[value='adopt-{decision.pk}']")
     assert Decision.objects.get(pk=decision.pk).state == "adopted"
     desk.page.goto(f"/admin/ideas/idea/{idea.pk}/change/")
+    desk.page.click(".page-actions a[href='#plan']")
     desk.page.select_option("[name=year]", str(decision.agenda_item.meeting.year_id))
     press(desk.page, "[name=act][value=plan]")
     assert "/admin/actionplans/actionplan/" in desk.page.url

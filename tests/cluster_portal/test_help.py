@@ -68,8 +68,8 @@ def test_the_desks_link_to_the_page_about_them(client, facilitator, supervisor):
     }
     pages[f"/admin/trainings/course/{build_trainings.course().pk}/desk/"] = "courses"
     pages[reverse("admin:reports_overview")] = pages[reverse("admin:editions_prepare", args=[year.year])] = "edition"
-    pages[reverse("admin:market_finding_desk", args=[build_findings.finding().pk])] = "market"
-    pages[reverse("admin:ideas_idea_desk", args=[build_ideas.idea().pk])] = "ideas"
+    pages[reverse("admin:market_finding_change", args=[build_findings.finding().pk])] = "market"
+    pages[reverse("admin:ideas_idea_change", args=[build_ideas.idea().pk])] = "ideas"
 
     for address, name in pages.items():
         assert f'href="/admin/help/{name}/"' in client.get(address).content.decode()

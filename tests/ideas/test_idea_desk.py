@@ -60,7 +60,7 @@ def test_the_whole_way_over_the_desks(client, facilitator, council_member, super
     idea.refresh_from_db()
     assert (idea.state, idea.plan.title, idea.plan.state) == ("converted", "بازار مشترک", "draft")
     assert done.headers["Location"] == f"/admin/actionplans/actionplan/{idea.plan_id}/change/"
-    assert "ایده به این برنامه تبدیل شد" in client.get(desk(idea)).text
+    assert done.headers["Location"] in client.get(desk(idea)).text
 
 
 def test_a_refusal_comes_back_with_what_was_typed(client, facilitator, council_member):
@@ -73,7 +73,7 @@ def test_a_refusal_comes_back_with_what_was_typed(client, facilitator, council_m
     assert (few.status_code, empty.status_code, late.status_code) == (422, 422, 422)
     assert "حداقل دو نفر را انتخاب کنید" in shown(few).one("div", id="errors").text
     assert "checked" in few.text
-    assert client.post(desk(idea), {"act": "nothing"}).status_code == 404
+    assert client.post(desk(idea), {"act": "nothing"}).status_code == 422
     assert act(client, idea, "assign", scorers=["9" * 30]).status_code == 422
 
 

@@ -20,6 +20,10 @@ def url(case):
     return reverse("admin:market_procurementcase_change", args=[case.pk])
 
 
+def offered_steps(context):
+    return [name for name, item in context["page_actions"].offered.items() if item.action.perform]
+
+
 def post(client, case, act, **fields):
     return client.post(url(case), {"act": act, "seen": case.row_version} | fields)
 
@@ -53,9 +57,11 @@ def test_the_screen_suggests_members_and_look_alikes(client, staff):
 
     context = client.get(url(case)).context
 
-    assert (context["able"], context["able_count"]) == (sorted([able, below], key=lambda firm: firm.sort_text), 2)
-    assert context["look_alikes"] == [twin]
-    assert sorted(context["forms"]) == ["check"]
+    duplicates, members = context["row_lists"]
+    assert [row.title for row in members.rows] == sorted([able, below], key=lambda firm: firm.sort_text)
+    assert members.total == 2
+    assert [row.title for row in duplicates.rows] == [twin]
+    assert offered_steps(context) == ["check"]
 
 
 def test_a_refused_act_keeps_what_was_typed(client, staff):
@@ -65,7 +71,7 @@ def test_a_refused_act_keeps_what_was_typed(client, staff):
     page = post(client, case, "check", supply="yes", able_members="", note="متن بلند")
 
     assert (page.status_code, "متن بلند" in page.content.decode()) == (422, True)
-    assert list(page.context["refused"].errors) == ["able_members"]
+    assert list(page.context["page_actions"].posted.form.errors) == ["able_members"]
 
 
 def test_who_comes_late_is_told_and_keeps_the_letter(client, staff):
@@ -85,7 +91,7 @@ def test_on_ones_own_case_no_act_is_offered_and_none_is_taken(client, staff, fac
     case = build_cases.case(by=staff)
     client.force_login(staff)
 
-    assert client.get(url(case)).context["forms"] == {}
+    assert offered_steps(client.get(url(case)).context) == []
     assert post(client, case, "check", supply="no").status_code == 422
     case.refresh_from_db()
     assert case.state == "submitted"

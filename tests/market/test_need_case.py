@@ -108,7 +108,7 @@ def test_staff_file_it_as_the_office_and_a_sample_stays_one(client, staff):
     assert (case.institution, case.firm, case.is_sample, case.buyer) == (None, None, True, need.institution)
     admin = reverse("admin:market_procurementcase_change", args=[case.pk])
     assert admin in client.get(f"/market/needs/mine/{need.number}/").content.decode()
-    assert f"/market/needs/mine/{need.number}/" in client.get(admin).content.decode()
+    assert f"/admin/market/need/{need.pk}/change/" in client.get(admin).content.decode()
 
 
 def test_the_case_holds_nothing_of_what_firms_offered(client, agent):

@@ -210,7 +210,7 @@ def test_review_clears_a_wrong_buyer(client, staff):
         client,
         reverse("admin:market_procurementcase_change", args=[case.pk]),
         {"supply": "no", "buyer": ""},
-        button="Record the result",
+        button="Review the case",
     )
     assert ProcurementCase.objects.get().buyer is None
 

@@ -1,0 +1,42 @@
+"""The list of ideas and the record page of one."""
+
+import pytest
+
+from tests.forms import submit_form
+from tests.ideas import build_ideas
+
+pytestmark = pytest.mark.django_db
+IDEAS = "/en/admin/ideas/idea"
+
+
+@pytest.fixture(autouse=True)
+def signed_in(client, facilitator):
+    client.force_login(facilitator)
+
+
+def test_open_states_share_a_tab(client):
+    for state in ("submitted", "screened", "rejected"):
+        build_ideas.idea(state=state)
+    page = client.get(f"{IDEAS}/").text
+    assert "state__exact=rejected" in page
+    assert "state__exact=screened" not in page
+    assert client.get(f"{IDEAS}/?state__exact=screened").context["cl"].result_count == 1
+
+
+def test_desk_url_leads_to_the_record(client):
+    idea = build_ideas.idea()
+    assert client.get(f"{IDEAS}/{idea.pk}/desk/").url == f"{IDEAS}/{idea.pk}/change/"
+
+
+def test_desk_url_takes_actions(client):
+    idea = build_ideas.idea()
+    client.post(f"{IDEAS}/{idea.pk}/desk/", {"act": "pass"})
+    idea.refresh_from_db()
+    assert idea.state == "screened"
+
+
+def test_row_button_removes_its_scorer(client, supervisor):
+    idea = build_ideas.idea(state="screened")
+    build_ideas.score(idea, supervisor)
+    submit_form(client, f"{IDEAS}/{idea.pk}/change/", button="Remove scorer").accepted()
+    assert not idea.scores.exists()
