@@ -1,4 +1,4 @@
-"""Forms for payments, waivers and the receipts that members send."""
+"""Forms for payments and the receipts that members send."""
 
 from collections.abc import Iterator
 
@@ -25,13 +25,3 @@ class ReceiptForm(PaymentForm):
     def __iter__(self) -> Iterator[forms.BoundField]:
         is_asked = self.has_error("amount", "surplus") or self["allows_surplus"].value()
         return (field for field in super().__iter__() if is_asked or field.name != "allows_surplus")
-
-
-class ReasonForm(forms.Form):
-    reason = NormalisedCharField(label=_("Reason"), max_length=200)
-
-
-class WaiverForm(ReasonForm):
-    amount = RialField(label=_("Amount to waive, in rials"))
-
-    field_order = ["amount", "reason"]

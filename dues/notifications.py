@@ -47,23 +47,21 @@ class Notice:
         charge, balance = self.charge, self.balance
         with translation.override(person.language):
             context = {
-                "person": person.name,
                 "text": self.sentence(),
                 "year": localised(charge.schedule.year),
                 "balance": rial(balance) if balance > 0 else "",
                 "instructions": charge.schedule.shown_instructions if balance > 0 else "",
                 "link": absolute("dues:firm", charge.firm.tracking_code) if person.user else "",
-                "signature": cluster.signature if cluster else "",
+                "cluster": cluster,
             }
             message: Message = letter(
-                person.address,
+                person,
                 "dues/email/notice",
                 context,
                 subject=f"{charge.schedule}: {charge.firm}",
                 key=f"{self.kind.name}/{self.about.pk}{self.suffix}/{person.key}",
                 kind=self.kind,
                 about=self.about,
-                owner=person.user,
                 facts={"firm": charge.firm_id, "charge": charge.pk, "balance": balance},
             )
         return message

@@ -89,17 +89,16 @@ def tell_asker(notice: Notice) -> int:
     for person in askers_of(notice):
         with translation.override(person.language):
             words = Writer(CLOSED, notice)
-            context = words.common_words() | {"person": person.name, "url": absolute("notices:buying", notice.pk)}
+            context = words.common_words() | {"url": absolute("notices:buying", notice.pk)}
             made.append(
                 letter(
-                    person.address,
+                    person,
                     "notices/email/notice",
                     context,
                     subject=words.subject(),
                     key=f"{key_of(CLOSED, notice, 0)}/{person.key}/{notice.last_day}",
                     kind=KINDS[CLOSED],
                     about=notice,
-                    owner=person.user,
                 )
             )
     return queue(made).queued
@@ -143,16 +142,11 @@ class Writer:
                 self.words[language] = self.common_words()
                 self.calendars[language] = calendar_file(self.notice) if self.notice.held_on else None
             stop_url = absolute("notices:stop", stop_token(firm))
+            url = absolute("notices:read", read_token(self.notice, firm, reader))
             made = letter(
-                reader.address,
+                reader,
                 "notices/email/notice",
-                self.words[language]
-                | {
-                    "person": reader.name,
-                    "firm": firm,
-                    "url": absolute("notices:read", read_token(self.notice, firm, reader)),
-                    "stop_url": stop_url,
-                },
+                self.words[language] | {"firm": firm, "url": url, "stop_url": stop_url},
                 subject=self.subject(),
                 key=key_for(self.kind, self.notice, firm, reader),
                 attachment=self.calendars[language] if "@" in reader.address else None,
@@ -161,7 +155,6 @@ class Writer:
                 kind=KINDS[self.kind],
                 about=self.notice,
                 facts={"firm": firm.pk, "version": self.notice.row_version},
-                owner=reader.user,
             )
         made.is_bulk = not self.is_urgent()
         return made

@@ -6,6 +6,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from core.refusals import require_reason
 from filing.services import move_row, record_change
 from notices import letters, message_kinds, sending
 from notices.buying.services import BOUGHT
@@ -23,8 +24,7 @@ def reopen_notice(*, notice: Notice, why: str, by: User) -> Outcome:
     notice = lock_notice(notice)
     if not (notice.is_cancelled or notice.bought_on):
         raise ValidationError(_("This is already open."), code="open")
-    if not why.strip():
-        raise ValidationError({"why": _("Give a reason for undoing this.")})
+    why = require_reason(why)
     if notice.is_asker_inactive:
         raise ValidationError(_("The firm that proposed this purchase is no longer an active member."), code="inactive")
     messages_about(notice, [message_kinds.CANCELLATION, message_kinds.PURCHASE]).drop(Message.DropReason.SUPERSEDED)

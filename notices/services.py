@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.models import ActionPlan
+from core.refusals import require_reason
 from filing.services import move_row, record_change, require_step
 from members.models import Firm
 from notices import audience, letters, sending, states
@@ -20,7 +21,6 @@ from notices.models import Notice, NoticeReply, NoticeStop
 from notices.states import closed_because, is_current, is_to_come
 from persian.digits import localised
 from persian.jalali import today
-from persian.text import normalise
 from post.models import Message
 from post.outcome import Outcome
 from post.services import written
@@ -178,9 +178,7 @@ def cancel_and_tell(*, notice: Notice, why: str, by: User) -> tuple[Notice, Outc
     """``cancel_notice()``, with what was queued. Invitations that have not left yet are dropped."""
     found = lock_notice(notice)
     require_step(found, Notice.State.CANCELLED)
-    why = normalise(why)
-    if not why:
-        raise ValidationError({"why": _("Enter a reason. Participants will see it.")})
+    why = require_reason(why, _("Enter a reason. Participants will see it."))
     if not is_to_come(found):
         raise ValidationError(_("Only something that has not yet taken place can be cancelled."))
     found.why = why

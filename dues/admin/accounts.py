@@ -17,9 +17,8 @@ from accounts.current_user import signed_in_user
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
-from dues.admin.forms import ChangeFeeForm, RefundForm, RetainForm, SplitForm, TransferForm
+from dues.admin.forms import ChangeFeeForm, EntryReasonForm, RefundForm, RetainForm, SplitForm, TransferForm, WaiverForm
 from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
-from dues.forms import ReasonForm, WaiverForm
 from dues.models import Charge, Payment, Receipt, sum_of
 from dues.services.charges import liable_members
 from dues.services.payments import may_waive
@@ -70,10 +69,10 @@ class AccountPage:
         self.actions["credit"] = (None, use_credit, _("The credit was used."))
         for payment in account.payments:
             reverse = partial(services.reverse_payment, payment=payment)
-            self.add(f"reverse{payment.pk}", ReasonForm, reverse, _("The entry was reversed."))
+            self.add(f"reverse{payment.pk}", EntryReasonForm, reverse, _("The entry was reversed."))
         for receipt in self.receipts:
             reject = partial(services.reject_receipt, receipt=receipt)
-            self.add(f"reject{receipt.pk}", ReasonForm, reject, _("The receipt was rejected."))
+            self.add(f"reject{receipt.pk}", EntryReasonForm, reject, _("The receipt was rejected."))
             confirm = partial(services.confirm_receipt, receipt=receipt)
             for name, answer in (("confirm", None), ("attach", False), ("separate", True)):
                 service = partial(confirm, is_separate=answer)

@@ -9,9 +9,10 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
+from core.forms.reasons import reason_field, reason_form
 from dues.balances import Account
 from dues.exports import EXPORTS
-from dues.forms import PaymentForm, ReasonForm
+from dues.forms import PaymentForm
 from dues.models import FeeSchedule
 from dues.services.charges import chargeable_firms, recalculated
 from dues.services.surplus import Split, offered_splits, proposed_split, split_labels
@@ -91,16 +92,20 @@ class SplitForm(forms.Form):
         ask_split(self, splits, user)
 
 
-class ChangeFeeForm(ReasonForm):
+EntryReasonForm = reason_form(_("Reason"), name="reason", max_length=200)
+
+
+class WaiverForm(forms.Form):
+    amount = RialField(label=_("Amount to waive, in rials"))
+    reason = reason_field(_("Reason"), max_length=200)
+
+
+class ChangeFeeForm(WaiverForm):
     amount = RialOrZeroField(label=_("New fee, in rials"))
 
-    field_order = ["amount", "reason"]
 
-
-class RetainForm(ReasonForm):
+class RetainForm(WaiverForm):
     amount = RialOrZeroField(label=_("Total that will not be refunded, in rials"))
-
-    field_order = ["amount", "reason"]
 
 
 class RefundForm(forms.Form):

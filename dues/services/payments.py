@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from accounts.colleagues import staff_with
 from accounts.models import User
+from core.refusals import require_reason
 from dues import notifications
 from dues.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
@@ -110,9 +111,8 @@ def record_payment(
 
 
 def required_reason(text: str) -> str:
-    if reason := normalise(text, one_line=True):
-        return str(reason)
-    raise ValidationError({"reason": _("Give a reason.")})
+    """The ledger's reasons have one line."""
+    return require_reason(normalise(text, one_line=True), field="reason")
 
 
 def may_waive(subject: Subject, user: User) -> bool:

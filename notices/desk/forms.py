@@ -8,12 +8,13 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from actionplans.plan_field import PlanField, check_plan_year
 from core.forms.layouts import English, Group, laid_out
+from core.forms.reasons import reason_form
 from council.models import Section
 from members.models import Capability, Network
 from notices.models import MOST_PEOPLE, Notice, NoticeReply
 from notices.senders import Sender
 from persian.digits import localised
-from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
+from persian.forms import JalaliDateField, LocalTimeField
 from persian.jalali import today
 from post.outcome import if_sent_lazy
 
@@ -141,10 +142,8 @@ def said_of(reply: NoticeReply) -> str:
     return f"{text}: {reply.names}" if reply.names else text
 
 
-class CancelForm(forms.Form):
-    why = NormalisedCharField(
-        label=gettext_lazy("Reason for cancelling"),
-        help_text=if_sent_lazy(gettext_lazy("This reason will be sent to every firm that was notified.")),
-        max_length=500,
-        widget=forms.Textarea({"rows": 3}),
-    )
+CancelForm = reason_form(
+    gettext_lazy("Reason for cancelling"),
+    help_text=if_sent_lazy(gettext_lazy("This reason will be sent to every firm that was notified.")),
+    max_length=500,
+)

@@ -52,7 +52,6 @@ def send_code(follower: Follower, topic: str, code: str) -> None:
         "code": written_code(follower, code),
         "topic": names_of([topic])[topic].title,
         "url": absolute("notices:follow_code", topic, code_token(follower)),
-        "cluster": Cluster.objects.first(),
     }
     send_letter(
         follower.contact,

@@ -78,7 +78,7 @@ def test_past_gathering_reopens_silently(cancelled, staff):
 
 
 def test_reopening_needs_a_reason(cancelled, staff):
-    with pytest.raises(ValidationError, match="Give a reason"):
+    with pytest.raises(ValidationError, match="Enter a reason"):
         reopen_notice(notice=cancelled, why=" ", by=staff)
 
 

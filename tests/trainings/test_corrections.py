@@ -279,6 +279,6 @@ def test_undoing_needs_a_reason(submit, staff):
     cancelled = courses.cancel_course(course=make.course(), by=staff, why="Mistake")
     announced = make.course()
 
-    assert "Give a reason" in submit(withdrawn.course, "desk", "Restore the enrolment", why=" ").text
+    assert "Enter a reason" in submit(withdrawn.course, "desk", "Restore the enrolment", why=" ").text
     assert submit(cancelled, "act/reinstate", "Undo the cancellation").errors
     assert submit(announced, "act/draft", "Return to draft").errors

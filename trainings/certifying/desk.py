@@ -2,7 +2,6 @@
 
 from functools import partial
 
-from django import forms
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.paginator import Paginator
@@ -20,6 +19,7 @@ from core.admin.pages import for_who_may
 from core.admin.tabs import ChoiceTabs
 from core.admin.years import jalali_year_filter
 from core.forms.errors import refusal_told
+from core.forms.reasons import reason_form
 from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin
 from persian.jalali import format_day
@@ -33,15 +33,11 @@ from trainings.models import Certificate, CertificateJob, Course, Enrolment
 from trainings.services.certificates import counted, explain, revoke_certificate
 
 ON_A_PAGE = 100
-
-
-class RevokeForm(forms.Form):
-    why = forms.CharField(
-        label=pgettext_lazy("handover", "Reason"),
-        help_text=gettext_lazy("Anyone who checks the code will see this. Do not include names."),
-        max_length=500,
-        widget=forms.Textarea({"rows": 3}),
-    )
+RevokeForm = reason_form(
+    pgettext_lazy("handover", "Reason"),
+    help_text=gettext_lazy("Anyone who checks the code will see this. Do not include names."),
+    max_length=500,
+)
 
 
 @for_who_may("trainings.issue_certificate")

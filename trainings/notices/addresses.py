@@ -2,13 +2,12 @@
 
 import datetime as dt
 
-from django.utils import translation
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as _
 
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
+from post.services import send_letter
 from trainings.message_kinds import OLD_ADDRESS
 from trainings.models import Learner
-from trainings.notices.places import write_to
 
 
 def learner_key(learner: Learner) -> str:
@@ -17,12 +16,13 @@ def learner_key(learner: Learner) -> str:
 
 
 def tell_old_address(learner: Learner, address: str, at: dt.datetime) -> None:
-    with translation.override(learner.language):
-        write_to(
-            address,
-            "address",
-            kind=OLD_ADDRESS,
-            subject=_("This email or mobile number has been removed from our course records"),
-            key=f"{learner_key(learner)}address/{at.isoformat()}",
-            list_url=absolute("trainings:course_list"),
-        )
+    send_letter(
+        address,
+        "trainings/email/address",
+        {"list_url": absolute_lazy("trainings:course_list")},
+        subject=_("This email or mobile number has been removed from our course records"),
+        language=learner.language,
+        key=f"{learner_key(learner)}address/{at.isoformat()}",
+        at_once=True,
+        kind=OLD_ADDRESS,
+    )

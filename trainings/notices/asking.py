@@ -5,10 +5,10 @@ What asks is a wish, not a duty: who stopped reminders gets none, neither do the
 
 import datetime as dt
 
-from django.utils import timezone, translation
-from django.utils.translation import gettext as _
+from django.utils import timezone
+from django.utils.translation import gettext_lazy
 
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
 from council.models import Cluster
 from persian.jalali import today
 from post.services import letter, written
@@ -83,22 +83,18 @@ def ask_learners(token_of):
 def asking_letter(enrolment, kind, token, cluster):
     """The message, not yet written, in the person's language."""
     learner = enrolment.learner
-    with translation.override(learner.language):
-        words = {
-            Kind.AFTER: _("What did you think of the course? %(course)s"),
-            Kind.FOLLOW_UP: _("Six months later: %(course)s"),
-        }
-        subject = words[kind] % {"course": enrolment.course}
-        context = {
-            "person": learner.full_name,
-            "course": enrolment.course,
-            "is_follow_up": kind == Kind.FOLLOW_UP,
-            "url": absolute("trainings:feedback", token),
-            "stop_url": absolute("trainings:stop", stop_token(learner)),
-            "cluster": cluster,
-        }
-        key = asking_key(enrolment, kind)
-        content = {"about": enrolment, "facts": {"form": str(kind)}, "stop_url": context["stop_url"]}
-        return letter(
-            learner.address, "trainings/email/asking", context, subject=subject, key=key, kind=FEEDBACK, **content
-        )
+    words = {
+        Kind.AFTER: gettext_lazy("What did you think of the course? %(course)s"),
+        Kind.FOLLOW_UP: gettext_lazy("Six months later: %(course)s"),
+    }
+    context = {
+        "person": learner.full_name,
+        "course": enrolment.course,
+        "is_follow_up": kind == Kind.FOLLOW_UP,
+        "url": absolute_lazy("trainings:feedback", token),
+        "stop_url": absolute_lazy("trainings:stop", stop_token(learner)),
+        "cluster": cluster,
+    }
+    content = {"about": enrolment, "facts": {"form": str(kind)}, "stop_url": context["stop_url"]}
+    content |= {"language": learner.language, "key": asking_key(enrolment, kind)}
+    return letter(learner.address, "trainings/email/asking", context, subject=words[kind], kind=FEEDBACK, **content)

@@ -5,7 +5,6 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from council.documents.addresses import absolute
-from council.models import Cluster
 from persian.jalali import format_day, today
 from post.audience import Addressee, announce
 from post.models import Message
@@ -37,7 +36,6 @@ def invitation(
         "details": (lines_of if "@" in request.contact else short_lines)(facts),
         "changes": changes_between(without_link(old.facts), facts) if old else [],
         "url": absolute("trainings:enrol_invited", invitation_token(request)),
-        "cluster": Cluster.objects.first(),
     }
     return letter(
         request.contact,
@@ -79,11 +77,10 @@ def tell_invited_of_end(request: EnrolmentRequest) -> Outcome:
         subject = (
             _("Course cancelled: %(course)s") if course.is_cancelled else _("Your invitation was withdrawn: %(course)s")
         )
-        context = {"course": course, "firm": request.firm, "cluster": Cluster.objects.first()}
         return letter(
             request.contact,
             "trainings/email/uninvited",
-            context,
+            {"course": course, "firm": request.firm},
             subject=subject % {"course": course},
             key=key,
             kind=kinds.INVITATION_ENDED,

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.contact_codes import CODE_LIVES, written_code
 from accounts.drafts import mark_of
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
 from council.models import Cluster
 from members.recipients import Recipient
 from persian.jalali import format_day
@@ -62,14 +62,14 @@ def tell_of_vacancy(vacancy: Vacancy, learners: Iterable[Learner], told: dict[in
 
 
 def job_alert(vacancy: Vacancy, learner: Learner, cluster: Cluster | None, *, is_update: bool) -> Message:
-    stop_url, revision = absolute("trainings:jobs_stop", stop_token(learner)), revision_of(vacancy)
+    stop_url, revision = absolute_lazy("trainings:jobs_stop", stop_token(learner)), revision_of(vacancy)
     prefix = update_prefix(vacancy) if is_update else f"vacancy/{vacancy.pk}/{revision}"
     with translation.override(learner.language):
         subject = _("%(kind)s: %(title)s") % {"kind": capfirst(vacancy.get_kind_display()), "title": vacancy}
         return letter(
             learner.address,
             "trainings/email/vacancy_update" if is_update else "trainings/email/vacancy",
-            facts_of(vacancy, cluster) | {"person": learner.full_name, "stop_url": stop_url},
+            facts_of(vacancy) | {"person": learner.full_name, "stop_url": stop_url, "cluster": cluster},
             subject=update_subject(vacancy) if is_update else subject,
             key=prefix + mark_of(learner.address),
             stop_url=stop_url,
@@ -89,14 +89,14 @@ def applicant_subject(vacancy: Vacancy, application: Application, *, is_over: bo
     return _("Applications have closed: %(title)s") % {"title": vacancy} if is_over else update_subject(vacancy)
 
 
-def facts_of(vacancy: Vacancy, cluster: Cluster | None) -> dict[str, Any]:
+def facts_of(vacancy: Vacancy) -> dict[str, Any]:
     return {
         "vacancy": vacancy,
-        "until": format_day(vacancy.last_day),
-        "url": absolute("trainings:job_detail", vacancy.number),
-        "list_url": absolute("trainings:job_list"),
-        "desk_url": absolute("trainings:job_desk", vacancy.number),
-        "cluster": cluster,
+        "title": vacancy,
+        "until": lambda: format_day(vacancy.last_day),
+        "url": absolute_lazy("trainings:job_detail", vacancy.number),
+        "list_url": absolute_lazy("trainings:job_list"),
+        "desk_url": absolute_lazy("trainings:job_desk", vacancy.number),
     }
 
 
@@ -118,7 +118,7 @@ def tell_applicants(vacancy: Vacancy, applications: Iterable[Application], *, is
                 letter(
                     application.contact,
                     "trainings/email/vacancy_update",
-                    facts_of(vacancy, cluster) | context | {"is_over": is_over},
+                    facts_of(vacancy) | context | {"is_over": is_over, "cluster": cluster},
                     subject=applicant_subject(vacancy, application, is_over=is_over),
                     key=f"{prefix}{vacancy.row_version}{'/over' if is_over else ''}",
                     kind=kinds.TO_APPLICANT,
@@ -148,73 +148,70 @@ def pass_on(application: Application, employers: list[Recipient]) -> None:
 
 def write_to(application: Application, address: str, language: str, *, part: str, **content: Any) -> None:
     is_copy = part == "copy"
-    with translation.override(language):
-        context = facts_of(application.vacancy, Cluster.objects.first())
-        send_letter(
-            address,
-            "trainings/email/application",
-            context | {"application": application, "is_copy": is_copy},
-            subject=(COPY if is_copy else TO_READ) % {"title": application.vacancy},
-            key=letters_of(application) + part,
-            at_once=is_copy,
-            kind=kinds.TO_APPLICANT if is_copy else kinds.APPLICATION,
-            about=application,
-            author=application.contact,
-            **content,
-        )
+    send_letter(
+        address,
+        "trainings/email/application",
+        facts_of(application.vacancy) | {"application": application, "is_copy": is_copy},
+        subject=COPY if is_copy else TO_READ,
+        language=language,
+        key=letters_of(application) + part,
+        at_once=is_copy,
+        kind=kinds.TO_APPLICANT if is_copy else kinds.APPLICATION,
+        about=application,
+        author=application.contact,
+        **content,
+    )
 
 
 def pass_reply_on(reply: ApplicationReply) -> Outcome:
     application, answer_to = reply.application, reply.by.email or reply.by.mobile
-    with translation.override(application.language):
-        made = letter(
-            application.contact,
-            "trainings/email/application_reply",
-            facts_of(application.vacancy, Cluster.objects.first()) | {"reply": reply, "answer_to": answer_to},
-            subject=_("Reply to your application: %(title)s") % {"title": application.vacancy},
-            key=f"{letters_of(application)}reply/{reply.pk}",
-            kind=kinds.TO_APPLICANT,
-            about=application,
-            author=reply.by,
-            reply_to=answer_to,
-        )
+    made = letter(
+        application.contact,
+        "trainings/email/application_reply",
+        facts_of(application.vacancy) | {"reply": reply, "answer_to": answer_to},
+        subject=gettext_lazy("Reply to your application: %(title)s"),
+        language=application.language,
+        key=f"{letters_of(application)}reply/{reply.pk}",
+        kind=kinds.TO_APPLICANT,
+        about=application,
+        author=reply.by,
+        reply_to=answer_to,
+    )
     return queue([made])
 
 
 def send_application_code(application: Any, code: str) -> None:
     """Queue the verification code, in the transaction that created it."""
-    with translation.override(application.language):
-        vacancy = application.vacancy
-        context = facts_of(vacancy, Cluster.objects.first()) | {
-            "code": written_code(application, code),
-            "url": absolute("trainings:job_apply_code", vacancy.number, application.pk),
-        }
-        send_letter(
-            application.contact,
-            "trainings/email/application_code",
-            context,
-            subject=_("Your application code: %(title)s") % {"title": vacancy},
-            key=f"application-code/{application.pk}/{application.code_sent_at.timestamp()}",
-            secret_until=application.code_sent_at + CODE_LIVES,
-            code=context["code"],
-            at_once=True,
-            kind=kinds.APPLICATION_CODE,
-            about=application,
-        )
+    vacancy = application.vacancy
+    context = facts_of(vacancy) | {
+        "code": lambda: written_code(application, code),
+        "url": absolute_lazy("trainings:job_apply_code", vacancy.number, application.pk),
+    }
+    send_letter(
+        application.contact,
+        "trainings/email/application_code",
+        context,
+        subject=gettext_lazy("Your application code: %(title)s"),
+        language=application.language,
+        key=f"application-code/{application.pk}/{application.code_sent_at.timestamp()}",
+        secret_until=application.code_sent_at + CODE_LIVES,
+        code=code,
+        at_once=True,
+        kind=kinds.APPLICATION_CODE,
+        about=application,
+    )
 
 
 def ask_outcome(vacancy: Vacancy) -> None:
     """The last day is over: was somebody taken on? One message to each of the employer's people for each last day."""
-    cluster, count = Cluster.objects.first(), vacancy.applications.originals().count()
+    count = vacancy.applications.originals().count()
     for person in employers_of(vacancy):
-        with translation.override(person.language):
-            send_letter(
-                person.address,
-                "trainings/email/vacancy_over",
-                facts_of(vacancy, cluster) | {"count": count, "shown_count": number(count)},
-                subject=_("Did you hire anyone? %(title)s") % {"title": vacancy},
-                key=f"vacancy-over/{vacancy.pk}/{vacancy.last_day}/{person.key}",
-                kind=kinds.OUTCOME,
-                about=vacancy,
-                owner=person.user,
-            )
+        send_letter(
+            person,
+            "trainings/email/vacancy_over",
+            facts_of(vacancy) | {"count": count, "shown_count": lambda: number(count)},
+            subject=gettext_lazy("Did you hire anyone? %(title)s"),
+            key=f"vacancy-over/{vacancy.pk}/{vacancy.last_day}/{person.key}",
+            kind=kinds.OUTCOME,
+            about=vacancy,
+        )

@@ -5,11 +5,10 @@ import uuid
 from itertools import chain
 
 from django.utils import timezone, translation
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.contact_codes import CODE_LIVES, written_code
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute, absolute_lazy
 from council.models import Cluster
 from council.models.cluster import in_language
 from persian.jalali import format_moment, today
@@ -196,29 +195,27 @@ def certificate_letter(certificate):
     if not people:
         return None
     person, token = people[0], learner_token(learner, people[0])
-    with translation.override(learner.language):
-        context = {
-            "person": learner.full_name,
-            "course": enrolment.course,
-            "cluster": in_language(cluster["name"], cluster["name_en"]),
-            "code": certificate.code,
-            "check_url": absolute("trainings:certificate_check", certificate.code),
-            "file_url": absolute("trainings:certificate_pdf", certificate.code),
-            "mine_url": absolute("trainings:mine_open", token),
-            "jobs_url": "" if learner.wants_jobs else absolute("trainings:jobs_start", token),
-        }
-        subject = _("Your certificate: %(course)s") % {"course": enrolment.course}
-        return letter(
-            person.address,
-            "trainings/email/certificate",
-            context,
-            subject=subject,
-            key=certificate_key(certificate),
-            kind=kinds.CERTIFICATE,
-            about=enrolment,
-            facts={"certificate": certificate.pk},
-            owner=person.user,
-        )
+    context = {
+        "person": learner.full_name,
+        "course": enrolment.course,
+        "signature": lambda: in_language(cluster["name"], cluster["name_en"]),
+        "code": certificate.code,
+        "check_url": absolute_lazy("trainings:certificate_check", certificate.code),
+        "file_url": absolute_lazy("trainings:certificate_pdf", certificate.code),
+        "mine_url": absolute_lazy("trainings:mine_open", token),
+        "jobs_url": "" if learner.wants_jobs else absolute_lazy("trainings:jobs_start", token),
+    }
+    return letter(
+        person,
+        "trainings/email/certificate",
+        context,
+        subject=gettext_lazy("Your certificate: %(course)s"),
+        language=learner.language,
+        key=certificate_key(certificate),
+        kind=kinds.CERTIFICATE,
+        about=enrolment,
+        facts={"certificate": certificate.pk},
+    )
 
 
 SECRET_FOR = dt.timedelta(days=1)
@@ -226,39 +223,34 @@ SECRET_FOR = dt.timedelta(days=1)
 
 def send_request_code(request, code):
     """The code that gives the place. In the transaction that made it."""
-    with translation.override(request.language):
-        write_to(
-            request.contact,
-            "request_code",
-            kind=kinds.ENROLMENT_CODE,
-            about=request,
-            subject=_("Your enrolment code: %(course)s") % {"course": request.course},
-            key=f"enrolment-code/{request.pk}/{request.code_sent_at.timestamp()}",
-            secret_until=request.code_sent_at + CODE_LIVES,
-            code=written_code(request, code),
-            course=request.course,
-            url=absolute("trainings:enrol_code", request.course.slug, request.pk),
-        )
+    url = absolute_lazy("trainings:enrol_code", request.course.slug, request.pk)
+    send_letter(
+        request.contact,
+        "trainings/email/request_code",
+        {"code": lambda: written_code(request, code), "course": request.course, "url": url},
+        subject=gettext_lazy("Your enrolment code: %(course)s"),
+        language=request.language,
+        key=f"enrolment-code/{request.pk}/{request.code_sent_at.timestamp()}",
+        secret_until=request.code_sent_at + CODE_LIVES,
+        code=code,
+        at_once=True,
+        kind=kinds.ENROLMENT_CODE,
+        about=request,
+    )
 
 
 def send_own_link(contact, learner, language):
     """The way to a person's own courses; to an address that nobody enrolled with, that there are none."""
-    with translation.override(learner.language if learner else language):
-        write_to(
-            contact,
-            "own_link",
-            kind=kinds.OWN_LINK,
-            about=learner,
-            subject=_("Your courses"),
-            key=f"own-courses/{uuid.uuid4()}",
-            secret_until=timezone.now() + SECRET_FOR if learner else None,
-            url=absolute("trainings:mine_open", OWN_COURSES.token(learner.pk, address=contact)) if learner else "",
-            list_url=absolute("trainings:course_list"),
-        )
-
-
-def write_to(contact, template, *, subject, key, kind, about=None, secret_until=None, **context):
-    """One message to an e-mail address or a mobile number."""
-    context |= {"cluster": Cluster.objects.first()}
-    content = {"subject": subject, "key": key, "secret_until": secret_until, "code": context.get("code", "")}
-    return send_letter(contact, f"trainings/email/{template}", context, at_once=True, kind=kind, about=about, **content)
+    url = absolute_lazy("trainings:mine_open", OWN_COURSES.token(learner.pk, address=contact)) if learner else ""
+    send_letter(
+        contact,
+        "trainings/email/own_link",
+        {"url": url, "list_url": absolute_lazy("trainings:course_list")},
+        subject=gettext_lazy("Your courses"),
+        language=learner.language if learner else language,
+        key=f"own-courses/{uuid.uuid4()}",
+        secret_until=timezone.now() + SECRET_FOR if learner else None,
+        at_once=True,
+        kind=kinds.OWN_LINK,
+        about=learner,
+    )

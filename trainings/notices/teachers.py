@@ -7,7 +7,6 @@ from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from council.models import Cluster
 from persian.jalali import today
 from post.models import Message
 from post.outcome import Outcome, can_reach, queue
@@ -48,7 +47,7 @@ def tell_teacher(course: Course, occasion: str) -> Outcome:
         message = letter(
             course.teacher_contact,
             "trainings/email/news",
-            {"lines": lines, "cluster": Cluster.objects.first()},
+            {"lines": lines},
             subject=SUBJECTS[occasion] % {"course": course},
             key=f"teacher-news/{uuid.uuid4()}",
             at_once=course.starts_on is not None and course.starts_on <= today() + dt.timedelta(days=1),

@@ -7,18 +7,17 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.refusals import require_reason
 from council.documents.addresses import host
 from council.documents.canonical import digest, in_nfc
 from council.models import Cluster
 from filing.services import record_change, record_changes
 from persian.codes import random_code
 from persian.digits import localised
-from persian.text import normalise
 from post.services import send_missing, written
 from trainings.models import Certificate, Course, Enrolment
 from trainings.notices.places import certificate_key, certificate_letter
 from trainings.services.courses import result_of, with_attended
-from trainings.services.guards import required_reason
 
 FORMAT = 2  # 2: the signatory, and a place for the stamp
 SIGNATORY = ("signatory", "signatory_en", "signatory_title", "signatory_title_en")
@@ -158,11 +157,7 @@ def revoke_certificate(*, certificate, by, why):
     certificate = Certificate.objects.select_for_update().get(pk=certificate.pk)
     if certificate.revoked_at:
         return certificate
-    reason = normalise(why)
-    if not reason:
-        raise ValidationError(
-            _("Give a reason for revoking it. Anyone who checks the code will see it."), code="required"
-        )
+    reason = require_reason(why, _("Give a reason for revoking it. Anyone who checks the code will see it."))
     certificate.revoked_because, certificate.revoked_at, certificate.revoked_by = reason, timezone.now(), by
     certificate.clean_fields(exclude=["enrolment", "payload", "issued_by", "revoked_by"])
     certificate.save(update_fields=["revoked_because", "revoked_at", "revoked_by"])
@@ -192,7 +187,7 @@ def reinstate_certificate(*, certificate, by, why):
     certificate.revoked_because, certificate.revoked_at, certificate.revoked_by = "", None, None
     certificate.times_reinstated += 1
     certificate.save(update_fields=["revoked_because", "revoked_at", "revoked_by", "times_reinstated"])
-    record_change(certificate, by=by, old=REVOKED, new="reinstated", why=required_reason(why))
+    record_change(certificate, by=by, old=REVOKED, new="reinstated", why=require_reason(why))
 
 
 def explain(enrolments, course):

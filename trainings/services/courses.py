@@ -12,10 +12,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from core import modules
+from core.refusals import require_reason
 from filing.models import StateChange
 from filing.services import move_row, record_change, record_changes, require_step
 from persian.jalali import format_day, to_jalali, today
-from persian.text import normalise, search_key
+from persian.text import search_key
 from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
@@ -222,11 +223,9 @@ def cancel_course(*, course, by, why):
 def cancel_and_tell(*, course, by, why):
     """``cancel_course()``, with what was queued. Invited colleagues are told too."""
     course = lock_course(course)
-    course.cancelled_because = normalise(why)
-    if not course.cancelled_because:
-        raise ValidationError(
-            _("Give a reason for cancelling the course. Everyone enrolled will see it."), code="required"
-        )
+    course.cancelled_because = require_reason(
+        why, _("Give a reason for cancelling the course. Everyone enrolled will see it.")
+    )
     require_no_certificate(course)
     move_course(course, State.CANCELLED, by=by, why=course.cancelled_because)
     if course.opened_at:

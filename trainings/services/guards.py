@@ -3,14 +3,13 @@
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from persian.text import normalise
+from core.refusals import require_reason
 from trainings.models import Certificate, Course, Enrolment
 
 
 def required_reason(why: str) -> str:
-    if reason := normalise(why):
-        return str(reason)
-    raise ValidationError(_("Give a reason."), code="required")
+    """The released name of ``require_reason``."""
+    return require_reason(why)
 
 
 def certified_ids(course: Course) -> set[int]:

@@ -2,17 +2,17 @@
 
 import uuid
 from collections import Counter
+from functools import partial
 from typing import Any
 
 from django.conf import settings
 from django.db import transaction
 from django.db.models import F, Q
-from django.utils import timezone, translation
-from django.utils.translation import gettext as _
+from django.utils import timezone
+from django.utils.translation import gettext_lazy
 
 from accounts.mistakes import Delete, Refuse, Unlink, count_only, delete_mistake, register
 from accounts.models import User
-from council.models import Cluster
 from filing.services import record_change, record_changes
 from persian.jalali import today
 from post.outcome import can_reach, queue
@@ -45,13 +45,10 @@ def tell_of_deletion(course: Course, languages: dict[str, str], occasion: str) -
     """``languages``: by address. Only people who still expect to attend are told."""
     if course.state not in HELD or course.ends_on is None or course.ends_on < today():
         return
-    cluster, messages = Cluster.objects.first(), []
-    for address in filter(can_reach, languages):
-        with translation.override(languages[address]):
-            context = {"lines": [_("It was entered by mistake.")], "cluster": cluster}
-            subject, key = SUBJECTS[occasion] % {"course": course}, f"course-deletion/{uuid.uuid4()}"
-            messages.append(letter(address, "trainings/email/news", context, subject=subject, key=key, kind=DELETION))
-    queue(messages)
+    context = {"lines": [gettext_lazy("It was entered by mistake.")], "course": course}
+    write = partial(letter, template="trainings/email/news", context=context, subject=SUBJECTS[occasion], kind=DELETION)
+    reached = filter(can_reach, languages)
+    queue(write(to, language=languages[to], key=f"course-deletion/{uuid.uuid4()}") for to in reached)
 
 
 @transaction.atomic

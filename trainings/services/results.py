@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
+from core.refusals import require_reason
 from filing.models import StateChange
 from filing.services import record_change
 from persian.text import normalise
@@ -36,8 +37,7 @@ def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: Us
     course, old = enrolment.course, enrolment.state
     if course.state != Course.State.CLOSED or enrolment.learner.is_removed or not is_latest(enrolment):
         raise ValidationError(_("This enrolment has no result to correct."), code="state")
-    if not (why := normalise(why)):
-        raise ValidationError(_("Give a reason for the correction."), code="required")
+    why = require_reason(why)
     marks = {session: session.pk in attended for session in course.sessions.all()}
     before = set(enrolment.attendances.filter(is_present=True).values_list("session", flat=True))
     count = sum(marks.values())

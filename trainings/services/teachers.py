@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from council.documents.addresses import absolute
-from council.models import Cluster
 from filing.services import record_change
 from post.services import send_letter
 from trainings.links import teacher_token
@@ -45,7 +44,7 @@ def send_teacher_link(*, course: Course) -> None:
     send_letter(
         course.teacher_contact,
         "trainings/email/teacher",
-        {"url": url, "cluster": Cluster.objects.first()},
+        {"url": url},
         subject=_("Take attendance: %(course)s") % {"course": course},
         key=f"teacher-link/{uuid.uuid4()}",
         at_once=True,
