@@ -3,6 +3,7 @@
 from functools import partial
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied
@@ -14,8 +15,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from accounts.current_user import signed_in_user
-from core.admin.pages import REFUSED, for_who_may, framed
-from core.forms.errors import refusal_in, refusal_told
+from core.admin.actions import Action, Actions
+from core.admin.pages import for_who_may, framed
 from dues import services
 from dues.admin.forms import ChangeFeeForm, EntryReasonForm, RefundForm, RetainForm, SplitForm, TransferForm, WaiverForm
 from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
@@ -43,16 +44,17 @@ frame = framed(Charge)
 
 
 class AccountPage:
-    """The forms of the page. A posted button named ``act`` says which one was sent; the others stay unbound."""
+    """One account with its actions. The template places and labels their buttons."""
 
     def __init__(self, request: HttpRequest, subject: Subject) -> None:
         self.request, self.account = request, account_of(subject)
         self.posted = request.POST.get("act", "")
         self.receipts = list(subject.receipts.select_related("file")) if isinstance(subject, Charge) else []
         self.names_learners = request.user.has_perm("trainings.view_enrolment")
-        self.actions: dict[str, tuple[Any, Any, str]] = {}
+        self.actions: list[Action] = []
         if request.user.has_perm(MAY_RECORD):
             self.add_actions(self.account)
+        self.dispatcher = Actions(request, self.actions)
 
     def add_actions(self, account: Account) -> None:
         subject, amount = account.subject, {"amount": account.outstanding or None}
@@ -66,7 +68,7 @@ class AccountPage:
         refund, due = partial(services.record_refund, subject=subject), {"amount": account.credit, "paid_on": today()}
         self.add("refund", RefundForm, refund, _("The refund was recorded."), due)
         use_credit = partial(services.use_credit, subject=subject, shown=self.request.POST.get("shown", ""))
-        self.actions["credit"] = (None, use_credit, _("The credit was used."))
+        self.add("credit", forms.Form, use_credit, _("The credit was used."))
         for payment in account.payments:
             reverse = partial(services.reverse_payment, payment=payment)
             self.add(f"reverse{payment.pk}", EntryReasonForm, reverse, _("The entry was reversed."))
@@ -76,14 +78,14 @@ class AccountPage:
             confirm = partial(services.confirm_receipt, receipt=receipt)
             for name, answer in (("confirm", None), ("attach", False), ("separate", True)):
                 service = partial(confirm, is_separate=answer)
-                self.actions[f"{name}{receipt.pk}"] = (None, service, _("The receipt was confirmed."))
+                self.add(f"{name}{receipt.pk}", forms.Form, service, _("The receipt was confirmed."))
             if receipt.state == Receipt.State.PENDING or self.posted == f"split{receipt.pk}":
                 splits = offered_splits(account, amount=receipt.amount, paid_on=receipt.paid_on, user=user)
                 form, service = partial(SplitForm, splits=splits, user=user), partial(confirm, is_separate=True)
                 self.add(f"split{receipt.pk}", form, service, _("The receipt was confirmed."))
         if isinstance(subject, Charge):
             resize = partial(services.use_current_size, charge=subject)
-            self.actions["resize"] = (None, resize, _("The fee was recalculated."))
+            self.add("resize", forms.Form, resize, _("The fee was recalculated."))
             change = partial(services.change_charge, charge=subject)
             self.add("fee", ChangeFeeForm, change, _("The fee was changed."), {"amount": account.fee})
         else:
@@ -91,29 +93,21 @@ class AccountPage:
             self.add("retain", RetainForm, retain, _("The non-refundable amount was saved."), {"amount": retained})
 
     def add(self, name: str, form: Any, service: Any, done: str, initial: dict[str, Any] | None = None) -> None:
-        data = self.request.POST if name == self.posted else None
-        self.actions[name] = (form(data, prefix=name, initial=initial), service, done)
+        form_class, perform = partial(form, prefix=name, initial=initial), partial(self.run_once, service, done)
+        self.actions.append(Action(name, "", form_class=form_class, perform=perform))
+
+    @transaction.atomic
+    def run_once(self, service: Any, done: str, **data: Any) -> None:
+        if claim_post(self.request, "dues account").is_first:
+            service(by=self.request.user, **data)
+            messages.success(self.request, done)
+        else:
+            messages.info(self.request, _("This has already been done."))
 
     def form(self, name: str, *, is_possible: bool) -> Any:
         """A form that was posted stays on the page with its errors, even if its action is no longer possible."""
-        return self.actions[name][0] if name in self.actions and (is_possible or name == self.posted) else None
-
-    def act(self) -> bool:
-        """Run the posted action. Returns False if its form must be shown again."""
-        if not self.actions:
-            raise PermissionDenied
-        if self.posted not in self.actions:
-            return False
-        form, service, done = self.actions[self.posted]
-        if form is not None and not form.is_valid():
-            return False
-        with refusal_told(self.request) if form is None else refusal_in(form, at_fields=True), transaction.atomic():
-            if claim_post(self.request, "dues account").is_first:
-                service(by=self.request.user, **({} if form is None else form.cleaned_data))
-                messages.success(self.request, done)
-            else:
-                messages.info(self.request, _("This has already been done."))
-        return form is None or not form.errors
+        offered = self.dispatcher.offered.get(name)
+        return offered.form if offered and (is_possible or name == self.posted) else None
 
     def is_open(self, receipt: Receipt) -> bool:
         """Whether it is pending, or somebody else decided it while its form was being filled in."""
@@ -143,9 +137,9 @@ class AccountPage:
         }
 
     def respond(self, **context: Any) -> HttpResponse:
-        if self.request.method == "POST" and self.act():
-            return redirect(self.request.path)
-        if self.posted == "pay" and (form := self.actions["pay"][0]).has_error("split", "unconfirmed"):
+        if response := self.dispatcher.dispatch():
+            return response
+        if self.posted == "pay" and (form := self.form("pay", is_possible=True)).has_error("split", "unconfirmed"):
             context["pay_question"] = form.errors.pop("split")[0]  # nothing is wrong with the sum
         is_owed, can_waive = self.account.waivable > 0, may_waive(self.account.subject, signed_in_user(self.request))
         context |= self.payer_context() | {
@@ -162,8 +156,8 @@ class AccountPage:
             "pending": [self.receipt_row(one) for one in self.receipts if self.is_open(one)],
             "receipts": [one for one in self.receipts if not self.is_open(one)],
         }
-        status = REFUSED if self.request.method == "POST" else 200
-        return render(self.request, "admin/dues/account.html", frame(self.request, **context), status=status)
+        context = frame(self.request, problem=self.dispatcher.refusals, **context)
+        return render(self.request, "admin/dues/account.html", context, status=self.dispatcher.status)
 
 
 @for_who_may("dues.view_charge")

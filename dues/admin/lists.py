@@ -14,6 +14,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts.current_user import signed_in_user
+from core.admin.actions import Action
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
 from core.admin.cells import Link, badge, fine, short_date, two_lines
 from core.admin.tabs import tab_filter
@@ -223,6 +224,10 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
     def row_actions(self, request: HttpRequest, row: FeeSchedule) -> list[Link]:
         label = _("Edit") if self.has_change_permission(request, row) else _("Details")
         return [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
+
+    def record_actions(self, request: HttpRequest, obj: FeeSchedule) -> list[Action]:
+        label, url = _("Delete: entered by mistake"), reverse("admin:dues_feeschedule_mistake", args=[obj.pk])
+        return [Action("mistake", label, url=url, permission="dues.add_feeschedule", is_destructive=True)]
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         if db_field.name in Firm.Size.values:

@@ -13,9 +13,10 @@ from django.views.decorators.http import require_safe
 
 from accounts.current_user import signed_in_user
 from accounts.mistakes import confirm_deletion
+from core.admin.actions import Action, Actions
 from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may
-from core.forms.errors import refusal_in
+from core.admin.record_parts import admin_url
 from dues import services
 from dues.admin.accounts import MAY_RECORD, frame
 from dues.admin.forms import ChargeForm, ExportForm
@@ -41,27 +42,31 @@ def add_charges(request: Any) -> HttpResponse:
     if schedule is None:
         messages.info(request, _("Members can be charged once the year has begun and its fee is set."))
         return redirect("admin:dues_feeschedule_changelist")
-    if request.POST.get("act") == "missing":
-        return charge_selected(request, schedule)
-    form = ChargeForm(request.POST if request.method == "POST" else None, prefix="single")
-    if form.is_valid():
-        with refusal_in(form, at_fields=True):
-            charge = services.add_charge(schedule=schedule, by=request.user, **form.cleaned_data)
-            messages.success(request, _("The member was charged."))
-            return redirect("admin:dues_charge_change", charge.pk)
-    context = frame(request, title=_("Add charges"), schedule=schedule, schedules=schedules, form=form)
-    context["missing"] = missing_charges(schedule)
-    return render(request, "admin/dues/add_charges.html", context, status=REFUSED if form.is_bound else 200)
+    missing = missing_charges(schedule)
+    single = Action(
+        "single",
+        _("Add a single charge"),
+        form_class=partial(ChargeForm, prefix="single"),
+        perform=partial(services.add_charge, schedule=schedule, by=request.user),
+        done=_("The member was charged."),
+        success_url=admin_url,
+        is_primary=not missing,
+    )
+    selected = Action("missing", "", perform=partial(charge_selected, request, schedule), in_menu=False)
+    actions = Actions(request, [single, selected], default="single")
+    if response := actions.dispatch():
+        return response
+    context = frame(request, title=_("Add charges"), schedule=schedule, schedules=schedules, missing=missing)
+    return render(request, "admin/dues/add_charges.html", context | {"page_actions": actions}, status=actions.status)
 
 
-def charge_selected(request: Any, schedule: FeeSchedule) -> HttpResponse:
+def charge_selected(request: Any, schedule: FeeSchedule) -> None:
     firms = {sent_number(value) or 0 for value in request.POST.getlist("firm")}
     if charges := services.add_missing_charges(schedule=schedule, firms=firms, by=request.user):
         facts = {"count": number(len(charges)), "amount": rial(sum(charge.amount or 0 for charge in charges))}
         messages.success(request, _("Members charged: %(count)s, for %(amount)s in total.") % facts)
     else:
         messages.info(request, _("Nobody was charged. Select members who have no charge yet."))
-    return redirect(request.get_full_path())
 
 
 @require_safe

@@ -1,6 +1,5 @@
 """Views for joint purchases."""
 
-import uuid
 from functools import partial
 from typing import Any
 
@@ -17,9 +16,9 @@ from django.views.decorators.cache import never_cache
 from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
 from accounts.start import Ask
+from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
-from members.desk.views import posted
 from members.models import Firm
 from notices import services
 from notices.buying.forms import BoughtForm, CallForm
@@ -44,16 +43,28 @@ def buying_new(request: HttpRequest) -> HttpResponse:
         )
     asked = request.GET.get("firm", "")
     initial = next((buyer.key for buyer in buyers if buyer.from_firm and buyer.from_firm.tracking_code == asked), None)
-    form = CallForm(posted(request), buyers=buyers, initial={"asker": initial} if initial else None)
-    if request.method == "POST" and form.is_valid():
-        with refusal_in(form, at_fields=True):
-            send = partial(ask_to_buy, notice=form.instance, amount=form.cleaned_data.get("amount"))
-            notice = send_once(request, send)
-            report_new(request, notice)
-            return redirect("notices:buying", notice.pk)
-    key = request.POST.get("key") or uuid.uuid4().hex
-    only = buyers[0] if len(buyers) == 1 else None
-    return show(request, "new", status=REFUSED if request.method == "POST" else 200, form=form, key=key, only=only)
+
+    def send(form: CallForm) -> HttpResponse:
+        notice = send_once(request, partial(ask_to_buy, notice=form.instance, amount=form.cleaned_data.get("amount")))
+        report_new(request, notice)
+        return redirect("notices:buying", notice.pk)
+
+    explanation = _(
+        "Members of your network say how much they need with one click. After the deadline, you can see who they are "
+        "and buy for everyone."
+    )
+    return confirm_step(
+        request,
+        title=_("Who else needs this?"),
+        subject=buyers[0].name if len(buyers) == 1 else _("My account"),
+        consequences=[explanation],
+        form_class=partial(CallForm, buyers=buyers, initial={"asker": initial} if initial else None),
+        button=_("Ask the members"),
+        save=send,
+        back=reverse("accounts:home"),
+        template=PORTAL_PAGE,
+        context={"room": "members"},
+    )
 
 
 @never_cache
@@ -83,22 +94,18 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
         typed = CancelForm() if "why" in request.POST else BoughtForm()
         return closed_form(request, why_not_saved(notice), back=request.path, form=typed)
     replies = services.coming(notice).select_related("firm")
-    context = {"notice": notice, "count": replies.count(), "bought": bought, "cancel": cancel}
+    context = {"room": "members", "notice": notice, "count": replies.count(), "bought": bought, "cancel": cancel}
     context |= {"may_correct": is_current(notice), "paused": closed_because(notice) if is_paused else ""}
     if shows_names:
         context |= {"replies": replies, "sum": replies.aggregate(sum=Sum("amount"))["sum"]}
     is_refused = any(form and form.errors for form in (bought, cancel))
-    return show(request, "call", status=REFUSED if is_refused else 200, **context)
+    return render(request, "notices/buying/call.html", context, status=REFUSED if is_refused else 200)
 
 
 def why_not_saved(notice: Notice) -> str:
     if notice.bought_on:
         return _("The outcome has already been recorded. Reload the page to see it.")
     return closed_because(notice) or _("Members can still reply. Record the purchase after the deadline.")
-
-
-def show(request: HttpRequest, name: str, *, status: int = 200, **context: Any) -> HttpResponse:
-    return render(request, f"notices/buying/{name}.html", context | {"room": "members"}, status=status)
 
 
 def purchases_to_note(firms: list[Firm], _user: Any) -> list[Ask]:

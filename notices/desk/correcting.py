@@ -1,12 +1,12 @@
 """The pages on which a notice, a gathering or a joint purchase is corrected or reopened after it was sent."""
 
+from functools import partial
 from typing import Any
 
-from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -15,8 +15,7 @@ from django.views.decorators.cache import never_cache
 from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
-from core.admin.pages import REFUSED, read_or_write
-from core.forms.errors import refusal_in
+from core.admin.pages import read_or_write
 from core.forms.layouts import English, Group, laid_out
 from filing.versions import VersionedModelForm
 from notices.buying.forms import AmountField, CallForm
@@ -27,7 +26,7 @@ from notices.models import Notice
 from notices.reopening import reopen_notice
 from notices.services import has_amounts
 from notices.states import is_current
-from post.channels import can_send_messages
+from post.outcome import NOT_SENT, if_sent
 
 
 class NoticeCorrectionForm(VersionedModelForm):
@@ -81,28 +80,34 @@ class CallCorrectionForm(VersionedModelForm):
 @read_or_write
 def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
     notice = get_object_or_404(Notice.objects.visible_to(request.user).select_related("from_firm"), pk=pk)
-    back, title = reverse("notices:buying" if notice.unit else "notices:notice", args=[pk]), str(notice)
-    is_open, is_post = is_current(notice), request.method == "POST"
-    form_class: type[forms.ModelForm] = CallCorrectionForm if notice.unit else NoticeCorrectionForm
-    form = form_class(request.POST if is_post else None, instance=notice)
-    if not is_open:
+    back = reverse("notices:buying" if notice.unit else "notices:notice", args=[pk])
+    form_class = partial(CallCorrectionForm if notice.unit else NoticeCorrectionForm, instance=notice)
+    if not is_current(notice):
         reason = _("This notice has expired or been cancelled, so it can no longer be corrected.")
-        if is_post:
-            return closed_form(request, reason, back=back, form=form)
+        if request.method == "POST":
+            return closed_form(request, reason, back=back, form=form_class(request.POST))
         messages.info(request, reason)
         return redirect(back)
-    if is_post and form.is_valid():
-        with refusal_in(form, at_fields=True):
-            values = form.cleaned_data
-            outcome = correct_call(
-                notice=notice, values=values, amount=values.get("amount"), by=signed_in_user(request)
-            )
-            messages.success(request, _("Saved."))
-            if outcome is not None:
-                report(request, notice, outcome)
-            return redirect(back)
-    context = {"room": "members", "form": form, "back": back, "title": title}
-    return render(request, "notices/correct.html", context, status=REFUSED if is_post else 200)
+
+    def correct(**values: Any) -> None:
+        outcome = correct_call(notice=notice, values=values, amount=values.get("amount"), by=signed_in_user(request))
+        messages.success(request, _("Saved."))
+        if outcome is not None:
+            report(request, notice, outcome)
+
+    told = _("Every firm that was notified will get one message with the new details. Existing replies are kept.")
+    return confirm_step(
+        request,
+        title=_("Make a correction"),
+        subject=str(notice),  # before the form changes its title
+        consequences=[if_sent(told, NOT_SENT)],
+        form_class=form_class,
+        button=if_sent(_("Save and notify the firms"), _("Save")),
+        perform=correct,
+        back=back,
+        template=PORTAL_PAGE,
+        context={"room": "members"},
+    )
 
 
 @never_cache
@@ -121,7 +126,7 @@ def notice_reopen(request: HttpRequest, pk: int) -> HttpResponse:
         model=Notice,
         title=_("Reopen"),
         subject=notice,
-        consequences=[told if can_send_messages() else untold],
+        consequences=[if_sent(told, untold)],
         perform=lambda why: report(request, notice, reopen_notice(notice=notice, why=why, by=signed_in_user(request))),
         back=reverse("notices:buying" if notice.unit else "notices:notice", args=[pk]),
         done=_("Saved."),

@@ -110,8 +110,9 @@ class DoorForm(forms.Form):
         label=gettext_lazy("Others, from firms that did not reply"), min_value=0, max_value=MOST_OTHERS, required=False
     )
 
-    def __init__(self, *args: Any, replies: list[NoticeReply], others: int, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, notice: Notice, replies: list[NoticeReply], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.notice, self.initial["plan"] = notice, notice.plan_id
         boxes = {
             f"came-{reply.pk}": forms.IntegerField(
                 label=str(reply.firm),
@@ -129,8 +130,16 @@ class DoorForm(forms.Form):
         plan, plans = PlanField(), PlanField.offered(self.initial.get("plan"))
         if plans.exists():
             plan.queryset, self.fields["plan"] = plans, plan
-        self.initial["others"] = localised(others) if others else None
+        self.initial["others"] = localised(notice.others_came) if notice.others_came else None
         self.keys = [reply.pk for reply in replies]
+
+    @property
+    def has_new_plan(self) -> bool:
+        return "plan" in self.data and "plan" in self.changed_data
+
+    def clean(self) -> None:
+        if self.has_new_plan and not self.errors:
+            check_plan_year(self, self.notice.held_on)
 
     def came(self) -> dict[int, int | None]:
         return {key: self.cleaned_data[f"came-{key}"] for key in self.keys}

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from functools import partial, wraps
 from typing import Any
 
-from django.contrib import messages
+from django.contrib import admin, messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
@@ -19,18 +19,21 @@ from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from accounts.access import can_open_admin
 from accounts.closed_forms import closed_form
 from accounts.models import User
 from accounts.waiting import Desk
-from actionplans.plan_field import check_plan_year
+from core.admin.actions import Action, Actions
+from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from filing.idempotency import claim_post
 from notices import services
-from notices.audience import counted_replies, number_coming
+from notices.audience import counted_replies
 from notices.desk.forms import CancelForm, DoorForm, NoticeForm
 from notices.desk.reporting import reach_context, report, report_new
 from notices.desk.sheet import sheet_pdf
+from notices.desk.staff_list import NoticeList, listed_notices
 from notices.models import READ, Notice, own_senders
 from notices.senders import senders_of
 from notices.states import is_current
@@ -60,10 +63,17 @@ def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
 @require_safe
 @for_senders
 def notice_list(request: Any) -> HttpResponse:
-    rows = Notice.objects.visible_to(request.user).select_related("institution", "from_network", "section")
-    rows = rows.select_related("capability", "to_network").annotate(firms=number_coming())
-    page = Paginator(rows.order_by("-sent_at", "-pk"), ON_A_PAGE).get_page(request.GET.get("page"))
     speaks_for_network = any(sender.from_network for sender in request.senders)
+    if can_open_admin(request.user) and request.user.has_perms([READ, "notices.send_notice"]):
+        if "page" in request.GET:  # the admin's lists call it “p”
+            return redirect(reverse("notices:list", query={"p": request.GET["page"]}))
+        buying = _("Start a joint purchase with your network")
+        links = [
+            Action("new", _("New message"), url=reverse("notices:new"), is_primary=True),
+            Action("buy", buying, url=reverse("notices:buying_new"), is_offered=speaks_for_network),
+        ]
+        return NoticeList(Notice, admin.site).changelist_view(request, {"page_actions": Actions(request, links)})
+    page = Paginator(listed_notices(request.user), ON_A_PAGE).get_page(request.GET.get("page"))
     return show(request, "list", page=page, may_write=bool(request.senders), may_ask=speaks_for_network)
 
 
@@ -139,19 +149,26 @@ def notice_door(request: Any, pk: int) -> HttpResponse:
     """Record each firm's attendance."""
     notice = own_notice(request, pk)
     replies = list(services.coming(notice).select_related("firm"))
-    form = DoorForm(request.POST or None, replies=replies, others=notice.others_came, initial={"plan": notice.plan_id})
-    has_new_plan = form.is_valid() and "plan" in form.data and "plan" in form.changed_data
-    if has_new_plan:
-        check_plan_year(form, notice.held_on)
-    if form.is_valid():
-        with refusal_in(form):
-            count = services.note_who_came(notice=notice, came=form.came(), others=form.cleaned_data["others"] or 0)
-            if has_new_plan:
-                services.link_plan(notice=notice, plan=form.cleaned_data["plan"], by=request.user)
-            text = ngettext("%(count)s person attended.", "%(count)s people attended.", count)
-            messages.success(request, text % {"count": localised(count)})
-            return redirect("notices:notice", notice.pk)
-    return show(request, "door", status=REFUSED if form.errors else 200, notice=notice, form=form)
+
+    def save(form: DoorForm) -> None:
+        count = services.note_who_came(notice=notice, came=form.came(), others=form.cleaned_data["others"] or 0)
+        if form.has_new_plan:
+            services.link_plan(notice=notice, plan=form.cleaned_data["plan"], by=request.user)
+        text = ngettext("%(count)s person attended.", "%(count)s people attended.", count)
+        messages.success(request, text % {"count": localised(count)})
+
+    return confirm_step(
+        request,
+        title=_("Attendees"),
+        subject=notice,
+        consequences=[_("Enter how many people attended from each firm. Leave a box empty if you do not know.")],
+        form_class=partial(DoorForm, notice=notice, replies=replies),
+        button=_("Save"),
+        save=save,
+        back=reverse("notices:notice", args=[pk]),
+        template=PORTAL_PAGE,
+        context={"room": "members"},
+    )
 
 
 @require_safe

@@ -1,8 +1,9 @@
-/* A course's admin pages: preview the dates of a weekly pattern, and copy the teacher's link. */
+/* A course's admin pages: preview the dates of a weekly pattern. */
 
 for (const pattern of document.querySelectorAll("[data-pattern]")) {
   const preview = pattern.querySelector(".remark");
-  const names = [...pattern.querySelectorAll("[name]")].map((field) => field.name);
+  const group = pattern.closest(".form-lines");
+  const names = [...group.querySelectorAll("[name]")].map((field) => field.name);
   let latest, timer;
   const refresh = async () => {
     const values = [...new FormData(pattern.closest("form"))].filter(([name]) => names.includes(name));
@@ -16,7 +17,7 @@ for (const pattern of document.querySelectorAll("[data-pattern]")) {
     if (query === latest) preview.innerHTML = html;
   };
   for (const type of ["input", "change"]) {
-    pattern.addEventListener(type, () => {
+    group.addEventListener(type, () => {
       clearTimeout(timer);
       timer = setTimeout(refresh, 250);
     });

@@ -209,7 +209,7 @@ def test_a_gathering_is_reminded_of_again_after_it_moved_but_not_to_a_suspended_
 
     shown = staff_client.get(page("notice", gathering)).context
     assert (shown["people"]["people"], [reply.firm for reply in shown["uncounted"]]) == (2, [b])
-    assert [row.firms for row in staff_client.get(reverse("notices:list")).context["page"]] == [1]
+    assert [row.firms for row in staff_client.get(reverse("notices:list")).context["cl"].result_list] == [1]
 
 
 def test_a_queued_reminder_is_dropped_when_the_firm_no_longer_comes(staff, sent):

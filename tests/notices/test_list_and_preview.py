@@ -26,7 +26,7 @@ def test_the_list_and_the_page_count_no_firm_that_has_left_the_network(client, s
     NetworkMember.objects.filter(firm=firms[1]).update(left_on=today() + DAY)
     client.force_login(staff)
 
-    listed = client.get(reverse("notices:list")).context["page"]
+    listed = client.get(reverse("notices:list")).context["cl"].result_list
     replies = client.get(reverse("notices:notice", args=[notice.pk])).context["replies"]
 
     assert ([row.firms for row in listed], len(replies)) == ([2], 2)
@@ -40,3 +40,16 @@ def test_the_preview_of_a_new_notice_calls_it_neither_corrected_nor_a_joint_purc
     preview = client.post(f"/en{reverse('notices:new')}", typed).text
 
     assert [words in preview for words in ("Send", "Corrected on", "bought jointly")] == [True, False, False]
+
+
+def test_staff_search_the_list(staff_client):
+    wanted, _other = build_notices.notice(title="Loans"), build_notices.notice(title="Fair")
+
+    response = staff_client.get(reverse("notices:list"), {"q": "loans"})
+
+    assert list(response.context["cl"].result_list) == [wanted]
+    assert f'href="{reverse("notices:notice", args=[wanted.pk])}"' in response.text
+
+
+def test_old_page_parameter_still_works(staff_client):
+    assert staff_client.get(reverse("notices:list"), {"page": 2}).url.endswith("?p=2")

@@ -112,7 +112,7 @@ def test_walk_ins_are_entered_afterwards(submit, facilitator):
     make.enrolment(course)
     make.enrolment(course, state="waiting")
 
-    submit(course, "desk", "Enrol", **PERSON)
+    submit(course, "desk", "Enrol a person", **PERSON)
     batches.enrol_many(
         course=course,
         people=[{"full_name": "Ali", "contact": "ali@example.org", "firm": None}],
@@ -128,7 +128,7 @@ def test_past_course_sends_nothing(submit, client, facilitator):
     course = make.course("draft", days=(-90,), fee=1000)
 
     submit(course, "act/record", "Record as already held")
-    submit(course, "desk", "Enrol", **PERSON)
+    submit(course, "desk", "Enrol a person", **PERSON)
     submit_form(client, f"/en/trainings/door/{course.slug}/{course.sessions.get().pk}/", button="Mark the rest present")
     ended = submit(course, "act/end", "End with these results")
     row = issue_certificate(enrolment=course.enrolments.get(), by=facilitator).enrolment

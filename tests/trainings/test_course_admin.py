@@ -325,9 +325,9 @@ def test_an_enrolment_tells_its_story(client, facilitator):
 
     text = client.get(f"/admin/trainings/enrolment/{made.pk}/change/").content.decode()
 
-    story = text.partition("<ol>")[2].partition("</ol>")[0]
-    assert [line.count("·") for line in story.split("<li>")[1:]] == [2, 3]
-    assert "سفر" in story
+    story = text.partition('<ol class="timeline">')[2].partition("</ol>")[0]
+    assert story.count(str(facilitator)) == 2
+    assert ["سفر" in line for line in story.split("<li>")[1:]] == [True, False]
 
 
 def test_a_learners_data_goes_when_the_name_is_typed(client, administrator):

@@ -99,8 +99,8 @@ def test_a_firm_that_is_not_clear_is_asked_for_again(client, facilitator, text, 
 
     response = client.post(desk(course), {"act": "enrol", "full_name": "زهرا", "contact": "", "firm": text})
 
-    assert response.context["enrolling"].errors["firm"][0].startswith(error)
-    assert response.context["enrolling"]["firm"].value() == text
+    assert response.context["page_actions"].posted.form.errors["firm"][0].startswith(error)
+    assert response.context["page_actions"].posted.form["firm"].value() == text
 
 
 @pytest.mark.parametrize("text", ["شركت داده‌پرداز کارون", "کارون", "code"])
@@ -121,7 +121,7 @@ def test_a_refusal_keeps_what_was_typed_and_leaves_nobody_behind(client, facilit
 
     response = client.post(desk(course), {"act": "enrol", "full_name": "زهرا احمدی", "contact": "z@example.org"})
 
-    form = response.context["enrolling"]
+    form = response.context["page_actions"].posted.form
     assert response.status_code == 422
     assert form.errors["__all__"] == [
         "این دوره ویژه کارکنان بنگاه‌های عضو است. بنگاه می‌تواند از حساب خود شما را ثبت‌نام کند."
@@ -150,7 +150,7 @@ def test_without_an_address_or_a_firm_nobody_is_enrolled(client, facilitator, co
     response = client.post(desk(course), {"act": "enrol", "full_name": "زهرا احمدی", "contact": contact})
 
     assert (response.status_code, course.enrolments.count()) == (422, 0)
-    assert response.context["enrolling"].errors
+    assert response.context["page_actions"].posted.form.errors
 
 
 def test_a_known_address_keeps_its_name_and_the_desk_is_told(client, facilitator):
@@ -190,7 +190,7 @@ def test_a_place_out_of_turn_needs_a_free_place(client, facilitator):
     client.post(desk(course), {"act": "promote", "enrolment": second.pk})
 
     assert refused.status_code == 422
-    assert refused.context["problem"][0].startswith("ظرفیت خالی وجود ندارد")
+    assert refused.context["page_actions"].refusals[0].startswith("ظرفیت خالی وجود ندارد")
     assert [Enrolment.objects.get(pk=row.pk).state for row in (first, second)] == [State.WAITING, State.CONFIRMED]
 
 
@@ -217,7 +217,7 @@ def test_fewer_places_than_are_taken_are_refused(client, facilitator):
     client.post(desk(course), {"act": "seats", "seats": "۲"})
 
     assert response.status_code == 422
-    assert response.context["seats"]["seats"].value() == "۱"
+    assert response.context["page_actions"].posted.form["seats"].value() == "۱"
     course.refresh_from_db()
     assert course.seats == 2
 

@@ -80,7 +80,7 @@ def test_ending_shows_the_results_and_names_the_lists_that_are_not_complete(clie
     client.post(page(course, "act/end"), {"hours": course.hours})
 
     text = f"حضور و غیاب این جلسات ناقص است: {format_day(day(-2))}."
-    assert early.context["form"].errors["__all__"][0].startswith(text)
+    assert early.context["refusals"][0][0].startswith(text)
     assert [count for _label, count in shown.context["forecast"]["results"]] == [1, 0, 1]
     assert [Enrolment.objects.get(pk=row.pk).state for row in (came, never)] == [Place.COMPLETED, Place.NO_SHOW]
 
@@ -115,9 +115,9 @@ def test_a_course_begins_when_its_day_has_come(client, facilitator):
 def test_one_page_makes_one_copy(client, facilitator):
     course = build_trainings.course(title="کارگاه", seats=7)
     client.force_login(facilitator)
-    key = client.get(page(course, "act/copy")).context["key"]
+    key = client.get(page(course, "act/copy")).context["csrf_token"]
 
-    answers = [client.post(page(course, "act/copy"), {"key": key}) for _time in range(2)]
+    answers = [client.post(page(course, "act/copy"), {"csrfmiddlewaretoken": str(key)}) for _time in range(2)]
 
     made = Course.objects.exclude(pk=course.pk).get()
     assert [answer.headers["Location"] for answer in answers] == [page(made)] * 2

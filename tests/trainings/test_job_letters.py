@@ -12,6 +12,7 @@ from tests.members import build_firms
 from tests.trainings import build_jobs, certifying
 from trainings.links import learner_token
 from trainings.models import Learner, Vacancy
+from trainings.notices.places import certificate_letter
 from trainings.services import vacancies
 from trainings.services.vacancies import ask_outcomes, write_letters
 
@@ -102,3 +103,17 @@ def test_the_day_after_the_last_one_its_people_are_asked_once_what_came_of_it():
 
     letter = Message.objects.get()
     assert reverse("trainings:job_desk", args=[vacancy.number]) in letter.body
+
+
+def test_unsubscribe_link_has_readers_language(web):
+    build_jobs.graduate([web], language="en")
+    build_jobs.vacancy(capability=web)
+    write_letters()
+
+    assert "/en/" in Message.objects.get().stop_url
+
+
+def test_certificate_email_is_signed():
+    certificate = certifying.certificate()
+
+    assert certificate_letter(certificate).body.endswith(certificate.payload["cluster"]["name"])

@@ -53,7 +53,7 @@ def test_link_ends_with_course(client, link, state):
     assert client.get(link).status_code == 403
 
 
-@pytest.mark.parametrize(("tab", "button"), [("attendance", "Save"), ("change", "_save")])
+@pytest.mark.parametrize(("tab", "button"), [("attendance", "Change contact"), ("change", "_save")])
 def test_new_contact_revokes_link_for_good(client, facilitator, course, link, tab, button):
     client.force_login(facilitator)
     submit_form(client, f"/en{page(course, 'attendance')}", button="Send by email")

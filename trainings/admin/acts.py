@@ -3,28 +3,32 @@
 With it the page that adds many days at once.
 """
 
+from functools import partial
 from typing import NamedTuple
 
-from django.contrib import admin, messages
+from django import forms
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.db.models import Count, Q
 from django.http import Http404
-from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.crypto import get_random_string
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from core.admin.pages import REFUSED, for_who_may, read_or_write
-from core.forms.errors import refusal_in
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may, read_or_write
+from core.forms.reasons import ReasonForm
+from core.refusals import BlockedError
 from filing.idempotency import claim_post
 from persian.digits import localised
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
 from persian.numbers import rial
 from post.outcome import can_reach
-from trainings.admin.forms import SeriesForm, WhyForm
-from trainings.admin.hours import hours_fields
+from trainings.admin.forms import CancelForm, SeriesForm
+from trainings.admin.hours import HoursForm
 from trainings.admin.untold import remind_to_tell
 from trainings.models import Course, Enrolment
 from trainings.notices.terms import open_invitations
@@ -75,20 +79,10 @@ def results(course):
     return {
         "results": [(Standing(state).label, len(found.get(state, []))) for state in Enrolment.ENDED_WITH_RESULT],
         "waiting": lapsed,
-        "missing": missing(course),
         "failing": failing,
         "sessions": sessions,
         "letters": sum(len(told_of_place(row)) for row in failing),
     }
-
-
-def missing(course):
-    """Why the course cannot be ended yet, in words; empty when it can."""
-    try:
-        courses.require_complete_lists(course)
-    except ValidationError as refusal:
-        return refusal.messages
-    return []
 
 
 State = Course.State
@@ -163,6 +157,7 @@ ACTS = {
         gettext_lazy("This copy is a draft. Add its sessions; enrolment closes the day before the first."),
     ),
 }
+FORMS = {"cancel": CancelForm, "draft": ReasonForm, "reinstate": ReasonForm}
 
 
 def steps(user, course):
@@ -196,47 +191,47 @@ def course_act(request, pk, act):
     if not request.user.has_perm(ACTS[act].permission):
         raise PermissionDenied
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
-    form = WhyForm(request.POST if request.method == "POST" else None)
-    if act in ("draft", "reinstate"):
-        form.fields["why"].label = _("Reason (saved in the audit log)")
-        form.fields["why"].required = True
-    if act == "end" and not missing(course):
-        form.fields.update(hours_fields(course))
-    if request.method == "POST" and form.is_valid():
-        answer = take(request, course, act, form)
-        if answer:
-            return answer
-    context = admin.site.each_context(request) | {
-        "opts": Course._meta,
-        "title": ACTS[act].title,
-        "course": course,
-        "act": act,
-        "button": ACTS[act].button,
-        "form": form,
-        "key": get_random_string(32),
-        "forecast": forecast(course, act),
-        "paid": to_refund(course, act),
-        "is_possible": is_possible(course, act),
-    }
-    return render(request, "admin/trainings/act.html", context, status=REFUSED if form.errors else 200)
-
-
-def take(request, course, act, form):
-    """Run the act; None, with the reason in the form, when it is refused."""
-    if act == "copy":
-        return copy(request, course)
-    if course.state == ACTS[act].becomes:
+    back = reverse("admin:trainings_course_desk", args=[pk])
+    if request.method == "POST" and course.state == ACTS[act].becomes:
         messages.info(request, _("This has already been done."))
-        return to_desk(course)
-    with refusal_in(form):
-        outcome = run(act, course, request.user, form.cleaned_data["why"], form.cleaned_data.get("hours"))
-        messages.success(request, ACTS[act].done)
-        if outcome:
-            outcome.report(request)
-        if paid := to_refund(course, act):
-            messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
-        return to_desk(course)
-    return None
+        return redirect(back)
+    return confirm_step(
+        request,
+        model=Course,
+        title=ACTS[act].title,
+        subject=course,
+        check=partial(check_step, course, act),
+        details="admin/trainings/act.html",
+        context={"course": course, "act": act, "forecast": forecast(course, act), "paid": to_refund(course, act)},
+        form_class=partial(HoursForm, course=course) if act == "end" else FORMS.get(act, forms.Form),
+        button=ACTS[act].button,
+        perform=partial(copy, request, course) if act == "copy" else partial(perform_step, request, course, act),
+        back=back,
+    )
+
+
+def check_step(course, act):
+    """Raises ValidationError if the step cannot be taken now."""
+    if act == "draft" and course.state in (State.OPEN, State.RUNNING):
+        undo.check_return_to_draft(course)
+    if not is_possible(course, act):
+        text = _("This step is not available because the course status is “%(state)s”.")
+        raise ValidationError(text % {"state": course.get_state_display()})
+    if act == "end":
+        try:
+            courses.require_complete_lists(course)
+        except ValidationError as refusal:
+            url = reverse("admin:trainings_course_attendance", args=[course.pk])
+            raise BlockedError(" ".join(refusal.messages), url=url, code="attendance") from refusal
+
+
+def perform_step(request, course, act, why="", hours=None):
+    outcome = run(act, course, request.user, why, hours)
+    messages.success(request, ACTS[act].done)
+    if outcome:
+        outcome.report(request)
+    if paid := to_refund(course, act):
+        messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
 
 
 def run(act, course, by, why, hours=None):
@@ -260,7 +255,7 @@ def run(act, course, by, why, hours=None):
 
 @transaction.atomic
 def copy(request, course):
-    """The page's key makes one copy, however often it is sent."""
+    """A page makes one copy, however often it is sent."""
     claimed = claim_post(request, "copy course")
     if claimed.is_first:
         claimed.save_result(courses.copy_course(course=course, by=request.user).pk)
@@ -276,26 +271,22 @@ def to_desk(course):
 def course_series(request, pk):
     """Every Saturday and Monday from a day on, so many sessions, from nine to one."""
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk)
-    form = SeriesForm(request.POST if request.method == "POST" else None)
-    if request.method == "POST" and form.is_valid() and add_days(request, course, form):
-        return redirect("admin:trainings_course_details", course.pk)
-    context = admin.site.each_context(request) | {
-        "opts": Course._meta,
-        "title": _("Add a series of sessions"),
-        "course": course,
-        "form": form,
-        "sessions": list(course.sessions.all()),
-    }
-    return render(request, "admin/trainings/series.html", context, status=REFUSED if form.errors else 200)
+    return confirm_step(
+        request,
+        model=Course,
+        title=_("Add a series of sessions"),
+        subject=course,
+        details="admin/trainings/series.html",
+        context={"sessions": course.sessions.all()},
+        form_class=SeriesForm,
+        button=_("Add sessions"),
+        perform=partial(add_days, request, course),
+        back=reverse("admin:trainings_course_details", args=[pk]),
+    )
 
 
-def add_days(request, course, form):
-    """Add the series; False, with the reason in the form, when it is refused."""
-    try:
-        made = add_series(course=course, **form.cleaned_data)
-    except ValidationError as refusal:
-        form.add_error(None, refusal.messages)
-        return False
+def add_days(request, course, **pattern):
+    made = add_series(course=course, **pattern)
     if made:
         text = ngettext(
             "%(count)s session was added, on %(first)s.",
@@ -308,4 +299,3 @@ def add_days(request, course, form):
         remind_to_tell(request, course)
     else:
         messages.info(request, _("The course already has these sessions."))
-    return True

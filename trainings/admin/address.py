@@ -1,25 +1,27 @@
 """The page on which staff correct the address of a participant."""
 
-from typing import cast
+from functools import partial
 
 from django import forms
-from django.contrib import admin, messages
-from django.core.exceptions import ValidationError
+from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.models import User
+from accounts.current_user import signed_in_user
 from accounts.sign_in_fields import AddressField
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
+from persian.templatetags.persian import contact
 from post.outcome import if_sent
 from trainings.models import Learner
 from trainings.services.addresses import correct_address
 
 
 class CorrectForm(forms.Form):
-    use_required_attribute = False
+    error_fields = {NON_FIELD_ERRORS: "contact"}
 
     contact = AddressField(
         label=gettext_lazy("Correct email address or mobile number"),
@@ -32,26 +34,21 @@ class CorrectForm(forms.Form):
 def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
     """Explain the effects and correct the address. Input survives errors."""
     learner = get_object_or_404(Learner.objects.visible_to(request.user), pk=pk)
-    form = CorrectForm(request.POST if request.method == "POST" else None)
-    if request.method == "POST" and form.is_valid():
-        try:
-            by = cast(User, request.user)  # nobody else has the permission
-            correct_address(learner=learner, contact=form.cleaned_data["contact"], by=by)
-        except ValidationError as refusal:
-            form.add_error("contact", refusal.messages)
-        else:
-            messages.success(
-                request,
-                if_sent(
-                    _("The contact details were corrected. Both the old and new contacts will be notified."),
-                    _("Saved."),
-                ),
-            )
-            return redirect("admin:trainings_learner_change", learner.pk)
-    context = admin.site.each_context(request) | {
-        "opts": Learner._meta,
-        "title": _("Correct contact details"),
-        "learner": learner,
-        "form": form,
-    }
-    return render(request, "admin/trainings/address.html", context, status=REFUSED if form.errors else 200)
+    kept = _("Course places and waiting list positions are not affected.")
+    told = _(
+        "Course places and waiting list positions are not affected. The old email or mobile number is told that it "
+        "will get no more messages, and the new one receives the person’s enrolment status."
+    )
+    return confirm_step(
+        request,
+        model=Learner,
+        title=_("Correct contact details"),
+        subject=learner,
+        consequences=[*(contact(one) for one in (learner.email, learner.mobile) if one), if_sent(told, kept)],
+        form_class=CorrectForm,
+        perform=partial(correct_address, learner=learner, by=signed_in_user(request)),
+        back=reverse("admin:trainings_learner_change", args=[pk]),
+        done=if_sent(
+            _("The contact details were corrected. Both the old and new contacts will be notified."), _("Saved.")
+        ),
+    )

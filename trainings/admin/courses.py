@@ -3,6 +3,7 @@
 from django.contrib import admin
 from django.db import models
 from django.db.models import OuterRef
+from django.template.loader import render_to_string
 from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -10,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts import waiting
 from core import modules
+from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
 from core.admin.cells import Link
 from core.admin.tabs import ChoiceTabs
@@ -29,7 +31,7 @@ from persian.widgets import RialInput
 from post.outcome import if_sent
 from trainings import queues
 from trainings.admin import acts, corrections, desk, export, pattern, tabs
-from trainings.admin.forms import CourseForm, SessionFormSet
+from trainings.admin.forms import PATTERN_LINES, CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
 from trainings.fee_change import FeeChangeAdmin
 from trainings.importing import people as importing
@@ -83,18 +85,15 @@ class CourseAdmin(
         models.PositiveBigIntegerField: {"form_class": RialOrZeroField, "widget": RialInput},
     }
     fieldsets = [
-        (_("Course"), {"fields": ["title", "title_en", "summary", "provider", "kind", "place", "online_link"]}),
-        (_("Enrolment"), {"fields": ["seats", "fee", "payment", "records_fees"], "classes": ["quarters"]}),
+        (None, {"fields": ["title", "summary", ("provider", "kind"), ("place", "online_link")]}),
+        (_("Enrolment"), {"fields": [("seats", "fee"), "payment", "records_fees"]}),
         (
             _("Rules"),
             {
                 "fields": [
-                    "opens_on",
-                    "closes_on",
-                    "eligibility",
-                    "firm_quota",
-                    "offer_hours",
-                    "attendance_share",
+                    ("opens_on", "closes_on"),
+                    ("eligibility", "firm_quota"),
+                    ("offer_hours", "attendance_share"),
                 ],
                 "description": _("Enrolment period, who can enrol, attendance"),
             },
@@ -103,20 +102,17 @@ class CourseAdmin(
             _("More details"),
             {
                 "fields": [
-                    "teacher",
-                    "teacher_contact",
+                    ("teacher", "teacher_contact"),
                     "syllabus",
-                    "level",
-                    "plan",
-                    "city",
-                    "hours",
+                    ("level", "plan"),
+                    ("city", "hours"),
                     "sections",
                     "capabilities",
                 ],
                 "description": _("Teacher, syllabus, action plan"),
             },
         ),
-        (_("In English"), {"fields": ["summary_en", "syllabus_en", "place_en"], "description": _("Optional")}),
+        (None, {"fields": ["title_en", "summary_en", "syllabus_en", "place_en"]}),
     ]
     own_pages = [
         path("pattern/", pattern.pattern_preview, name="trainings_course_pattern"),
@@ -157,16 +153,13 @@ class CourseAdmin(
         return super().formfield_for_dbfield(db_field, request, **kwargs)
 
     def get_form(self, request, obj=None, change=False, **kwargs):
-        """No popups: plans and sectors are added on their own pages."""
         if obj is None:
             kwargs["form"] = pattern.NewCourseForm
-        form = super().get_form(request, obj, change, **kwargs)
-        for name in ("provider", "plan", "sections"):
-            if name in form.base_fields:
-                widget = form.base_fields[name].widget
-                widget.can_add_related = widget.can_change_related = widget.can_delete_related = False
-                widget.can_view_related = False
-        return form
+        return super().get_form(request, obj, change, **kwargs)
+
+    def get_fieldsets(self, request, obj=None):
+        first, *rest = fieldsets = super().get_fieldsets(request, obj)
+        return fieldsets if obj else [first, (_("Sessions"), {"fields": PATTERN_LINES}), *rest]
 
     def get_inlines(self, request, obj):
         return self.inlines if obj else []
@@ -234,11 +227,19 @@ class CourseAdmin(
             made = add_series(course=form.instance, **{name: form.cleaned_data[name] for name in pattern.PATTERN})
             warn_of_holidays(request, [session.day for session in made])
 
-    def render_change_form(self, request, context, *args, **kwargs):
-        course = context.get("original")
-        if course:
-            context |= {"clashes": clashes(course) if course.is_open else []}
-        return super().render_change_form(request, context, *args, **kwargs)
+    def form_context(self, request, obj):
+        own = {"back": corrections.course_url(obj.pk)} if obj else {"button": _("Create draft")}
+        return super().form_context(request, obj) | own
+
+    def record_notes(self, request, obj):
+        is_draft = obj is None or obj.state == State.DRAFT
+        notes = [_("Only staff can see the course until it is announced.") if is_draft else obj.cancelled_because]
+        if obj and obj.is_open and (found := clashes(obj)):
+            notes.append(render_to_string("admin/trainings/clashes.html", {"clashes": found, "is_bare": True}))
+        return [note for note in notes if note]
+
+    def record_actions(self, request, obj):
+        return [Action("manage", _("Manage course"), url=corrections.course_url(obj.pk), is_primary=True)]
 
     @admin.display(description=_("course"), ordering="sort_text")
     def shown_title(self, course):

@@ -1,12 +1,15 @@
 """The desk of one course: who has a place, who is offered one, who waits; enrolling, withdrawing, more places."""
 
+from functools import partial
+
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied, ValidationError
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.actions import Action, Actions
+from core.admin.pages import for_who_may
+from core.refusals import require_reason
 from persian.digits import sent_number
 from persian.numbers import rial
 from persian.text import search_key
@@ -18,42 +21,55 @@ from trainings.services import places, undo
 from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_person
-from trainings.services.guards import required_reason
 from trainings.services.offers import is_for_all
 from trainings.services.withdrawals import has_fee_choice
 
 ENROL = "trainings.enrol_learner"
 MOVES = ("withdraw", "promote", "add_place", "restore")
-TELL = "tell"
 
 
 @for_who_may("trainings.view_enrolment")
 def course_desk(request, pk):
-    """POST ``act``: enrol, seats, tell or one of ``MOVES``. What is refused comes back as typed. Constant queries."""
-    courses = Course.objects.visible_to(request.user).select_related("provider")
-    course = get_object_or_404(courses, pk=pk)
-    is_post, act = request.method == "POST", request.POST.get("act", "")
-    if is_post and not request.user.has_perm(ENROL):
-        raise PermissionDenied
-    enrolling = EnrolForm(request.POST if is_post and act == "enrol" else None)
-    seats = SeatsForm(request.POST if is_post and act == "seats" else None, initial={"seats": course.seats})
-    problem = None
-    if is_post:
-        problem = tell(request, course) if act == TELL else take(request, course, act, enrolling, seats)
-        if problem is None:
-            return redirect("admin:trainings_course_desk", course.pk)
-        course = get_object_or_404(courses, pk=pk)
+    """The People tab. Constant queries."""
+    course = get_object_or_404(Course.objects.visible_to(request.user).select_related("provider"), pk=pk)
+    actions = Actions(request, people_actions(request, course))
+    if response := actions.dispatch():
+        return response
     context = course_context(request, course, "people")
     context |= {
         "groups": groups_of(context["register"], context["accounts"]),
         "is_for_all": is_for_all(course, timezone.now()),
-        "enrolling": enrolling,
-        "seats": seats,
-        "problem": problem,
         "is_full": course.taken >= course.seats,
-        "will_wait": context["may_enrol"] and not free_places(course),
+        "page_actions": actions,
     }
-    return render(request, "admin/trainings/course/people.html", context, status=200 if problem is None else REFUSED)
+    return render(request, "admin/trainings/course/people.html", context, status=actions.status)
+
+
+def people_actions(request, course):
+    """The page places their buttons itself."""
+    is_held = course.state in (Course.State.OPEN, Course.State.RUNNING)
+    action = partial(Action, permission=ENROL, is_offered=is_held, in_menu=False)
+    label, notes = _("Enrol a person"), [_("Contact details or a firm is enough.")]
+    if is_held and not free_places(course):
+        label, is_full = _("Add to the waiting list"), course.taken >= course.seats
+        notes.insert(0, _("The course is full.") if is_full else _("Others are already waiting for a place."))
+    capacity = _(
+        "New places are offered to the waiting list straight away, in order. Capacity cannot be lower than the "
+        "number of places taken."
+    )
+    return [
+        action("enrol", label, consequences=notes, form_class=EnrolForm, perform=partial(enrol, request, course)),
+        action(
+            "seats",
+            _("Change capacity"),
+            consequences=[capacity],
+            form_class=partial(SeatsForm, initial={"seats": course.seats}),
+            perform=partial(places.change_seats, course=course, by=request.user),
+            done=_("The number of places was changed."),
+        ),
+        action("tell", "", perform=partial(tell, request, course)),
+        *(action(act, "", perform=partial(move, request, course, act)) for act in MOVES),
+    ]
 
 
 def groups_of(register, accounts):
@@ -72,30 +88,6 @@ def groups_of(register, accounts):
     }
 
 
-def take(request, course, act, enrolling, seats):
-    """Run one act; None when it was done, else the refusals, which stand above the page or at their field."""
-    if act in ("enrol", "seats"):
-        form = enrolling if act == "enrol" else seats
-        if not form.is_valid():
-            return []
-        try:
-            enrol(request, course, form) if act == "enrol" else give_seats(request, course, form)
-        except ValidationError as refusal:
-            form.add_error(None, refusal.messages)
-            return []
-        return None
-    if act not in MOVES:
-        return [_("Choose an action.")]
-    row = get_object_or_404(
-        course.enrolments.select_related("learner"), pk=sent_number(request.POST.get("enrolment", ""))
-    )
-    try:
-        move(request, row, act)
-    except ValidationError as refusal:
-        return refusal.messages
-    return None
-
-
 def tell(request, course):
     """Who knows other days, another place or fee gets one letter; pressed twice it is sent once."""
     outcome = announce_changes(course=course, by=request.user)
@@ -105,11 +97,8 @@ def tell(request, course):
         messages.info(request, _("Everyone already has the current details."))
 
 
-def enrol(request, course, form):
+def enrol(request, course, **who):
     """Both or nothing: a person who is refused is not kept either. Raises ValidationError."""
-    data = form.cleaned_data
-    firm = data["firm"]
-    who = {"full_name": data["full_name"], "contact": data["contact"], "firm": firm}
     made = enrol_person(course=course, door=Enrolment.Door.STAFF, by=request.user, **who)
     learner = made.learner
     if made.state == Enrolment.State.CONFIRMED:
@@ -119,19 +108,14 @@ def enrol(request, course, form):
     else:
         text = _("The course is full, so %(person)s is on the waiting list.")
     messages.success(request, text % {"person": learner.full_name})
-    if search_key(learner.full_name) != search_key(data["full_name"]):
+    if search_key(learner.full_name) != search_key(who["full_name"]):
         text = _("These contact details are already registered to %(person)s, so the name you entered was not saved.")
         messages.warning(request, text % {"person": learner.full_name})
 
 
-def give_seats(request, course, form):
+def move(request, course, act):
     """Raises EnrolmentRefused."""
-    places.change_seats(course=course, seats=form.cleaned_data["seats"], by=request.user)
-    messages.success(request, _("The number of places was changed."))
-
-
-def move(request, enrolment, act):
-    """Raises EnrolmentRefused."""
+    enrolment = get_object_or_404(course.enrolments, pk=sent_number(request.POST.get("enrolment", "")))
     person, why = {"person": enrolment.learner.full_name}, request.POST.get("why", "").strip()[:300]
     if act == "withdraw":
         answer = {"yes": True, "no": False}.get(request.POST.get("fee_stands"))
@@ -140,9 +124,7 @@ def move(request, enrolment, act):
         if paid := withdrawals([enrolment])[enrolment.pk].refund:
             messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})
     elif act == "restore":
-        undo.restore_enrolment(
-            enrolment=enrolment, by=request.user, door=Enrolment.Door.STAFF, why=required_reason(why)
-        )
+        undo.restore_enrolment(enrolment=enrolment, by=request.user, door=Enrolment.Door.STAFF, why=require_reason(why))
         messages.success(request, _("The enrolment was restored."))
     else:
         places.promote(enrolment=enrolment, by=request.user, adds_place=act == "add_place")

@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts.sign_in_fields import AddressField
+from core.forms.reasons import reason_form
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
 from members.matching import match_key
@@ -17,6 +18,7 @@ from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 from persian.jalali import format_day
 from persian.numbers import number
 from persian.text import normalise
+from post.outcome import if_sent_lazy
 from trainings.fee_change import FeeChangeForm
 from trainings.models import Course
 from trainings.services.fees import affected_by_fee
@@ -24,6 +26,7 @@ from trainings.services.series import MOST
 
 MOST_NAMED = 5  # firms that a refusal lists
 WEEK = (5, 6, 0, 1, 2, 3, 4)  # as Python counts: the week here begins on Saturday
+PATTERN_LINES = ["weekdays", ("first_on", "count"), ("starts_at", "ends_at"), "skips_holidays"]
 
 
 class TeacherForm(forms.Form):
@@ -39,6 +42,8 @@ class TeacherForm(forms.Form):
 
 class CourseForm(TeacherForm, FeeChangeForm, VersionedModelForm):
     """A course with its sessions, whose changes raise its version too."""
+
+    hides_optional = ("place", "online_link")  # one of them is required
 
     class Meta:
         model = Course
@@ -126,6 +131,16 @@ class SeriesForm(forms.Form):
         initial=True,
     )
 
+    fieldsets = [(None, {"fields": PATTERN_LINES})]
+    field_templates = {
+        "weekdays": "admin/trainings/course/weekdays.html",
+        "skips_holidays": "admin/trainings/course/pattern.html",
+    }
+
+    class Media:
+        css = {"all": ["css/admin-course.css"]}
+        js = [forms.Script("js/course.js", defer=True)]
+
     def clean(self):
         data = super().clean()
         if data.get("starts_at") and data.get("ends_at") and data["ends_at"] <= data["starts_at"]:
@@ -133,15 +148,14 @@ class SeriesForm(forms.Form):
         return data
 
 
-class WhyForm(forms.Form):
-    hides_optional = True
-
-    why = NormalisedCharField(
-        label=_("Reason for cancelling"),
-        max_length=500,
-        required=False,  # the service says what is missing
-        widget=forms.Textarea({"rows": 3}),
-    )
+CancelForm = reason_form(
+    _("Reason for cancelling"),
+    max_length=500,
+    help_text=if_sent_lazy(
+        _("This is sent to everyone enrolled and shown publicly on the course page."),
+        _("This is shown publicly on the course page."),
+    ),
+)
 
 
 class FirmField(forms.CharField):

@@ -3,12 +3,12 @@
 from decimal import Decimal
 from typing import Any
 
-from django.contrib import admin
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.admin.pages import frame
 from trainings.admin.acts import steps
 from trainings.models import Course, Enrolment
 from trainings.notices.terms import untold_of
@@ -30,8 +30,7 @@ def course_context(request: HttpRequest, course: Course, tab: str) -> dict[str, 
     completed = sum(row.state == Enrolment.State.COMPLETED for row in register.enrolled)
     uncertified = without_certificate().filter(course=course).count() if completed else 0
     is_held = course.state in (State.OPEN, State.RUNNING)
-    context = admin.site.each_context(request) | {
-        "opts": Course._meta,
+    context = frame(request, Course) | {
         "title": str(course),
         "course": course,
         "tab": tab,

@@ -5,17 +5,21 @@ from django.db.models import OuterRef
 from django.shortcuts import get_object_or_404
 from django.urls import path, reverse
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from accounts.erasure_page import confirm_erasure
+from core.admin.actions import Action
 from core.admin.admin import column, isolated
+from core.admin.cells import badge
 from core.admin.pages import for_who_may
+from core.admin.record_parts import Event, Row, RowList, admin_url
 from core.admin.tabs import ChoiceTabs
 from core.db.pagination import how_many
 from council.admin.base import CouncilAdmin
-from filing.admin import ReadOnlyAdmin, ReadOnlyInline
+from filing.admin import ReadOnlyAdmin
 from filing.audit.labels import reason_in_words, state_in_words
 from filing.models import StateChange
 from persian.digits import localised
@@ -34,28 +38,6 @@ class SeenAdmin(CouncilAdmin):
         return self.model.objects.visible_to(request.user)
 
 
-class LearnerEnrolments(ReadOnlyInline):
-    model = Enrolment
-    fields = readonly_fields = ["shown_course", "shown_number", "shown_state", "shown_at"]
-    verbose_name_plural = gettext_lazy("this person’s courses")
-
-    def get_queryset(self, request):
-        return super().get_queryset(request).select_related("course", "learner")
-
-    @admin.display(description=gettext_lazy("course"))
-    def shown_course(self, row):
-        address = reverse("admin:trainings_course_desk", args=[row.course_id])
-        return format_html('<a href="{}"><bdi>{}</bdi></a>', address, row.course)
-
-    shown_number = column(gettext_lazy("queue number"), "number", localised, order=None)
-
-    @admin.display(description=gettext_lazy("status"))
-    def shown_state(self, row):
-        return row.state_at(timezone.now()).label
-
-    shown_at = column(gettext_lazy("enrolled at"), "enrolled_at", format_moment, order=None)
-
-
 @admin.register(Enrolment)
 class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
     """To read only: places are given and taken at the course's desk."""
@@ -66,20 +48,12 @@ class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
     list_select_related = ["learner", "course", "firm"]
     open_states = [*Enrolment.HOLDING, Enrolment.State.WAITING]
     search_fields = ["learner__full_name", "learner__email", "learner__mobile", "course__title", "course__title_en"]
-    fields = [
-        "shown_learner",
-        "shown_course",
-        "firm",
-        "shown_state",
-        "offered_until",
-        "door",
-        "shown_by",
-        "enrolled_at",
-    ]
-    readonly_fields = ["shown_learner", "shown_course", "shown_state", "shown_by", "shown_story"]
+    fields = ["learner", "shown_course", "firm", "offered_until", "door", "enrolled_by", "enrolled_at"]
+    readonly_fields = ["shown_course"]
 
-    def get_fields(self, request, obj=None):
-        return [*self.fields, "shown_story"]
+    def record_badge(self, request, obj):
+        state = obj.state_at(timezone.now())
+        return badge(state.label, "stop" if state in Enrolment.OVER else "run")
 
     shown_name = column(gettext_lazy("full name"), "learner__full_name", isolated, order="learner__sort_text")
 
@@ -88,31 +62,20 @@ class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
         """An offer whose time is over has lapsed, whether or not the clock has come by."""
         return row.state_at(timezone.now()).label
 
-    @admin.display(description=gettext_lazy("learner"))
-    def shown_learner(self, row):
-        address = reverse("admin:trainings_learner_change", args=[row.learner_id])
-        return format_html('<a href="{}"><bdi>{}</bdi></a>', address, row.learner)
-
     @admin.display(description=gettext_lazy("course"))
     def shown_course(self, row):
         address = reverse("admin:trainings_course_desk", args=[row.course_id])
         return format_html('<a href="{}"><bdi>{}</bdi></a>', address, row.course)
 
-    shown_by = column(gettext_lazy("enrolled by"), "enrolled_by", order=None)
-
-    @admin.display(description=gettext_lazy("what happened"))
-    def shown_story(self, row):
-        return format_html("<ol>{}</ol>", format_html_join("", "<li>{} · {} · {}{}</li>", story_of(row)))
+    def record_history(self, request, obj):
+        entries = StateChange.objects.filter(model="trainings.enrolment", object_key=obj.key).select_related("by")
+        return [event_of(entry) for entry in entries.order_by("-pk")]
 
 
-def story_of(enrolment):
-    """(when, what, who, why) of each line of the book about this enrolment, the first on top."""
-    lines = StateChange.objects.filter(model="trainings.enrolment", object_key=enrolment.key).select_related("by")
-    for line in lines.order_by("pk"):
-        is_unoffered = (line.old, line.new) == ("waiting", "lapsed")  # how the end of a wait was written once
-        words = state_in_words(line.model, "no_place" if is_unoffered else line.new)
-        why = f" · {reason_in_words(line.why)}" if line.why else ""
-        yield format_moment(line.at), words, line.by or _("system"), why
+def event_of(entry):
+    is_unoffered = (entry.old, entry.new) == ("waiting", "lapsed")  # how the end of a wait was written once
+    title = state_in_words(entry.model, "no_place" if is_unoffered else entry.new)
+    return Event(title, entry.at, entry.by or _("system"), reason_in_words(entry.why))
 
 
 @for_who_may(MAY_ERASE)
@@ -148,9 +111,11 @@ class LearnerAdmin(SeenAdmin, admin.ModelAdmin):
     list_filter = ["wants_letters", "language", "is_sample"]
     list_select_related = ["added_by_firm"]
     search_fields = ["full_name", "email", "mobile"]
-    fields = ["full_name", ("email", "mobile"), ("user", "added_by_firm"), ("language", "wants_letters"), "created_at"]
-    readonly_fields = ["email", "mobile", "user", "added_by_firm", "created_at"]
-    inlines = [LearnerEnrolments]
+    opens_on_record = True
+    fields = ["full_name", "language", "wants_letters"]
+    record_fieldsets = [
+        (None, {"fields": ["email", "mobile", "user", "added_by_firm", "language", "wants_letters", "created_at"]})
+    ]
     actions = None
     never = ("add", "delete")
     own_pages = [
@@ -167,9 +132,25 @@ class LearnerAdmin(SeenAdmin, admin.ModelAdmin):
         form.claim_version()
         obj.save(update_fields=[*form.changed_data, "sort_text"])
 
-    def render_change_form(self, request, context, *args, **kwargs):
-        context["may_erase"] = request.user.has_perm(MAY_ERASE)
-        return super().render_change_form(request, context, *args, **kwargs)
+    def record_actions(self, request, obj):
+        address, erase = admin_url(obj, "address"), admin_url(obj, "erase")
+        can_correct = self.has_change_permission(request, obj) and not obj.is_removed
+        return [
+            Action("address", _("Correct contact details"), url=address, is_offered=can_correct),
+            Action("erase", _("Remove this person's data"), url=erase, permission=MAY_ERASE, is_destructive=True),
+        ]
+
+    def record_lists(self, request, obj):
+        rows = [
+            Row(
+                row.course,
+                admin_url(row.course, "desk"),
+                aside=capfirst(row.state_at(timezone.now()).label),
+                detail=f"{format_moment(row.enrolled_at)} · {_('queue number')} {localised(row.number)}",
+            )
+            for row in obj.enrolments.visible_to(request.user).select_related("course").order_by("-pk")
+        ]
+        return [RowList(_("this person’s courses"), rows)]
 
     shown_name = column(gettext_lazy("full name"), "full_name", isolated, order="sort_text")
 

@@ -248,7 +248,6 @@ def course_import(request: HttpRequest, pk: int) -> HttpResponse:
         importer_of(course, signed_in_user(request)),
         done=lambda: reverse("admin:trainings_course_desk", args=[course.pk]),
         template="admin/trainings/import.html",
-        around="admin/filing/import.html",
         title=_("Enrol from a spreadsheet"),
         opts=Course._meta,
         course=course,

@@ -4,10 +4,10 @@ import datetime as dt
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import wraps
+from functools import partial, wraps
 from typing import Any
 
-from django.contrib import messages
+from django.contrib import admin, messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
@@ -21,11 +21,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.access import can_open_admin
 from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
 from accounts.models import User
+from core.admin.actions import Actions
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
-from core.admin.pages import REFUSED, read_or_write
+from core.admin.pages import REFUSED, frame, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
 from filing.idempotency import claim, form_key
@@ -41,6 +43,7 @@ from trainings.services import vacancies as services
 from trainings.services.applications import reply_to_application
 
 ON_A_PAGE = 20
+VIEW = "trainings.view_vacancy"
 ANNOUNCED = {"kind", "title", "title_en", "city", "last_day", "text", "text_en"}  # changes to these are announced
 MONTH = dt.timedelta(days=30)
 
@@ -212,6 +215,8 @@ def job_desk(request: HttpRequest, number: int) -> HttpResponse:
     """One vacancy with who applied, for its own people alone. A POST replies to one applicant."""
     vacancy = own_vacancy(request, number)
     applications, chosen = applications_to(vacancy, signed_in_user(request)), request.POST.get("application")
+    if can_open_admin(request.user) and request.user.has_perms([CHANGE, VIEW]) and not (applications or chosen):
+        return record_page(request, vacancy)
     rows = [
         (one, ReplyForm(request.POST if str(one.pk) == chosen else None, auto_id=f"id_{one.pk.hex}_%s"))
         for one in applications
@@ -227,6 +232,14 @@ def job_desk(request: HttpRequest, number: int) -> HttpResponse:
                 return redirect("trainings:job_desk", number)
     status = REFUSED if request.method == "POST" else 200
     return show(request, "vacancy", status=status, vacancy=vacancy, applications=applications, rows=rows)
+
+
+def record_page(request: HttpRequest, vacancy: Vacancy) -> HttpResponse:
+    """What staff see, unless they are the employer and have applications to read."""
+    model_admin: Any = admin.site.get_model_admin(Vacancy)
+    context = frame(request) | model_admin.record_context(request, vacancy)
+    actions: Actions = context["page_actions"]
+    return actions.dispatch() or render(request, "admin/change_form.html", context, status=actions.status)
 
 
 def applications_to(vacancy: Vacancy, user: User) -> list[Application]:
@@ -251,10 +264,14 @@ def applications_to(vacancy: Vacancy, user: User) -> list[Application]:
 @for_posters
 def job_prolong(request: HttpRequest, number: int) -> HttpResponse:
     with refusal_told(request):
-        _vacancy, outcome = services.prolong_and_tell(vacancy=own_vacancy(request, number), by=signed_in_user(request))
-        messages.success(request, _("The vacancy has been extended by 30 days."))
-        report(request, outcome)
+        prolong(request, own_vacancy(request, number))
     return redirect("trainings:job_desk", number)
+
+
+def prolong(request: HttpRequest, vacancy: Vacancy) -> None:
+    _vacancy, outcome = services.prolong_and_tell(vacancy=vacancy, by=signed_in_user(request))
+    messages.success(request, _("The vacancy has been extended by 30 days."))
+    report(request, outcome)
 
 
 @read_or_write
@@ -266,16 +283,24 @@ def job_close(request: HttpRequest, number: int) -> HttpResponse:
     graduates = [(str(one.pk), f"{one.full_name}: {_(', ').join(one.courses)}") for one in applied]
     known: dict[str, Any] = {"taken_on": vacancy.taken_on, "from_course": vacancy.from_course}
     known["people"] = [str(one.pk) for one in applied if one.is_taken_on]
-    form = OutcomeForm(request.POST if request.method == "POST" else None, graduates=graduates, initial=known)
-    if request.method == "POST" and form.is_valid():
-        with refusal_in(form, at_fields=True):
-            _vacancy, outcome = services.close_and_tell(
-                vacancy=vacancy, by=signed_in_user(request), **form.cleaned_data
-            )
-            messages.success(request, _("Thank you. The vacancy is closed and your figures have been recorded."))
-            report(request, outcome)
-            return redirect("trainings:job_desk", number)
-    return show(request, "close", status=REFUSED if form.is_bound else 200, vacancy=vacancy, form=form)
+
+    def close(**figures: Any) -> None:
+        _vacancy, outcome = services.close_and_tell(vacancy=vacancy, by=signed_in_user(request), **figures)
+        messages.success(request, _("Thank you. The vacancy is closed and your figures have been recorded."))
+        report(request, outcome)
+
+    return confirm_step(
+        request,
+        title=_("Did you hire anyone?"),
+        subject=vacancy,
+        consequences=[_("The cluster adds up these figures across all firms and treats them as self-reported.")],
+        form_class=partial(OutcomeForm, graduates=graduates, initial=known),
+        button=_("Close vacancy") if vacancy.state == Vacancy.State.OPEN else _("Save"),
+        perform=close,
+        back=reverse("trainings:job_desk", args=[number]),
+        template=PORTAL_PAGE,
+        context={"room": "trainings"},
+    )
 
 
 @read_or_write

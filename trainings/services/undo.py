@@ -130,12 +130,16 @@ def can_return_to_draft(course: Course) -> bool:
     return course.state in (Course.State.OPEN, Course.State.RUNNING) and not course.last_number
 
 
+def check_return_to_draft(course: Course) -> None:
+    if not can_return_to_draft(course) or course.requests.exists():
+        raise ValidationError(_("People have already enrolled or been invited. Edit or cancel the course instead."))
+
+
 @transaction.atomic
 def return_to_draft(*, course: Course, by: User, why: str = "") -> None:
     """Undo an announcement that nobody has answered."""
     course = places.lock_course(course)
-    if not can_return_to_draft(course) or course.requests.exists():
-        raise ValidationError(_("People have already enrolled or been invited. Edit or cancel the course instead."))
+    check_return_to_draft(course)
     facts = {"is_retrospective": False, "records_fees": modules.is_on("dues")} if course.is_retrospective else {}
     move_row(course, Course.State.DRAFT, by=by, why=why, opened_at=None, changed_at=timezone.now(), **facts)
 

@@ -99,7 +99,7 @@ class PageChecks:
         page = self.as_person(self.facilitator).open(url("notices:notice", notice.row.pk))
         coming = [firm for firm, comes in notice.answers.items() if comes and self.is_invited(notice, firm)]
         assert (page.response.context["people"]["people"] or 0) == 2 * len(coming), f"Coming are {coming}"
-        rows = self.as_person(self.facilitator).open(url("notices:list")).response.context["page"]
+        rows = self.as_person(self.facilitator).open(url("notices:list")).response.context["cl"].result_list
         assert [row.firms for row in rows if row == notice.row] == [len(coming)], f"Coming are {coming}"
 
     @invariant(every=25)
