@@ -108,7 +108,7 @@ def test_access_and_messages_follow_a_colleague_who_comes_and_goes(browser_of, f
     later = today() + dt.timedelta(days=9)
     office.goto(reverse("notices:correct", args=[gathering.pk]))
     office.fill("#id_held_on", format_day(later, "numeric", "fa"))
-    press(office, ".deskform__end button")
+    press(office, "main form button.btn")
     moved = delivered()
     assert set(moved) == {OWNER, NEW}
     assert f"{later:%Y%m%d}T" in moved[NEW].attachments[0][1]

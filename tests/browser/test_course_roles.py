@@ -78,8 +78,8 @@ def test_from_announcement_to_corrected_certificate(visit, facilitator, firm_a, 
     learner.press("", within="main form")
     organiser.press("Attendance")
     organiser.tick("a[href='#contact']")
-    organiser.write("#id_teacher_contact", TEACHER)
-    organiser.press("Save")
+    organiser.write("#id_contact_teacher_contact", TEACHER)
+    organiser.press("Add the teacher’s contact")
     organiser.press("Send by email")
 
     weeks = dt.timedelta(weeks=10)

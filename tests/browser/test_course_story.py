@@ -71,7 +71,7 @@ def announce(page, plan):
     press(page, "[name=_save]")
     course = Course.objects.get()
     page.goto(f"/admin/trainings/course/{course.pk}/act/announce/")
-    press(page, "form.card button")
+    press(page, "#content-main form button")
     course.refresh_from_db()
     return course
 
@@ -131,7 +131,7 @@ def test_a_course_from_its_announcement_to_the_figure_in_the_plan(visit, as_pers
         door.locator(".who", has_text="مریم").get_by_label("حاضر", exact=True).check(force=True)
         press(door, "#save")
     desk.goto(f"/admin/trainings/course/{course.pk}/act/end/")
-    press(desk, "form.card button")
+    press(desk, "#content-main form button")
     desk.goto(f"/admin/trainings/certificate/course/{course.pk}/")
     press(desk, "#content-main form button")
     call_command("worker", "--once")

@@ -49,13 +49,13 @@ def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look
 
     press(desk, "a[href$='/correct/']")
     desk.fill("#id_place", "مرکز رشد دانشگاه")
-    press(desk, ".deskform__end button")
+    press(desk, "main form button.btn")
     assert "مرکز رشد دانشگاه" in Message.objects.get(key__startswith="notice-changed/").body
 
     press(desk, "a[href$='/door/']")
     desk.fill("input[name^=came-]", "۲")
     desk.fill("#id_others", "۴")
-    press(desk, ".deskform__end button")
+    press(desk, "main form button.btn")
     assert "۲ نفر از آن‌ها و ۴ نفر دیگر حضور داشتند" in desk.inner_text("#replies")
 
     number = Notice.objects.get().pk

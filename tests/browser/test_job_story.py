@@ -83,7 +83,7 @@ def test_an_internship_is_filled_by_somebody_from_a_course_and_the_plan_counts_i
     press(desk, ".hero__do a.btn >> nth=0")
     desk.fill("#id_taken_on", "۱")
     desk.get_by_label("سارا کارون").check()
-    press(desk, "main form .btn")
+    press(desk, "main form button.btn")
 
     plan = build.plan()
     Vacancy.objects.update(closed_on=plan.year.end)

@@ -113,7 +113,7 @@ def test_members_of_a_network_buy_together(as_person, groups, look_over):
     desk.fill("#id_unit", "پروانه")
     desk.fill("#id_amount", "۲۰")
     desk.fill("#id_last_day", "۱۴۹۹/۰۱/۰۱")
-    press(desk, ".deskform__end button")
+    press(desk, "main form button.btn")
     call_command("worker", "--once")
     assert set(Message.objects.values_list("to", flat=True)) == {member.person.email}
 
