@@ -3,16 +3,18 @@
 from collections.abc import Iterable
 
 from django import forms
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.services.amendments import withdraw_with_budget
 from actionplans.services.proposals import deferred_changes
+from core.admin.record_parts import admin_url
 
 
 class DeferredChangesForm(forms.Form):
-    """Its page includes ``admin/actionplans/deferred.html``."""
+    """A page that places its fields itself includes ``admin/actionplans/deferred.html``."""
 
     deferred: tuple[PlanProposal, ...] = ()
 
@@ -24,6 +26,12 @@ class DeferredChangesForm(forms.Form):
             label = _("Discard the change to %(plan)s that was left undecided at %(meeting)s")
             self.fields[f"discard_{row.pk}"] = forms.BooleanField(
                 label=label % {"plan": row.plan, "meeting": row.decision.agenda_item.meeting},
+                help_text=format_html(
+                    '{} <a href="{}" target="_blank" rel="noopener">{}</a>',
+                    _("A plan can have only one open proposal."),
+                    admin_url(row.plan),
+                    _("To keep it, propose it again from the plan’s page (opens in a new tab)"),
+                ),
                 required=False,
                 initial=row.pk == agreed,
             )

@@ -5,13 +5,15 @@ from decimal import Decimal
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import Case, Q, When
+from django.urls import reverse
 from django.utils.translation import get_language
-from django.utils.translation import gettext_lazy as _
 
 from actionplans.deferred_form import DeferredChangesForm
 from actionplans.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Funding
 from actionplans.models.undecided import undecided
+from core.governance import gettext_lazy as _
+from core.refusals import BlockedError
 from council import subjects
 from council.models import Decision, ProgramYear
 from persian.digits import localised
@@ -71,10 +73,6 @@ class WeightsForm(DeferredChangesForm):
                 label=str(plan), widget=FigureInput, initial=plan.weight, show_hidden_initial=True
             )
 
-    def boxes(self):
-        """Each plan with its box."""
-        return [(plan, self[f"weight-{plan.pk}"]) for plan in self.plans]
-
     def clean(self):
         """The sum is known here already; what else the plans of the decision do is checked when it is adopted.
 
@@ -114,6 +112,12 @@ def of_year(text, year, here):
 def offer_decisions(field, year):
     field.queryset = offered_decisions(year)
     field.label_from_instance = decision_label
+
+
+def require_decision(choices):
+    if not choices:
+        text = _("The council has no proposals to decide on yet. First add a proposal to an agenda item.")
+        raise BlockedError(text, url=reverse("admin:council_meeting_changelist"), code="no decision")
 
 
 def editable_proposals():

@@ -1,5 +1,6 @@
 """Pages that undo or correct a step on reports, readings, verdicts, imports and visits."""
 
+from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
@@ -12,12 +13,13 @@ from accounts.current_user import signed_in_user
 from actionplans.desks.forms import FigureField, figure_box
 from actionplans.models import LeadReport, ProgressEntry, SupervisionVisit, Verification
 from actionplans.services import leading, returns, visits
+from core.admin.actions import Action
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
+from core.admin.record_parts import admin_url
 from core.governance import gettext as _
 from core.governance import gettext_lazy
 from filing.models import ImportBatch
-from filing.withholding.registry import change_page
 from filing.withholding.views import PublicReasonForm
 from persian.numbers import number
 
@@ -58,7 +60,7 @@ def withdraw_report(request: HttpRequest, object_id: int, model: Any) -> HttpRes
         form_class=PublicReasonForm,
         check=partial(returns.require_withdrawable, row),
         perform=partial(returns.withdraw_report, row=row, by=signed_in_user(request)),
-        back=change_page(row),
+        back=admin_url(row),
         done=_("It was withdrawn and no longer counts."),
     )
 
@@ -77,7 +79,7 @@ def change_verdict(request: HttpRequest, object_id: int, model: Any) -> HttpResp
         ],
         form_class=partial(VerdictForm, initial={"figure": reported_figure(row)}),
         perform=lambda verdict, figure, reason: returns.change_verdict(row=row, figure=figure, reason=reason, by=by),
-        back=change_page(row),
+        back=admin_url(row),
         done=_("Saved."),
     )
 
@@ -117,7 +119,7 @@ def withdraw_visit(request: HttpRequest, object_id: int) -> HttpResponse:
             _("Reports reviewed at it keep their results. You can restore it, or record the correct visit."),
         ],
         perform=lambda why: visits.withdraw_visit(visit=visit, reason=why, by=request.user),
-        back=change_page(visit),
+        back=admin_url(visit),
         done=_("It was withdrawn and no longer counts."),
     )
 
@@ -132,7 +134,7 @@ def restore_visit(request: HttpRequest, object_id: int) -> HttpResponse:
         subject=visit,
         consequences=[_("The public will see it again as before.")],
         perform=lambda why: visits.restore_visit(visit=visit, reason=why, by=request.user),
-        back=change_page(visit),
+        back=admin_url(visit),
         done=_("Saved."),
     )
 
@@ -153,20 +155,17 @@ def reconsider_lead_report(request: HttpRequest, object_id: int) -> HttpResponse
     )
 
 
-def report_steps(row: Any, user: Any) -> list[tuple[str, str]]:
-    """The label and URL of each step that the user can take on a row with ``verdict`` and ``is_undone``."""
+def report_actions(row: Any, user: Any) -> Iterator[Action]:
+    """The steps that the user can take on a row with ``verdict`` and ``is_undone``."""
     if row.is_undone:
-        return []
-    steps, name = [], f"admin:actionplans_{row._meta.model_name}"
+        return
     if user.has_perm("actionplans.record_progress"):
-        steps.append((_("Withdraw: entered by mistake"), reverse(f"{name}_withdraw", args=[row.pk])))
+        yield Action("withdraw", _("Withdraw: entered by mistake"), url=admin_url(row, "withdraw"), is_destructive=True)
     if user.has_perm("actionplans.verify_progress") and row.recorded_by_id != user.pk:
         if row.verdict:
-            steps.append((_("Change the verification result"), reverse(f"{name}_verdict", args=[row.pk])))
+            yield Action("verdict", _("Change the verification result"), url=admin_url(row, "verdict"))
         kinds = [kind for kind, model in returns.IMPORTED.items() if isinstance(row, model)]
-        steps += [
-            (_("Return the whole import"), reverse("admin:actionplans_import_return", args=[batch.pk]))
-            for batch in ImportBatch.objects.filter(kind__in=kinds, by=row.recorded_by_id, undone_at=None)
-            if row.pk in batch.created
-        ]
-    return steps
+        for batch in ImportBatch.objects.filter(kind__in=kinds, by=row.recorded_by_id, undone_at=None):
+            if row.pk in batch.created:
+                url = reverse("admin:actionplans_import_return", args=[batch.pk])
+                yield Action("return", _("Return the whole import"), url=url, is_destructive=True)

@@ -14,7 +14,9 @@ from actionplans.forms import decision_label, editable_proposals, open_decisions
 from actionplans.importing.payments import blank_payments, payments_importer
 from actionplans.models import ActionPlan, Funding, Payment
 from actionplans.models.undecided import is_undecided
+from core.admin.actions import Action
 from core.admin.admin import column
+from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.years import program_year_filter
 from core.governance import gettext_lazy as _
 from council.admin.base import ReadableHistoryAdmin
@@ -23,6 +25,8 @@ from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number, rial
 from spreadsheets.importing.admin import ImportingAdmin
+
+PROPOSE = "admin:actionplans_funding_propose"
 
 
 @admin.register(Funding)
@@ -59,7 +63,7 @@ class FundingAdmin(ReplacedFormAdmin, ReadableHistoryAdmin):
         if plan := asked_row(request, "plan", ActionPlan.objects.all()):
             return f"{reverse('admin:actionplans_edit', args=[plan.pk])}#budget"
         if decision := asked_row(request, "decision", editable_proposals()):
-            return reverse("admin:actionplans_funding_propose", args=[decision.pk])
+            return reverse(PROPOSE, args=[decision.pk])
         return reverse("admin:actionplans_actionplan_changelist")
 
     def has_delete_permission(self, request, obj=None):
@@ -72,15 +76,40 @@ class FundingAdmin(ReplacedFormAdmin, ReadableHistoryAdmin):
             raise PermissionDenied
         super().delete_model(request, obj)
 
-    def change_view(self, request, object_id, form_url="", extra_context=None):
-        funding = self.get_object(request, object_id)
-        offered = []
-        is_free = bool(funding) and funding.is_open and not is_undecided(funding.decision)
-        if is_free and request.user.has_perm("actionplans.propose_funding"):
-            decisions = open_decisions(funding.plan.year)
-            offered = [(decision.pk, decision_label(decision)) for decision in decisions]
-        context = {"offered": offered, "is_free": is_free} | (extra_context or {})
-        return super().change_view(request, object_id, form_url, context)
+    def record_notes(self, request, obj):
+        if not obj.is_open:
+            return [
+                _("The council has approved this budget line, so it is read-only. Payments are on a separate page.")
+            ]
+        return [pages.UNDER_BALLOT] if obj.is_under_ballot else []
+
+    def record_actions(self, request, obj):
+        actions, decision = [], obj.decision
+        if obj.approved is not None:
+            actions.append(Action("payments", _("Payments"), url=admin_url(obj, "payments"), is_primary=True))
+        elif is_undecided(decision):
+            label, url = _("Decision to approve this budget line"), reverse(PROPOSE, args=[decision.pk])
+            actions.append(Action("decision", label, url=url, permission="actionplans.propose_funding"))
+        elif decision and decision.state in ("deferred", "proposed") and not decision.is_continued:
+            label, url = _("Move to another meeting"), admin_url(decision.agenda_item, "move")
+            actions.append(Action("move", label, url=url, permission="council.add_agendaitem", is_primary=True))
+        if obj.plan.year.state != "closed" and not obj.is_under_ballot:
+            label, url = _("Edit the budget"), reverse("admin:actionplans_edit", args=[obj.plan_id], fragment="budget")
+            actions.append(Action("edit", label, url=url, permission="actionplans.change_funding", is_primary=True))
+        return actions
+
+    def record_lists(self, request, obj):
+        if not obj.is_open or is_undecided(obj.decision) or not request.user.has_perm("actionplans.propose_funding"):
+            return []
+        rows = [
+            Row(decision_label(one), reverse(PROPOSE, args=[one.pk], query={"funding": obj.pk}))
+            for one in open_decisions(obj.plan.year)
+        ]
+        empty = _(
+            "A budget line needs the council’s approval. First add a proposal to a meeting’s agenda item, then "
+            "propose the line here."
+        )
+        return [RowList(_("Propose to the council"), rows, empty=empty)]
 
     def changelist_view(self, request, extra_context=None):
         """The sums of what the filters leave over stand above the list."""

@@ -1,21 +1,24 @@
 """The steps that staff take with a year and its plans."""
 
+from functools import partial
+
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.http import Http404
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST
 
 from actionplans import services
-from actionplans.forms import WeightsForm
+from actionplans.forms import WeightsForm, offered_decisions, require_decision
 from actionplans.models import ActionPlan
 from actionplans.planning.year_page import LAST_STEP
-from core.admin.pages import for_who_may, framed
-from core.forms.errors import refusal_in, refusal_told
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
+from core.forms.errors import refusal_told
 from core.governance import gettext as _
 from council.models import ProgramYear
 from council.proposal_links import back_to_proposal
@@ -28,7 +31,6 @@ ACTS = {
         gettext_lazy("The year has started. You can now record progress."),
     ),
 }
-frame = framed(ActionPlan)
 
 
 @require_POST
@@ -62,19 +64,30 @@ def year_take_back(request, year):
 def weights_propose(request, year):
     """Put new weights of approved plans to a proposed decision; they are in force once it is adopted."""
     year = get_object_or_404(ProgramYear, year=year)
-    form = WeightsForm(request.POST or None, year=year, initial={"decision": request.GET.get("decision")})
-    if request.method == "POST" and form.is_valid():
-        with refusal_in(form), transaction.atomic():
-            form.discard_deferred(request.user)
-            services.propose_weights(decision=form.cleaned_data["decision"], weights=form.changes, by=request.user)
-            messages.success(
-                request, _("The weights have been proposed. They take effect when the decision is adopted.")
-            )
-            if "decision" in request.GET:
-                return back_to_proposal(form.cleaned_data["decision"])
-            return redirect("admin:actionplans_year", year.year)
-    context = frame(request, title=_("Propose new weights to the council"), year=year, form=form)
-    return render(request, "admin/actionplans/weights.html", context)
+
+    @transaction.atomic
+    def save(form):
+        form.discard_deferred(request.user)
+        services.propose_weights(decision=form.cleaned_data["decision"], weights=form.changes, by=request.user)
+        return back_to_proposal(form.cleaned_data["decision"]) if "decision" in request.GET else None
+
+    hint = _(
+        "Enter the new weights. Unchanged weights are not included in the decision. All weights must add up to 100."
+    )
+    return confirm_step(
+        request,
+        model=ActionPlan,
+        title=_("Propose new weights to the council"),
+        subject=_("Year %(year)s") % {"year": year},
+        consequences=[hint],
+        check=lambda: require_decision(offered_decisions(year)),
+        form_class=partial(WeightsForm, year=year, initial={"decision": request.GET.get("decision")}),
+        button=_("Propose"),
+        save=save,
+        back=reverse("admin:actionplans_year", args=[year.year]),
+        done=_("The weights have been proposed. They take effect when the decision is adopted."),
+        context={"help_page": "changes"},
+    )
 
 
 def propose_these(request, plans):

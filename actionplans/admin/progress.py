@@ -2,21 +2,31 @@
 
 from django.contrib import admin
 from django.urls import path, reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from accounts.replaced_forms import ReplacedFormAdmin, asked_row
 from actionplans import services
 from actionplans.admin import corrections
 from actionplans.admin.evidence_form import EvidenceForm
+from actionplans.change_lines import share
 from actionplans.importing.readings import blank_readings, readings_importer
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry, Verification
 from actionplans.services.photos import set_photo
 from core.admin.admin import column
+from core.admin.cells import badge
+from core.admin.record_parts import Event, Row, RowList, admin_url, url_for_reader
 from core.admin.years import jalali_year_filter, program_year_filter
 from filing.versions import VersionedAdmin
 from persian.jalali import format_day
 from persian.numbers import number
 from spreadsheets.importing.admin import ImportingAdmin
+
+
+def verdict_title(step):
+    if step.verdict == Verification.Verdict.RETURNED:
+        return step.undo_label if step.is_undo else step.get_verdict_display()
+    return _("Verified as %(percent)s") % {"percent": share(step.percent) if step.entry_id else number(step.value)}
 
 
 class RecordedAdmin(ReplacedFormAdmin):
@@ -26,8 +36,6 @@ class RecordedAdmin(ReplacedFormAdmin):
     actions = None
     view_on_site = False
     never = ("change", "delete")
-    readonly_fields = ["shown_verdict"]
-    change_form_template = "admin/actionplans/record.html"
 
     def get_urls(self):
         views = {"withdraw": corrections.withdraw_report, "verdict": corrections.change_verdict}
@@ -42,12 +50,23 @@ class RecordedAdmin(ReplacedFormAdmin):
         ]
         return own + super().get_urls()
 
-    def get_fields(self, request, obj=None):
-        return [name for name in super().get_fields(request, obj) if getattr(obj, name, None) != ""]
+    def record_badge(self, request, obj):
+        tone = "stop" if obj.is_undone else {"verified": "done", "returned": "late"}.get(obj.verdict, "risk")
+        return badge(self.shown_verdict(obj), tone)
 
-    def render_change_form(self, request, context, *args, obj=None, **kwargs):
-        context["steps"] = corrections.report_steps(obj, request.user) if obj else []
-        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
+    def record_summary(self, request, obj):
+        kind = super().record_summary(request, obj)
+        return format_html('{} · <a href="{}"><bdi>{}</bdi></a>', kind, admin_url(obj.plan), obj.plan)
+
+    def record_actions(self, request, obj):
+        return list(corrections.report_actions(obj, request.user))
+
+    def record_lists(self, request, obj):
+        rows = [Row(one, url_for_reader(self.admin_site, request, one)) for one in obj.evidence.all()]
+        return [RowList(_("evidence"), rows)]
+
+    def record_history(self, request, obj):
+        return [Event(verdict_title(one), one.at, one.by, one.reason) for one in obj.verifications.select_related("by")]
 
     def adding_url(self, request):
         subjects = self.opts.get_field(self.subject_field).related_model.objects.all()
@@ -85,7 +104,7 @@ class ProgressEntryAdmin(RecordedAdmin):
     search_fields = ["activity__title"]
     fields = [
         "activity", "as_of", "percent", "progress_word", "narrative", "fall_reason", "obstacle", "corrective_action",
-        "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at", "shown_verdict",
+        "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at",
     ]  # fmt: skip
 
     shown_percent = column(_("percent complete"), "percent", number)
@@ -95,7 +114,7 @@ class ProgressEntryAdmin(RecordedAdmin):
 @admin.register(IndicatorReading)
 class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     subject_field = "indicator"
-    fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at", "shown_verdict"]
+    fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at"]
     list_display = ["shown_day", "indicator", "shown_value", "shown_verdict", "recorded_by"]
     list_columns = ["indicator", "shown_value", "shown_verdict", "shown_day", "recorded_by"]
     list_phone = ["shown_value", "shown_verdict"]

@@ -1,5 +1,7 @@
 """Supervision visits in admin: recorded on the supervisor's desk, then only read."""
 
+from functools import partial
+
 from django.contrib import admin
 from django.urls import path, reverse
 from django.utils.html import format_html
@@ -8,7 +10,10 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.admin import corrections
 from actionplans.desks.visits import visit_record
 from actionplans.models import SupervisionVisit
+from core.admin.actions import Action
 from core.admin.admin import column
+from core.admin.cells import badge
+from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.years import program_year_filter
 from filing.admin import ReadOnlyAdmin
 from persian.digits import localised
@@ -23,21 +28,26 @@ class SupervisionVisitAdmin(ReadOnlyAdmin):
     list_phone = ["shown_count"]
     list_filter = [program_year_filter("year")]
     list_select_related = ["year", "by", "withdrawal"]
-    fields = ["shown_day", "shown_year", "shown_plans", "findings", "findings_en", "shown_file", "by", "at"]
-    readonly_fields = ["shown_day", "shown_year", "shown_plans", "shown_file"]
-    change_form_template = "admin/actionplans/record.html"
+    fields = ["visited_on", "year", "findings", "findings_en", "shown_file", "by", "at"]
+    readonly_fields = ["shown_file"]
     own_pages = [
         path("<int:object_id>/withdraw/", corrections.withdraw_visit, name="actionplans_supervisionvisit_withdraw"),
         path("<int:object_id>/restore/", corrections.restore_visit, name="actionplans_supervisionvisit_restore"),
     ]
 
-    def render_change_form(self, request, context, *args, obj=None, **kwargs):
-        if request.user.has_perm("actionplans.record_visit"):
-            label, step = _("Withdraw: entered by mistake"), "withdraw"
-            if hasattr(obj, "withdrawal"):
-                label, step = _("Restore the visit"), "restore"
-            context["steps"] = [(label, reverse(f"admin:actionplans_supervisionvisit_{step}", args=[obj.pk]))]
-        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
+    def record_badge(self, request, obj):
+        return badge(_("Entered by mistake"), "stop") if hasattr(obj, "withdrawal") else ""
+
+    def record_actions(self, request, obj):
+        link = partial(Action, permission="actionplans.record_visit")
+        if hasattr(obj, "withdrawal"):
+            return [link("restore", _("Restore the visit"), url=admin_url(obj, "restore"))]
+        return [
+            link("withdraw", _("Withdraw: entered by mistake"), url=admin_url(obj, "withdraw"), is_destructive=True)
+        ]
+
+    def record_lists(self, request, obj):
+        return [RowList(_("Plans visited"), [Row(plan, admin_url(plan)) for plan in obj.plans.all()])]
 
     def has_add_permission(self, request):
         return request.user.has_perm("actionplans.record_visit")

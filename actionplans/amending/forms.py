@@ -2,16 +2,16 @@
 
 from decimal import Decimal
 
-from django import forms
 from django.core.exceptions import ValidationError
 
 from actionplans.desks.forms import PercentField
 from actionplans.editing.agenda import AgendaForm
 from actionplans.forms import FigureInput
 from actionplans.models import ActionPlan
+from core.forms.reasons import reason_field
 from core.governance import gettext_lazy as _
 from persian.digits import localised
-from persian.forms import JalaliDateField, NormalisedCharField
+from persian.forms import JalaliDateField
 from persian.numbers import number
 
 FULL = Decimal(100)
@@ -24,9 +24,7 @@ class StopForm(AgendaForm):
         label=_("Stop date"), required=False, help_text=_("Leave blank to use the date of the decision.")
     )
 
-    reason = NormalisedCharField(
-        label=_("Reason for the council"), max_length=2000, required=False, widget=forms.Textarea({"rows": 2})
-    )
+    reason = reason_field(_("Reason for the council"), max_length=2000, required=False)
 
     def __init__(self, *args, plan, user, decision, **kwargs):
         super().__init__(*args, **kwargs)

@@ -1,10 +1,12 @@
 """Proposing to stop a plan, and taking a plan off its proposal."""
 
+from functools import partial
+
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.db import transaction
 from django.http import Http404
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
@@ -16,8 +18,10 @@ from actionplans.editing.workspace import MAY_PROPOSE
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.planning.asking import weights_asked
 from actionplans.services.amendments import proposal_texts
-from core.admin.pages import for_who_may, framed
-from core.forms.errors import refusal_in, refusal_told
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
+from core.admin.record_parts import admin_url
+from core.forms.errors import refusal_told
 from council.proposal_links import back_to_proposal
 
 Act = PlanProposal.Act
@@ -37,29 +41,31 @@ def plan_stop(request, pk):
     if not plan.is_in_progress or plan.stopped_on is not None:
         raise Http404
     asked = request.GET.get("decision", "")
-    form = StopForm(request.POST or None, plan=plan, user=request.user, decision=asked)
-    if form.is_valid():
-        with refusal_in(form):
-            decision = propose_stop(form, request.user)
-            messages.success(
-                request, _("Stopping the plan has been proposed. It takes effect when the decision is adopted.")
-            )
-            if str(decision.pk) == asked:
-                return back_to_proposal(decision)
-            return redirect("admin:actionplans_actionplan_change", plan.pk)
-    context = framed(ActionPlan)(request, plan=plan, title=_("Propose stopping the plan"), form=form)
-    return render(request, "admin/actionplans/stop.html", context)
+    return confirm_step(
+        request,
+        model=ActionPlan,
+        title=_("Propose stopping the plan"),
+        subject=plan,
+        consequences=[_("Once the minutes are published, a stopped plan cannot be resumed.")],
+        form_class=partial(StopForm, plan=plan, user=request.user, decision=asked),
+        button=_("Submit the proposal to stop"),
+        save=partial(propose_stop, by=request.user, asked=asked),
+        back=admin_url(plan),
+        done=_("Stopping the plan has been proposed. It takes effect when the decision is adopted."),
+        context={"help_page": "changes"},
+        template="admin/actionplans/stop.html",
+    )
 
 
 @transaction.atomic
-def propose_stop(form, by):
+def propose_stop(form, by, asked):
     decision, reason = form.decision(proposal_texts(form.plan, Act.STOP)), form.cleaned_data["reason"]
     form.discard_deferred(by)
     services.propose_plans(
         decision=decision, plans=[form.plan], act=Act.STOP, by=by, payload=form.payload, reason=reason
     )
     services.propose_weights(decision=decision, weights=form.weights, by=by)
-    return decision
+    return back_to_proposal(decision) if str(decision.pk) == asked else None
 
 
 @require_POST

@@ -20,10 +20,9 @@ class LinePaymentForm(PaymentForm):
     """
 
     line = forms.TypedChoiceField(label=gettext_lazy("Budget line"), coerce=int)
-    field_order = ["line"]
 
-    def __init__(self, data: Any, *, plans: list[PlanBudget]) -> None:
-        super().__init__(data)
+    def __init__(self, *, plans: list[PlanBudget], **kwargs: Any) -> None:
+        super().__init__(**kwargs)
         self.fields["amount"].label = _("Amount (rials, not millions)")
         self.lines: dict[int, Any] = {}
         choices: list[tuple[str, Any]] = [("", _("Choose"))]

@@ -1,10 +1,11 @@
 """The Budget screen and its payment page."""
 
-import uuid
+from functools import partial
 
 from django.contrib.auth.decorators import permission_required
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -13,11 +14,11 @@ from django.views.decorators.http import require_safe
 from accounts.current_user import signed_in_user
 from actionplans.budget.forms import LinePaymentForm
 from actionplans.budget.rows import Totals, year_budget
-from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.money import pay
 from actionplans.desks.progress import chosen_year
 from actionplans.models import Funding
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may, framed
 from core.sample_marks import sample_context
 from council.models import ProgramYear
 
@@ -47,20 +48,22 @@ def budget(request: HttpRequest) -> HttpResponse:
 @for_who_may(["actionplans.view_funding", "actionplans.add_payment"])
 def record_payment(request: HttpRequest) -> HttpResponse:
     year, user = chosen_year(request), signed_in_user(request)
-    back = reverse("admin:actionplans_budget", query={"year": year.year} if year else None)
-    data = request.POST if request.method == "POST" else None
-    form = LinePaymentForm(data, plans=year_budget(year, user) if year else [])
-    if form.is_bound:
-        keep_files(form, request.FILES.getlist("file"), by=user)
-        if form.is_valid() and pay(request, form.lines[form.cleaned_data["line"]], form):
-            return redirect(back)
-    context = frame(
+    plans = year_budget(year, user) if year else []
+
+    def check() -> None:  # a submitted line gets its own refusal
+        if request.method != "POST" and not any(line.outstanding for row in plans for line in row.lines):
+            raise ValidationError(_("No approved budget line has anything left to pay."))
+
+    return confirm_step(
         request,
+        model=Funding,
         title=_("Record a payment"),
-        year=year,
-        back=back,
-        form=form,
-        kept=[(kept_token(file), file) for file in form.kept],
-        key=uuid.uuid4().hex,
+        subject=year and _("Year %(year)s") % {"year": year},
+        consequences=[LinePaymentForm.hint],
+        check=check,
+        form_class=partial(LinePaymentForm, plans=plans, by=user),
+        button=_("Record the payment"),
+        save=lambda form: pay(request, form.lines[form.cleaned_data["line"]], form),
+        back=reverse("admin:actionplans_budget", query={"year": year.year} if year else None),
+        context={"help_page": "money"},
     )
-    return render(request, "admin/actionplans/budget/payment.html", context, status=REFUSED if form.is_bound else 200)

@@ -6,10 +6,10 @@ from django.shortcuts import get_object_or_404, render
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
-from actionplans.desks.progress import frame
 from actionplans.desks.queue import with_size
 from actionplans.models import Activity, Evidence, ProgressEntry, Verification
 from actionplans.services.returns import returnable
+from core.admin.pages import frame
 from core.db.pagination import page_of
 from council.models.cluster import in_language
 

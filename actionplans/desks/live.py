@@ -16,11 +16,12 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from actionplans.desks.progress import chosen_year, frame
+from actionplans.desks.progress import chosen_year
 from actionplans.measures import breakdown_of, find, last_day, note_of, with_live
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import take_reading
-from core.admin.pages import for_who_may
+from actionplans.working_years import year_choices
+from core.admin.pages import REFUSED, for_who_may, frame
 from core.governance import ngettext
 from filing.idempotency import claim
 from persian.forms import JalaliDateField
@@ -78,7 +79,8 @@ def live_counts(request):
     if request.method == "POST" and form.is_valid() and take(lines, last, request):
         return redirect(f"{reverse(URL)}?{urlencode({'year': year.year, 'as_of': format_day(last, 'iso')})}")
     context = frame(request, title=TITLE, year=year, lines=lines, form=form, last=last, key=uuid.uuid4().hex)
-    return render(request, "actionplans/live_counts.html", context, status=422 if is_refused(form, lines) else 200)
+    context["years"] = year_choices(year)
+    return render(request, "actionplans/live_counts.html", context, status=REFUSED if is_refused(form, lines) else 200)
 
 
 def is_refused(form, lines):

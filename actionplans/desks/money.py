@@ -1,11 +1,10 @@
 """Money on the desk: commitments are put to the council, payments recorded, a mistaken one reversed with its reason."""
 
-import uuid
 from functools import partial
 
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.db.models import Q
 from django.shortcuts import get_object_or_404, redirect, render
@@ -13,8 +12,8 @@ from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from actionplans import services
-from actionplans.desks.attachments import keep_files, kept_token
-from actionplans.desks.money_forms import PaymentForm, ReversalForm
+from actionplans.desks.forms import TEXT_LENGTH
+from actionplans.desks.money_forms import PaymentForm
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
 from actionplans.models import ActionPlan, Funding, Payment
 from actionplans.money import running_payments
@@ -22,7 +21,9 @@ from actionplans.services.payments import ask_about_similar
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in, refusal_told
+from core.forms.reasons import reason_form
 from core.governance import gettext as _
+from core.governance import gettext_lazy
 from council import subjects
 from council.models import Decision, ProgramYear
 from council.proposal_links import back_to_proposal
@@ -31,6 +32,9 @@ from persian.jalali import format_day
 from persian.numbers import rial
 
 PAYMENTS = "admin:actionplans_funding_payments"
+UNDER_BALLOT = gettext_lazy(
+    "The council is voting on this by correspondence. It cannot be changed until the vote is closed or withdrawn."
+)
 frame = framed(Funding)
 
 
@@ -59,7 +63,7 @@ def funding_propose(request, pk):
         decision=decision,
         meeting=decision.agenda_item.meeting,
         is_proposed=editable_proposals().filter(pk=decision.pk).exists(),
-        is_locked=subjects.under_ballot(Q(pk=decision.pk)).exists(),
+        lock_note=UNDER_BALLOT if subjects.under_ballot(Q(pk=decision.pk)).exists() else "",
         plans=[(plan, plan_label(plan)) for plan in plans.order_by("-year__year", "number")],
         carried=[(funding, funding_label(funding)) for funding in carried],
         form=form,
@@ -102,15 +106,13 @@ def funding_payments(request, pk):
     """What was paid of a commitment, with the running sum; POST records a payment. The same post twice pays once."""
     funding = find_funding(request.user, pk)
     may_pay = request.user.has_perm("actionplans.add_payment")
-    if request.method == "POST":
-        if not may_pay:
-            raise PermissionDenied
-        form = PaymentForm(request.POST)
-        keep_files(form, request.FILES.getlist("file"), by=request.user)
-        if form.is_valid() and pay(request, funding, form):
+    if request.method == "POST" and not may_pay:
+        raise PermissionDenied
+    form = PaymentForm(request.POST if request.method == "POST" else None, request.FILES, by=request.user)
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            pay(request, funding, form)
             return redirect(PAYMENTS, funding.pk)
-    else:
-        form = PaymentForm()
     rows = funding.payments.select_related("file", "recorded_by", "reversal__by")
     context = frame(
         request,
@@ -122,31 +124,21 @@ def funding_payments(request, pk):
         may_end=may_pay and funding.approved is not None and (funding.ended_on or funding.left() > 0),
         may_reverse=request.user.has_perm("actionplans.reverse_payment"),
         form=form,
-        kept=[(kept_token(file), file) for file in form.kept],
-        key=uuid.uuid4().hex,
     )
     return render(request, "admin/actionplans/funding_payments.html", context)
 
 
+@transaction.atomic
 def pay(request, funding, form):
-    """Record the payment unless this very post was here before; False, with the reason in the form, when refused."""
-    fingerprint = form.fingerprint(key=request.POST.get("key", ""), funding=funding, by=request.user)
-    data = {name: form.cleaned_data[name] for name in ("amount", "paid_on", "note")}
-    try:
-        with transaction.atomic():
-            is_first = claim("record_payment", fingerprint, user=request.user).is_first
-            if is_first:
-                if not form.cleaned_data["is_separate"]:
-                    ask_about_similar(funding, amount=data["amount"], paid_on=data["paid_on"])
-                services.record_payment(funding=funding, by=request.user, file=form.kept_file, **data)
-    except ValidationError as refusal:
-        form.take(refusal)
-        return False
-    if is_first:
-        messages.success(request, _("A payment of %(amount)s was recorded.") % {"amount": rial(data["amount"])})
-    else:
+    """Record the payment unless this very post was here before. Raises ValidationError."""
+    if not claim("record_payment", form.fingerprint(funding), user=request.user).is_first:
         messages.info(request, _("This payment has already been recorded."))
-    return True
+        return
+    data = {name: form.cleaned_data[name] for name in ("amount", "paid_on", "note")}
+    if not form.cleaned_data["is_separate"]:
+        ask_about_similar(funding, amount=data["amount"], paid_on=data["paid_on"])
+    services.record_payment(funding=funding, by=request.user, file=form.kept_file, **data)
+    messages.success(request, _("A payment of %(amount)s was recorded.") % {"amount": rial(data["amount"])})
 
 
 @require_POST
@@ -180,7 +172,7 @@ def payment_reverse(request, pk):
                 "totals."
             )
         ],
-        form_class=ReversalForm,
+        form_class=reason_form(_("Reason for reversal"), name="reason", max_length=TEXT_LENGTH),
         button=_("Reverse the payment"),
         perform=partial(services.reverse_payment, payment=payment, by=request.user),
         back=reverse(PAYMENTS, args=[funding.pk]),

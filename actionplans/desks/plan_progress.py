@@ -24,6 +24,7 @@ from actionplans.detail.selectors import progress_summary
 from actionplans.figures import default_day
 from actionplans.models import ActionPlan
 from core.admin.pages import REFUSED, for_who_may
+from core.forms.errors import refusal_in
 from core.governance import gettext as _
 from council.models import ProgramYear
 from persian.jalali import format_day
@@ -158,12 +159,10 @@ def save(request: HttpRequest, sent: Submission, sheet: Sheet) -> None:
     sent.answers = answer(request, sent.answers)
     sent.saved, sent.activities = record(sent.activities, year=sheet.year, **facts)
     for form in sent.readings:
-        try:
+        with refusal_in(form, at_fields=True):
             if form.is_valid():
                 form.save(**facts)
                 sent.saved.append(form)
-        except ValidationError as refusal:
-            form.take(refusal)
     sent.readings = [form for form in sent.readings if form.errors]
     if sent.saved or was_empty:
         tell(request, sent.saved, sheet.as_of)

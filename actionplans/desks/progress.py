@@ -1,11 +1,10 @@
 """Record the filled rows of a progress page. A row in error loses nothing."""
 
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from actionplans.desks.attachments import keep_files
 from actionplans.desks.forms import RowForm
@@ -13,14 +12,12 @@ from actionplans.desks.sent import refuse_answered
 from actionplans.desks.sheet import Sheet
 from actionplans.models import Activity, ProgressEntry
 from actionplans.services import record_entry, take_over
-from actionplans.working_years import year_choices
+from core.forms.errors import add_refusal
 from core.governance import ngettext
 from council.models import ProgramYear
 from filing.idempotency import claim
 from persian.jalali import asked_year, format_day
 from persian.numbers import number
-
-TITLE = gettext_lazy("Record progress")
 
 
 class RowMovedError(Exception):
@@ -68,7 +65,7 @@ def record(forms, *, year, as_of, key, by):
                 record_row(form, as_of=as_of, key=key, by=by)
                 saved.append(form)
             except ValidationError as refusal:
-                form.take(refusal)
+                add_refusal(form, refusal)
                 failed.append(form)
             except RowMovedError as moved:
                 form.line.conflict = moved.newest
@@ -119,9 +116,3 @@ def tell(request, saved, as_of):
         len(saved),
     )
     messages.success(request, text % {"rows": number(len(saved)), "day": format_day(as_of)})
-
-
-def frame(request, **context):
-    """What all desks give their pages; ``years``: those between which the desk switches, if there are several."""
-    years = year_choices(context.get("year"))
-    return admin.site.each_context(request) | {"title": TITLE, "years": years} | context

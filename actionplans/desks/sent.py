@@ -14,6 +14,7 @@ from actionplans.desks.attachments import kept_token
 from actionplans.desks.forms import Refusable, row_text
 from actionplans.models import ActionPlan, LeadReport
 from actionplans.services import pass_over
+from core.forms.errors import refusal_in
 from council.models import ProgramYear
 from persian.numbers import number
 
@@ -74,11 +75,9 @@ def answer(request: HttpRequest, found: list[AnswerForm]) -> list[AnswerForm]:
     """Dismiss the reports and return the forms with errors."""
     failed = []
     for form in found:
-        try:
+        with refusal_in(form, at_fields=True):
             if form.is_valid():
                 pass_over(report=form.report, answer=form.cleaned_data["answer"], by=signed_in_user(request))
-        except ValidationError as refusal:
-            form.take(refusal)
         if form.errors:
             failed.append(form)
     if count := len(found) - len(failed):

@@ -4,7 +4,6 @@ import re
 import uuid
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -25,6 +24,7 @@ from actionplans.services.progress import hold_year
 from actionplans.services.returns import returnable_plans
 from actionplans.working_years import waiting_by_year
 from core.admin.pages import for_who_may, framed
+from core.forms.errors import refusal_in
 from core.sample_marks import sample_context
 from council.models import ProgramYear
 from filing.idempotency import claim
@@ -132,10 +132,8 @@ def write(chosen, gone, *, by, visit):
     if gone or not chosen or not all_valid(chosen):
         raise NothingWritten
     for item in chosen:
-        try:
+        with refusal_in(item.form, at_fields=True):
             decide(item, by=by, visit=visit)
-        except ValidationError as refusal:
-            item.form.take(refusal)
     if any(item.form.errors for item in chosen):
         raise NothingWritten
 

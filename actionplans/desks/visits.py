@@ -1,70 +1,66 @@
 """The supervisor records a visit: the day, the plans seen, the findings, a file."""
 
-import uuid
+from functools import partial
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.urls import reverse
-from django.utils.http import urlencode
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from actionplans import services
-from actionplans.desks.attachments import keep_files, kept_token
 from actionplans.desks.money_forms import VisitForm
-from actionplans.desks.progress import chosen_year, frame
+from actionplans.desks.progress import chosen_year
+from actionplans.models import SupervisionVisit
 from actionplans.visits import last_visit, next_due
+from actionplans.working_years import year_choices
+from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from council.models import ProgramYear
 from filing.idempotency import claim
-from persian.jalali import format_day, today
-
-TITLE = gettext_lazy("Record a supervision visit")
+from persian.jalali import format_day
 
 
 @for_who_may("actionplans.record_visit")
 def visit_record(request):
     """GET shows the form for a year; POST records the visit. The same post twice records once."""
     year = chosen_year(request)
-    if year is None or year.state != ProgramYear.State.RUNNING:
-        return render(request, "actionplans/visit_record.html", frame(request, title=TITLE, year=year, form=None))
-    if request.method == "POST":
-        form = VisitForm(request.POST, year=year)
-        keep_files(form, request.FILES.getlist("file"), by=request.user)
-        if form.is_valid() and (target := record(request, form)):
-            return redirect(target)
-    else:
-        form = VisitForm(year=year, initial={"visited_on": today()})
-    context = frame(
+    is_running = year is not None and year.state == ProgramYear.State.RUNNING
+
+    def check():
+        if not is_running:
+            raise ValidationError(_("No year is in progress. Visits can be recorded only for a year in progress."))
+        if not year.plans.approved().exists():
+            raise ValidationError(_("No plans have been approved for this year yet, so there is nothing to visit."))
+
+    schedule = {"last": last_visit(year), "due_on": next_due(year)} if is_running else {}
+    return confirm_step(
         request,
-        title=TITLE,
-        year=year,
-        form=form,
-        last=last_visit(year),
-        due_on=next_due(year),
-        kept=[(kept_token(file), file) for file in form.kept],
-        key=uuid.uuid4().hex,
+        model=SupervisionVisit,
+        title=_("Record a supervision visit"),
+        consequences=[
+            _("The date, plans and findings become public at once. A visit can be withdrawn, but not edited.")
+        ],
+        check=check,
+        form_class=partial(VisitForm, year=year, by=request.user),
+        button=_("Record the visit"),
+        save=partial(record, request),
+        back=reverse("admin:actionplans_supervisionvisit_changelist"),
+        context={"year": year, "years": year_choices(year), **schedule},
+        template="actionplans/visit_record.html",
     )
-    return render(request, "actionplans/visit_record.html", context)
 
 
+@transaction.atomic
 def record(request, form):
-    """Record the visit unless this very post was here before; gives where to go on, None when it was refused."""
-    fingerprint = form.fingerprint(key=request.POST.get("key", ""), by=request.user)
+    """Record the visit and go on to verification, unless this very post was here before."""
+    if not claim("record_visit", form.fingerprint(), user=request.user).is_first:
+        messages.info(request, _("This visit has already been recorded."))
+        return None
     names = ("visited_on", "plans", "findings", "findings_en", "is_file_public")
     data = {name: form.cleaned_data[name] for name in names}
-    try:
-        with transaction.atomic():
-            is_first = claim("record_visit", fingerprint, user=request.user).is_first
-            if not is_first:
-                messages.info(request, _("This visit has already been recorded."))
-                return reverse("admin:actionplans_supervisionvisit_changelist")
-            visit = services.record_visit(year=form.year, by=request.user, file=form.kept_file, **data)
-    except ValidationError as refusal:
-        form.take(refusal)
-        return None
+    visit = services.record_visit(year=form.year, by=request.user, file=form.kept_file, **data)
     text = _("The visit on %(day)s was recorded. You can now verify the progress you saw.")
     messages.success(request, text % {"day": format_day(visit.visited_on)})
-    return f"{reverse('admin:actionplans_verify_desk')}?{urlencode({'year': form.year.year, 'visit': visit.pk})}"
+    return redirect(reverse("admin:actionplans_verify_desk", query={"year": form.year.year, "visit": visit.pk}))

@@ -18,17 +18,13 @@ from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Veri
 from actionplans.services.returns import return_verified
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in
-from persian.forms import NormalisedCharField
+from core.forms.reasons import reason_field
 from persian.numbers import number
 from persian.pairs import in_language
 
 
 class ReturnForm(forms.Form):
-    reason = NormalisedCharField(
-        label=gettext_lazy("Reason for returning (public)"),
-        max_length=1000,
-        widget=forms.Textarea({"rows": 2, "dir": "auto"}),
-    )
+    reason = reason_field(gettext_lazy("Reason for returning (public)"))
 
     def __init__(self, data: QueryDict | None, rows: dict[str, Any]) -> None:
         super().__init__(data)

@@ -90,9 +90,9 @@ class Editor:
         self.form = PlanForm(data, plan=plan, row=self.start[PLAN], mode=seen.mode)
         self.form.is_valid()  # the rows are checked against the chosen year
         self.can_add = seen.mode in (Mode.DRAFT, Mode.AMEND)
-        self.rows = {kind: list(self.row_forms(kind, is_new_plan=plan.pk is None)) for kind in seen.kinds}
+        self.rows = {kind: list(self.row_forms(kind)) for kind in seen.kinds}
 
-    def row_forms(self, kind: str, *, is_new_plan: bool) -> Iterator[RowForm]:
+    def row_forms(self, kind: str) -> Iterator[RowForm]:
         stored = keys_of(self.seen.snapshot, kind)
         keys = stored + [key for key in keys_of(self.start, kind) if key not in stored]
         for place, key in enumerate(keys):
@@ -101,7 +101,7 @@ class Editor:
             if key not in stored:
                 row = {name: row[name] for name in (*FIELDS[kind], PLEDGE_ONLY) if name in row}
             yield self.row_form(kind, key, row, place, number)
-        blank = int(is_new_plan and kind == ACTIVITIES)
+        blank = 0
         if self.data is not None:
             total = sent_number(self.data.get(f"{kind}-TOTAL_FORMS", "")[:4]) or 0
             blank = total - len(keys) + (self.data.get("add") == kind)

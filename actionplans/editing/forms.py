@@ -44,6 +44,9 @@ COLUMNS = {
 }  # with their CSS classes
 BELOW = ("done_when", "subject", PROPOSE, PLEDGE_ONLY)
 PLAN_MAIN = ("year", "number", "title", "title_en", "objective", "objective_en", "lead", "contact")
+PLAN_DETAILS = [
+    "objective", ("lead", "contact"), ("weight", "pillar"), ("short_title", "from_source"), "sections", "partners",
+]  # fmt: skip
 DELETE = "DELETE"
 BLANK_HINTS = {"weight": _("Auto"), "start": _("On approval"), "finish": _("End of the year")}
 HELP = {
@@ -101,7 +104,7 @@ def columns_of(kind: str, mode: Mode) -> list[str]:
 class RowForm(forms.Form):
     """The plan or one of its rows. ``row`` holds the values that the form starts from."""
 
-    hides_optional = True
+    hides_optional: bool | tuple[str, ...] = True
     use_required_attribute = False
 
     def __init__(self, *args: Any, kind: str, key: str, row: Row, mode: Mode, year: ProgramYear, **kwargs: Any) -> None:
@@ -226,7 +229,13 @@ class RowForm(forms.Form):
 
 
 class PlanForm(RowForm):
-    """A new plan also asks for its year."""
+    """A new plan also asks for its year. ``fieldsets`` arrange the page that adds one."""
+
+    hides_optional = ()
+    fieldsets = [
+        (None, {"fields": ["title", ("year", "number")]}),
+        (_("More details"), {"fields": PLAN_DETAILS, "description": _("Objective, lead, weight, partners")}),
+    ]
 
     def __init__(self, *args: Any, plan: ActionPlan, **kwargs: Any) -> None:
         super().__init__(*args, kind=PLAN, key=PLAN, year=plan.year, **kwargs)
@@ -234,6 +243,8 @@ class PlanForm(RowForm):
         if plan.pk is None:
             years = ProgramYear.objects.exclude(state=ProgramYear.State.CLOSED).order_by("-year")
             self.fields["year"] = forms.ModelChoiceField(years, label=_("Year"), initial=plan.year, empty_label=None)
+            hint = _("A title is enough for a draft. You add activities, indicators and a budget next.")
+            self.fields["title"].help_text = hint
         elif "number" in self.fields:
             self.fields["number"].help_text = ""
 

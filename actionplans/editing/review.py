@@ -14,6 +14,7 @@ from actionplans.models import ActionPlan
 from actionplans.paper.forms import CorrectionForm
 from actionplans.shares import FULL, sum_of
 from actionplans.snapshots import ACTIVITIES, PLAN, REMOVED, amended, id_of, keys_of
+from core.forms.reasons import reason_field
 from core.governance import gettext_lazy as _
 from council.models import ProgramYear
 from persian.forms import NormalisedCharField
@@ -39,7 +40,10 @@ class ReviewForm(AgendaForm, CorrectionForm):
         self.plan, self.pending = workspace.plan, workspace.pending
         if routes.corrections:
             self.fields["correction_reason"] = NormalisedCharField(
-                label=_("Reason for the correction"), max_length=1000, widget=forms.TextInput({"dir": "auto"})
+                label=_("Reason for the correction"),
+                help_text=_("Shown on the public page."),
+                max_length=1000,
+                widget=forms.TextInput({"dir": "auto"}),
             )
         self.is_paper = is_paper
         self.proposed: list[ActionPlan] = []
@@ -49,11 +53,11 @@ class ReviewForm(AgendaForm, CorrectionForm):
                 self.add_paper_weights(self.plan, Decimal(routes.payload["weight"]))
             return
         if routes.sent_count:
-            self.fields["council_reason"] = NormalisedCharField(
-                label=_("Reason for the council"),
+            self.fields["council_reason"] = reason_field(
+                _("Reason for the council"),
+                help_text=_("Printed in the agenda."),
                 max_length=2000,
                 initial=self.pending.reason if self.pending else "",
-                widget=forms.Textarea({"rows": 2, "dir": "auto"}),
             )
         if routes.sent_count and not self.pending:
             self.add_agenda_fields(user, decision)

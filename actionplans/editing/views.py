@@ -330,5 +330,11 @@ def edit_page(
         conflicts=[(" · ".join(filter(None, [one.label, one.where])), one.old, one.new) for one in lines],
         pending_link=workspace.pending and agenda_link(workspace.pending.decision, signed_in_user(request)),
         carried=[pair for pair in posted(request) if pair[0].startswith(REVIEW)],
+        button=_("Save") if editor.seen.mode == Mode.DRAFT else _("Review and save"),
+        add_another=not plan.pk,
+        back=reverse(PLAN_PAGE, args=[plan.pk])
+        if plan.pk
+        else reverse("admin:actionplans_year", args=[plan.year.year]),
     )
-    return render(request, "admin/actionplans/plan/edit.html", context)
+    page = "edit" if plan.pk or any(editor.rows.values()) else "add"  # an earlier release's form also sends rows
+    return render(request, f"admin/actionplans/plan/{page}.html", context)

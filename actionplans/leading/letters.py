@@ -5,14 +5,12 @@ from collections import Counter, defaultdict
 from typing import Any
 
 from django.contrib.auth import get_user_model
-from django.utils import translation
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.leading.awaited import awaiting_word
 from actionplans.message_kinds import MONTHLY_REQUEST, PASSED_OVER
 from actionplans.models import LeadReport
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
 from council.models import InstitutionAgent, Seat
 from persian.jalali import month_bounds, month_name, to_jalali, today
 from post.models import Message
@@ -28,8 +26,8 @@ def can_be_written_to(person: Any) -> bool:
     return bool(person.get_username() and person.is_active and not person.is_sample)
 
 
-def greeting(person: Any) -> dict[str, str]:
-    return {"person": person.full_name, "link": absolute("actionplans:own")}
+def greeting(person: Any) -> dict[str, Any]:
+    return {"person": person.full_name, "link": absolute_lazy("actionplans:own")}
 
 
 def tell_passed_over(report: LeadReport) -> None:
@@ -44,17 +42,17 @@ def tell_reconsidered(report: LeadReport) -> None:
 def tell_author(report: LeadReport, template: str, subject: Any) -> None:
     person = report.sent_by
     if can_be_written_to(person):
-        with translation.override(person.language):
-            send_letter(
-                person.get_username(),
-                f"actionplans/email/{template}",
-                greeting(person) | {"report": report},
-                subject=subject % {"activity": report.subject},
-                key=f"lead-report/{report.pk}/{report.row_version}",
-                kind=PASSED_OVER,
-                about=report,
-                owner=person,
-            )
+        send_letter(
+            person.get_username(),
+            f"actionplans/email/{template}",
+            greeting(person) | {"report": report, "activity": report.subject},
+            subject=subject,
+            language=person.language,
+            key=f"lead-report/{report.pk}/{report.row_version}",
+            kind=PASSED_OVER,
+            about=report,
+            owner=person,
+        )
 
 
 def ask_for_reports() -> None:
@@ -93,15 +91,14 @@ def monthly(person: Any, key: str, count: int, month: int) -> Message | None:
     """The reminder; None for users who are unreachable or record all progress themselves."""
     if person.has_perm("actionplans.record_progress") or not can_be_written_to(person):
         return None
-    with translation.override(person.language):
-        subject = _("Progress update on your institution’s activities: %(month)s") % {"month": month_name(month)}
-        return letter(
-            person.get_username(),
-            "actionplans/email/lead_month",
-            greeting(person) | {"count": count},
-            subject=subject,
-            key=key,
-            kind=MONTHLY_REQUEST,
-            facts={"month": month},
-            owner=person,
-        )
+    return letter(
+        person.get_username(),
+        "actionplans/email/lead_month",
+        greeting(person) | {"count": count, "month": lambda: month_name(month)},
+        subject=gettext_lazy("Progress update on your institution’s activities: %(month)s"),
+        language=person.language,
+        key=key,
+        kind=MONTHLY_REQUEST,
+        facts={"month": month},
+        owner=person,
+    )

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -23,7 +23,7 @@ from actionplans.leading.forms import AnyLeadForm, form_for, prefix_of
 from actionplans.leading.reading import led_plans
 from actionplans.models import LeadReport, institutions_of
 from core.admin.pages import REFUSED, read_or_write
-from core.forms.errors import refusal_told
+from core.forms.errors import refusal_in, refusal_told
 from filing.idempotency import claim
 from persian.numbers import number
 
@@ -105,15 +105,10 @@ def send(request: HttpRequest, forms: list[AnyLeadForm]) -> list[AnyLeadForm]:
 
 def send_row(request: HttpRequest, form: AnyLeadForm) -> bool:
     key = form.fingerprint(key=request.POST.get("key", ""), by=signed_in_user(request))
-    try:
-        with transaction.atomic():
-            is_first = claim("lead_report", key, user=request.user).is_first
-            if is_first:
-                form.send(signed_in_user(request))
-    except ValidationError as refusal:
-        form.take(refusal)
-        return False
-    return True
+    with refusal_in(form, at_fields=True), transaction.atomic():
+        if claim("lead_report", key, user=request.user).is_first:
+            form.send(signed_in_user(request))
+    return not form.errors
 
 
 def withdraw(request: HttpRequest) -> None:

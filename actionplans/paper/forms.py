@@ -12,14 +12,13 @@ from actionplans.models import ActionPlan
 from actionplans.paper.rules import reweighable
 from actionplans.paper.scan_form import ScanForm
 from actionplans.planning.asking import zero_weights
-from persian.forms import JalaliDateField, NormalisedCharField
+from core.forms.reasons import reason_field
+from persian.forms import JalaliDateField
 
 
 class CorrectionForm(YearWeightsForm, ScanForm):
     def add_correction_fields(self, user: User) -> None:
-        self.fields["paper_reason"] = NormalisedCharField(
-            label=_("What was mistyped (public)"), max_length=1000, widget=forms.Textarea({"rows": 2, "dir": "auto"})
-        )
+        self.fields["paper_reason"] = reason_field(_("What was mistyped (public)"))
         hint = _("Only if a page is missing or unreadable. The earlier scans stay.")
         self.add_scan_field(user, label=_("Another scan"), help_text=hint, required=False)
 

@@ -9,6 +9,7 @@ from actionplans.budget_lines import require_amount
 from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.models.undecided import is_undecided
 from core.db.validation import validate
+from core.refusals import require_reason
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.models import StoredFile
@@ -17,7 +18,6 @@ from filing.uploads import store_file
 from persian import clock
 from persian.digits import localised
 from persian.jalali import today
-from persian.text import normalise
 
 PLEDGED, PROPOSED, APPROVED, ENDED = "pledged", "proposed", "approved", "ended"
 RECORDED, REVERSED = "recorded", "reversed"
@@ -137,8 +137,7 @@ def end_funding(*, funding, reason, by):
     funding = held(funding)
     if funding.approved is None or funding.ended_on is not None or funding.left() <= 0:
         raise ValidationError(_("There is nothing outstanding on this budget line."), code="decided")
-    if not normalise(reason):
-        raise ValidationError({"reason": _("Give a reason for stopping payments.")})
+    require_reason(reason, _("Give a reason for stopping payments."), field="reason")
     return write_end(funding, by=by, old=APPROVED, new=ENDED, why=reason, ended_on=today(), ended_because=reason)
 
 
@@ -148,8 +147,7 @@ def resume_funding(*, funding, reason, by):
     funding = held(funding)
     if funding.ended_on is None:
         raise ValidationError(_("This budget line is being paid as approved."), code="decided")
-    if not normalise(reason):
-        raise ValidationError({"reason": _("Give a reason for undoing this.")})
+    require_reason(reason, _("Give a reason for undoing this."), field="reason")
     return write_end(funding, by=by, old=ENDED, new=APPROVED, why=reason, ended_on=None, ended_because="")
 
 

@@ -17,11 +17,11 @@ from actionplans.services.progress_imports import audit_entries
 from actionplans.services.verification import hold, return_entry, return_reading, verify_entry, verify_reading
 from actionplans.services.year_rows import hold_year
 from core.governance import gettext as _
+from core.refusals import require_reason
 from council.models import ProgramYear
 from filing.models import ImportBatch
 from filing.services import move_row, record_change
 from persian import clock
-from persian.text import normalise
 
 Report = ProgressEntry | IndicatorReading
 RETURNED = Verification.Verdict.RETURNED
@@ -64,9 +64,7 @@ def give_again(row: Report, figure: Decimal | None, reason: str, by: User) -> No
 
 
 def required_reason(reason: str) -> str:
-    if not (reason := normalise(reason)):
-        raise ValidationError({"reason": _("Give a reason.")})
-    return reason
+    return require_reason(reason, field="reason")
 
 
 @transaction.atomic

@@ -11,6 +11,7 @@ from actionplans import year_guards
 from actionplans.models import ActionPlan, Activity, IndicatorReading, ProgressEntry
 from actionplans.services.closing import say_after
 from actionplans.services.year_rows import held_plans, held_year, write_year
+from core.refusals import require_reason
 from council.models import ProgramYear
 from filing.frozen import reports_naming
 from filing.services import move_row
@@ -24,9 +25,7 @@ State, Plan = ProgramYear.State, ActionPlan.State
 @transaction.atomic
 def take_back_step(*, year: ProgramYear, by: User, why: str) -> ProgramYear:
     """Closed → running → approved → in planning: one step, with its reason in the audit log. Raises ValidationError."""
-    why = normalise(why, one_line=True)
-    if not why:
-        raise ValidationError({"why": _("Give a reason for undoing this.")})
+    why = require_reason(normalise(why, one_line=True), _("Give a reason for undoing this."))
     year = held_year(year)
     steps: dict[str, Callable[..., None]] = {State.CLOSED: reopen, State.RUNNING: unstart, State.APPROVED: unapprove}
     if year.state not in steps:

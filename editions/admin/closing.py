@@ -53,7 +53,7 @@ class ClosingReportAdmin(ReplacedListAdmin, CouncilAdmin):  # type: ignore[misc]
             "is_undated": report and report.is_published and not versions,
             "price_breaks": open_findings(PRICE_BREAKS.name),
         }
-        return super().render_change_form(request, context | {"show_save_and_add_another": False}, *args, **kwargs)
+        return super().render_change_form(request, context, *args, **kwargs)
 
     def save_model(self, request: HttpRequest, obj: ClosingReport, form: Any, change: bool) -> None:
         super().save_model(request, obj, form, change)

@@ -5,12 +5,13 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.http import Http404
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.measures import awaiting_totals
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.actions import Action, Actions
+from core.admin.pages import for_who_may, framed
 from council.models import ProgramYear
 from editions.admin.undoing import UNDO_PAGES, require_draft
 from editions.freezing_jobs import begin_freezing
@@ -49,7 +50,7 @@ class NoteForm(forms.Form):
     What nobody touched asks for nothing, and neither does a subject of which nothing is said yet.
     """
 
-    reason = NormalisedCharField(label=gettext_lazy("Reason"), max_length=LONGEST, widget=area())
+    reason = NormalisedCharField(label=gettext_lazy("Reason (public)"), max_length=LONGEST, widget=area())
     corrective_action = NormalisedCharField(label=gettext_lazy("Corrective action"), max_length=LONGEST, widget=area())
 
     def __init__(self, *args, task, **kwargs):
@@ -119,17 +120,19 @@ def edition_prepare(request, year):
     if undo_page := UNDO_PAGES.get(request.POST.get("act") or request.GET.get("act")):
         return undo_page(request, year)
     page = Page(request, year)
-    if request.method == "POST" and page.act():
-        return redirect("admin:editions_prepare", year.year)
-    status = REFUSED if page.is_refused else 200
-    return page_of(render(request, "admin/editions/prepare.html", page.context(), status=status), page.job)
+    steps = {"begin": page.begin, "note": page.note, "freeze": page.freeze}
+    actions = Actions(request, [Action(name, "", perform=step) for name, step in steps.items()])
+    if response := actions.dispatch(request.path):
+        return response
+    context = page.context() | {"refused_words": actions.refusals}
+    return page_of(render(request, "admin/editions/prepare.html", context, status=actions.status), page.job)
 
 
 class Page:
     """What one request shows and does: the draft with its tasks and forms, or the form that begins one."""
 
     def __init__(self, request, year):
-        self.request, self.year, self.refused = request, year, None
+        self.request, self.year = request, year
         editions = list(year.editions.defer("document").select_related("taken_back").order_by("-number"))
         self.draft = next((renewed(row) for row in editions if not row.is_frozen), None)
         self.frozen = [row for row in editions if row.is_frozen]
@@ -147,58 +150,34 @@ class Page:
         is_sent = f"{name_of(task)}-reason" in self.request.POST
         return NoteForm(self.request.POST if is_sent else None, task=task)
 
-    @property
-    def is_refused(self):
-        return bool(self.refused or self.wrong_forms())
-
     def wrong_forms(self):
-        return [form for form in self.forms.values() if form.errors]
+        return [form for form in (self.erratum, *self.forms.values()) if form.errors]
 
-    def act(self):
-        """Whether it was done; ``refused`` is the form or the message that says why not, with what was typed kept."""
-        acts = {
-            "begin": self.begin,
-            "note": self.note,
-            "freeze": self.freeze,
-        }
-        act = acts.get(self.request.POST.get("act", ""))
-        try:
-            return act is None or act()
-        except ValidationError as refusal:
-            self.refuse(refusal)
-            return False
-
-    def refuse(self, refusal):
-        self.refused = self.refused or refusal.messages
+    def require_valid(self):
+        if self.wrong_forms():
+            raise ValidationError([])  # the forms show their own errors
 
     def begin(self):
         said = {}
         if self.frozen:
             self.erratum = ErratumForm(self.request.POST)
-            if not self.erratum.is_valid():
-                self.refused = self.erratum
-                return False
+            self.require_valid()
             said = self.erratum.cleaned_data
         edition = begin_edition(year=self.year, by=self.request.user, **said)
         messages.success(self.request, _("%(edition)s is being prepared.") % {"edition": edition})
-        return True
 
     def note(self):
         """Keep the words on all subjects that stand in the fields, or none of them."""
-        require_draft(self.draft)
-        kept = self.keep()
-        if kept == 0:
-            self.refused = [_("There were no changes to save.")]
-        if kept:
-            messages.success(self.request, _("Saved."))
-        return bool(kept)
+        if not self.keep():
+            raise ValidationError(_("There were no changes to save."))
+        messages.success(self.request, _("Saved."))
 
     def keep(self):
-        """How many words were kept, proposals that stand in the boxes among them; None when one is refused."""
+        """How many words were kept, proposals that stand in the boxes among them. Raises ValidationError."""
+        require_draft(self.draft)
         sent = [form for form in self.forms.values() if form.is_bound]
         is_reworded = self.bind_erratum()
-        if self.is_refused:
-            return None
+        self.require_valid()
         cleared = [form.task for form in sent if form.is_cleared]
         said = [(form.task, form.said()) for form in sent]
         said = [(task, words) for task, words in said if words]
@@ -216,19 +195,13 @@ class Page:
         if not (self.frozen and "erratum" in self.request.POST):
             return False
         self.erratum = ErratumForm(self.request.POST, initial=self.erratum.initial)
-        self.refused = None if self.erratum.is_valid() else self.erratum
         return self.erratum.has_changed()
 
     def freeze(self):
         """What stands in the boxes is kept first, as whoever freezes has it before them."""
-        require_draft(self.draft)
-        kept = self.keep()
-        if kept is None:
-            return False
-        if kept:
+        if self.keep():
             self.read_tasks()
         begin_freezing(edition=self.draft, by=self.request.user)
-        return True
 
     def context(self):
         rows = [(task, self.forms.get(name_of(task))) for task in self.tasks]
@@ -248,7 +221,5 @@ class Page:
             done_rows=[pair for pair in rows if pair[0].is_done],
             erratum=self.erratum,
             wrong_forms=self.wrong_forms(),
-            refused_form=None if isinstance(self.refused, list) else self.refused,
-            refused_words=self.refused if isinstance(self.refused, list) else [],
             may_propose=self.request.user.has_perm("editions.propose_edition"),
         )

@@ -1,7 +1,7 @@
 /* The desks work as plain forms; this only makes them faster. Keys are read by event.code, so they work in the Persian layout. */
 "use strict";
 (() => {
-  const form = document.getElementById("desk");
+  const form = document.querySelector("#desk, #one-file")?.closest("form");
   if (!form) return;
   const ROW = ".report[id]";
   const persian = document.documentElement.lang === "fa";

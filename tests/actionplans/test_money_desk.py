@@ -218,7 +218,7 @@ def test_a_payment_is_typed_with_its_receipt_and_the_rest_is_shown(desk, funding
 def test_a_refused_payment_keeps_what_was_typed_and_the_chosen_file(desk, funding):
     receipt = SimpleUploadedFile("فیش.txt", "واریز شد".encode())
     refused = pay(desk, funding, amount="۲٬۰۰۰٬۰۰۰", note="قسط", file=receipt)
-    form, [(token, file)] = refused.context["form"], refused.context["kept"]
+    form, [(token, file)] = refused.context["form"], refused.context["form"].kept_tokens
 
     assert form.errors == {"amount": ["بیش از مانده مبلغ مصوب است. مانده: ۱٬۰۰۰٬۰۰۰ ریال."]}
     assert 'value="۲٬۰۰۰٬۰۰۰"' in refused.content.decode()

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from actionplans.models import ActionPlan, Activity
 from tests import build
@@ -14,6 +15,12 @@ from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 ADD = "/admin/actionplans/actionplan/add/"
+EARLIER_ROWS = {  # the form of 0.6.0 had rows, and may still be open in a browser
+    "activities-TOTAL_FORMS": "1",
+    "activities-0-profile": "linear",
+    "budget-TOTAL_FORMS": "1",
+    "budget-0-kind": "cash",
+}
 
 
 def new_row(index=0, **fields):
@@ -54,9 +61,8 @@ def test_a_new_plan_gets_the_next_number_and_the_free_weight_and_saves_its_budge
     page, funder = desk.get(ADD), build.institution()
     build.plan(2, year=draft.year, weight=Decimal(0))  # a colleague was faster
 
-    response = submit(
-        desk, page, title="برنامه", budget__0__institution=funder.pk, budget__0__pledged="۵٬۰۰۰", **new_row()
-    )
+    rows = {"budget__0__institution": funder.pk, "budget__0__pledged": "۵٬۰۰۰", **new_row(), **EARLIER_ROWS}
+    response = submit(desk, page, title="برنامه", **rows)
 
     plan = ActionPlan.objects.get(title="برنامه")
     assert (form_with(page, "seen")["number"], response.url) == (["۲"], url(plan))
@@ -64,10 +70,11 @@ def test_a_new_plan_gets_the_next_number_and_the_free_weight_and_saves_its_budge
 
 
 def test_a_taken_number_and_dates_outside_the_year_are_refused_while_the_plan_is_added(desk, draft):
-    response = submit(desk, desk.get(ADD), title="برنامه", number="1", **new_row(finish="1404/01/01"))
+    response = submit(desk, desk.get(ADD), title="برنامه", number="1", **new_row(finish="1404/01/01"), **EARLIER_ROWS)
 
     editor = response.context["editor"]
     assert [list(form.errors) for form in (editor.form, *editor.invalid_rows)] == [["number"], ["finish"]]
+    assert form_with(response, "seen")["activities-0-finish"] == ["1404/01/01"]
     assert ActionPlan.objects.count() == 1
 
 
@@ -78,6 +85,20 @@ def test_the_form_that_adds_a_plan_adds_one_when_it_is_sent_twice(desk, draft):
     first, second = (submit(desk, page, title="برنامه") for _time in range(2))
 
     assert (first.url, ActionPlan.objects.count()) == (second.url, 2)
+
+
+def unfolded(response):
+    boxes = "//form[@id='plan-form']//*[self::input or self::select or self::textarea][not(@type='hidden')]"
+    return html.fromstring(response.text).xpath(f"{boxes}[not(ancestor::details[not(@open)])]/@name")
+
+
+def test_new_plan_asks_for_little(desk, draft):
+    assert unfolded(desk.get(ADD)) == ["title", "year", "number"]
+
+
+def test_error_opens_its_fold(desk, draft):
+    for page in (ADD, url(draft, "edit")):
+        assert "weight" in unfolded(submit(desk, desk.get(page), title="Fair", weight="200"))
 
 
 def test_without_a_year_adding_leads_to_opening_one(desk):

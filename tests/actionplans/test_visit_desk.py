@@ -80,7 +80,7 @@ def test_a_year_that_does_not_run_takes_no_visit(supervisor_client, plan):
     plan.year.state = "closed"
     plan.year.save(update_fields=["state"])
 
-    assert send(supervisor_client, plan).context["form"] is None
+    assert send(supervisor_client, plan).context["refusals"]
     assert not SupervisionVisit.objects.exists()
 
 

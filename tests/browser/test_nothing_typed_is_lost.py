@@ -73,7 +73,7 @@ def test_a_visit_with_its_file(signed_in, tmp_path):
     page.fill("textarea[name=findings]", "کارگاه دیده شد.")
     page.set_input_files("input[name=file]", paper)
     lose_the_session(browser)
-    page.locator("#content form button.primary, #content form .btn").last.click()
+    page.locator("button[name=_save]").click()
     sign_in_again()
     page.set_input_files("#again input[type=file]", paper)
 

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from council.models import ProgramYear
 from persian.text import sort_key
 from tests import build
 
@@ -146,12 +147,13 @@ def test_the_open_calendar_is_accessible_and_fits(form, axe, no_horizontal_scrol
 
 
 def test_a_row_that_is_added_gets_its_calendar(form):
-    page = form(path="/admin/actionplans/actionplan/add/")
+    plan = build.plan(year=ProgramYear.objects.get())
+    page = form(path=f"/admin/actionplans/actionplan/{plan.pk}/edit/")
     before = page.locator(".day-input__open").count()
     page.locator("button[name=add][value=activities]").click()
     page.locator("button[name=add][value=activities]").click()
     assert page.locator(".day-input__open").count() == before + 4
-    for number in (1, 2):
+    for number in (0, 1):
         page.locator(f"#id_activities-{number}-start").fill("1403/02/01")
         page.locator(f"#id_activities-{number}-start + button").click()
         page.keyboard.press("ArrowLeft")

@@ -58,7 +58,7 @@ def test_a_word_without_its_reason_keeps_what_was_typed_and_says_what_to_do(clie
 
     assert page.status_code == 422
     [form] = page.context["wrong_forms"]
-    assert form.errors == {"reason": ["«دلیل» را وارد کنید."]}
+    assert form.errors == {"reason": ["«دلیل (عمومی)» را وارد کنید."]}
     assert form["corrective_action"].value() == "نشست هفتگی"
     assert not EditionNote.objects.exists()
 
@@ -259,7 +259,7 @@ def test_taking_off_a_decision_that_holds_nothing_says_so(client, staff):
     page = client.post(reverse("admin:editions_propose", args=[proposal.pk]), {"act": "withdraw"})
 
     assert page.status_code == 422
-    assert page.context["form"].errors == {"__all__": ["دیگر هیچ گزارش سالانه‌ای به این مصوبه متصل نیست."]}
+    assert page.context["problems"] == ["دیگر هیچ گزارش سالانه‌ای به این مصوبه متصل نیست."]
 
 
 def test_another_choice_takes_the_place_of_the_edition_that_was_tied(client, staff):

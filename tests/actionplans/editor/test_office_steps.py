@@ -117,5 +117,18 @@ def test_return_needs_something_to_tick(editor, plan, entry, supervisor, facilit
     assert [page for page in pages if RETURN in editor.get(page).text] == []
 
 
+def test_record_lists_verdicts_and_evidence(editor, entry, evidence, supervisor, staff):
+    services.verify_entry(entry=entry, by=supervisor)
+    services.return_entry(entry=entry, reason="Overstated", by=supervisor)
+    withdraw_report(row=entry, reason="Wrong line", by=staff)
+    page = editor.get(url(entry, "progressentry_change"))
+    assert [(one.title, one.by) for one in page.context["events"]] == [
+        ("Entered by mistake", staff),
+        ("returned", supervisor),
+        ("Verified as 40%", supervisor),
+    ]
+    assert url(evidence, "evidence_change") in page.text
+
+
 def test_form_says_obstacles_are_public(editor, plan):
     assert "corrective action are public" in editor.get(url(plan, "actionplan_progress")).text
