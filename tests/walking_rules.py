@@ -96,6 +96,8 @@ IN_USE = ("council_institution", "council_seat", "ideas_ideacall", "members_capa
 WHEN_NEEDED |= {f"admin:{name}_delete" for name in IN_USE}
 # Django's index of one app: the menu replaced it, and saved addresses still open it.
 REPLACED = {"admin:app_list"}
+# They redirect to the record page.
+REPLACED |= {"admin:ideas_idea_desk", "admin:market_finding_desk"}
 # For buyers. Staff import tenders in the admin.
 REPLACED |= {"market:purchase_blank"}
 # It redirects to a course's Attendance tab.

@@ -18,11 +18,11 @@ from django.views.decorators.http import require_http_methods, require_POST
 from accounts.current_user import signed_in_user
 from accounts.models import User
 from core.admin.confirmation import confirm_step
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in, refusal_told
+from core.forms.reasons import reason_form
 from council import effects, services, subjects
 from council.admin.ballot_wording import WordingForm, save_wording
-from council.admin.pages import frame
 from council.ballot_messages import shown_subject
 from council.models import AgendaItem, Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
 from council.services import ballots
@@ -54,15 +54,11 @@ class ExtendForm(forms.Form):
     last_day = JalaliDateField(label=gettext_lazy("New deadline"))
 
 
-class WithdrawForm(forms.Form):
-    why = NormalisedCharField(label=gettext_lazy("Reason"), max_length=1000, widget=forms.Textarea({"rows": 2}))
-
-
 FORMS: dict[str, type[forms.Form]] = {
     "send": SendForm,
     "resend": forms.Form,
     "extend": ExtendForm,
-    "withdraw": WithdrawForm,
+    "withdraw": reason_form(gettext_lazy("Reason")),
     "again": forms.Form,
 }
 

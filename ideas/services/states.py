@@ -1,7 +1,6 @@
 """An idea's way from state to state: under lock, with its line in the book."""
 
-from django.core.exceptions import ValidationError
-
+from core.refusals import require_reason
 from filing import services
 from filing.services import move_row
 from ideas.models import Idea
@@ -29,5 +28,4 @@ def move_idea(idea, state, *, by, why="", **fields):
 
 def require_words(text, field, words):
     """Raises ValidationError, at the field, for nothing but spaces."""
-    if not (text or "").strip():
-        raise ValidationError({field: words})
+    require_reason(text or "", words, field=field)

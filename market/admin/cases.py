@@ -32,6 +32,10 @@ from persian.jalali import format_moment
 from persian.numbers import number, rial
 
 
+def choice_label(display):
+    return capfirst(display())
+
+
 @admin.register(ProcurementCase)
 class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
     """A case is reviewed on its record page; adding files a case of the office."""
@@ -112,8 +116,8 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
         review = ["firm", "shown_consent"] if obj.firm_id else ["shown_filer"]
         review += [
             "shown_need",
-            "claimed_supply",
-            "checked_supply",
+            "shown_claim",
+            "shown_supply",
             "able_members",
             "shown_checker",
             "rejected_because",
@@ -122,7 +126,9 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
             review.append("note")
         return [(_("Purchase"), {"fields": purchase}), (_("Report and review"), {"fields": review})]
 
-    shown_winner = column(gettext_lazy("Winner"), "", lambda case: capfirst(case.get_winner_display()))
+    shown_winner = column(gettext_lazy("Winner"), "get_winner_display", choice_label)
+    shown_claim = column(gettext_lazy("Local supply (as reported)"), "get_claimed_supply_display", choice_label)
+    shown_supply = column(gettext_lazy("Local supply (as checked)"), "get_checked_supply_display", choice_label)
     shown_consent = column(gettext_lazy("Can the firm be named?"), "firm_agrees", bool)
     shown_need = column(gettext_lazy("Original request"), "need")
     shown_checker = column(gettext_lazy("Checked by"), "checked_by", isolated)

@@ -222,8 +222,7 @@ def finding_lists(request, finding):
         Row(
             link.plan,
             admin_url(link.plan),
-            f"{link.plan.year} · {link.plan.get_state_display()}",
-            link.note,
+            detail=" · ".join(filter(None, [str(link.plan.year), link.plan.get_state_display(), link.note])),
             action="unlink",
             values={"link": link.pk},
         )

@@ -3,6 +3,7 @@
 import datetime as dt
 
 from django import forms
+from django.contrib.admin.utils import flatten
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -81,14 +82,15 @@ class CaseForm(forms.Form):
     )
     key = forms.CharField(max_length=64, required=False, widget=forms.HiddenInput)
     kept = forms.UUIDField(required=False, widget=forms.HiddenInput)
-    helper = laid_out(
-        Group(
-            "institution", "buyer_name", "need_number", "category", "decided_on", "amount",
-            title=gettext_lazy("Purchase"),
+    fieldsets = [
+        (
+            gettext_lazy("Purchase"),
+            {"fields": ["institution", "buyer_name", "need_number", "category", ("decided_on", "amount")]},
         ),
-        Group("winner", "claimed_supply", "reasons", "text", title=pgettext_lazy("market", "Outcome")),
-        Group("upload", "firm_agrees", title=gettext_lazy("Evidence")),
-    )  # fmt: skip
+        (pgettext_lazy("market", "Outcome"), {"fields": ["winner", "claimed_supply", "reasons", "text"]}),
+        (gettext_lazy("Evidence"), {"fields": ["upload", "firm_agrees"]}),
+    ]
+    helper = laid_out(*(Group(*flatten(options["fields"]), title=title) for title, options in fieldsets))
 
     class Media:
         js = [forms.Script("js/rials.js", defer=True)]

@@ -155,6 +155,7 @@ def filled(data: QueryDict) -> QueryDict:
 class WonForm(CaseForm):
     """The winner and amount. Other fields are prefilled and collapsed."""
 
+    fieldsets = []
     helper = laid_out(
         Group("winner", "amount", "decided_on", "reasons", title=_("Who won?")),
         Folded(

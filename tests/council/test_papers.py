@@ -104,7 +104,7 @@ def test_a_correction_without_words_or_with_too_many_is_refused_at_the_field(des
 
     response = desk.post(at(meeting, "correct"), {"text": text})
 
-    assert (response.status_code, list(response.context["form"].errors)) == (200, ["text"])
+    assert (response.status_code, list(response.context["form"].errors)) == (422, ["text"])
     assert Correction.objects.count() == 0
 
 
@@ -113,7 +113,7 @@ def test_before_confirmation_there_is_nothing_to_correct(desk):
 
     response = desk.post(at(meeting, "correct"), {"text": "نادرست"})
 
-    assert response.context["form"].non_field_errors() == [
+    assert [text for text, _url in response.context["refusals"]] == [
         "صورت‌جلسه هنوز نهایی نشده است. آن را در ویرایشگر اصلاح کنید."
     ]
     assert Correction.objects.count() == 0

@@ -86,7 +86,7 @@ def test_a_meeting_with_a_quorum_is_not_called_a_second_time(client, facilitator
 
     refused = client.post(page, {"held_on": format_day(meeting.held_on + NEXT_WEEK)})
 
-    assert (refused.status_code, Meeting.objects.count()) == (200, 1)
+    assert (refused.status_code, Meeting.objects.count()) == (422, 1)
 
 
 def test_a_day_that_cannot_be_is_refused_at_its_box_and_stays_there(client, facilitator):
@@ -97,9 +97,9 @@ def test_a_day_that_cannot_be_is_refused_at_its_box_and_stays_there(client, faci
     for day in ("1403/13/40", format_day(meeting.held_on)):
         refused = client.post(page, {"held_on": day})
         assert list(refused.context["form"].errors) == ["held_on"]
-        assertContains(refused, f'value="{day}"')
+        assertContains(refused, f'value="{day}"', status_code=422)
 
-    assertContains(refused, "باید بعد از نوبت اول باشد")
+    assertContains(refused, "باید بعد از نوبت اول باشد", status_code=422)
     assert Meeting.objects.count() == 1
 
 

@@ -14,7 +14,7 @@ def signed_in(client, facilitator):
     client.force_login(facilitator)
 
 
-def test_open_states_share_a_tab(client):
+def test_open_states_share_a_tab(client, long_lists):
     for state in ("submitted", "screened", "rejected"):
         build_ideas.idea(state=state)
     page = client.get(f"{IDEAS}/").text
@@ -35,8 +35,10 @@ def test_desk_url_takes_actions(client):
     assert idea.state == "screened"
 
 
-def test_row_button_removes_its_scorer(client, supervisor):
+def test_row_button_removes_its_scorer(client, supervisor, staff, council_member):
     idea = build_ideas.idea(state="screened")
     build_ideas.score(idea, supervisor)
+    for scorer in (staff, council_member):
+        build_ideas.score(idea, scorer, (3, 3, 3, 3))
     submit_form(client, f"{IDEAS}/{idea.pk}/change/", button="Remove scorer").accepted()
-    assert not idea.scores.exists()
+    assert not idea.scores.filter(scorer=supervisor).exists()

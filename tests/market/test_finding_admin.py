@@ -275,5 +275,5 @@ def test_the_list_of_findings_asks_no_more_of_many(client, staff, django_assert_
     for number in range(rows):
         section = Section.objects.create(order=number, name=f"بخش {number}")
         make.finding(section=section, identified_on=today())
-    with django_assert_num_queries(13):
+    with django_assert_num_queries(11):
         client.get(reverse("admin:market_finding_changelist"))

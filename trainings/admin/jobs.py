@@ -12,17 +12,17 @@ from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import column, isolated
 from core.admin.tabs import ChoiceTabs
-from filing.admin import ReadOnlyAdmin
 from persian.digits import localised
 from persian.jalali import format_day
 from trainings.admin.corrections import vacancy_mistake
 from trainings.admin.people import SeenAdmin
+from trainings.admin.vacancy_record import VacancyRecord
 from trainings.models import Vacancy
 from trainings.models.vacancy import CHANGE
 
 
 @admin.register(Vacancy)
-class VacancyAdmin(SeenAdmin, ReadOnlyAdmin):  # type: ignore[misc]  # its bases are older than the check
+class VacancyAdmin(SeenAdmin, VacancyRecord):  # type: ignore[misc]  # its bases are older than the check
     """Shows no applicants: only the poster may see them."""
 
     list_display = ["shown_number", "shown_title", "kind", "shown_poster", "state", "shown_day", "is_sample"]
