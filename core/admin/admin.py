@@ -260,16 +260,13 @@ def column(title, path, write=None, *, order=OF_PATH):
     write = SHORT_FORMS.get(write, write)
     value_of = attrgetter(path.replace("__", ".")) if path else lambda row: row
 
-    def written(value):
+    @admin.display(description=title, ordering=path or None if order is OF_PATH else order)
+    def shown(_admin, row):
+        value = value_of(row)
         if value is None:
             return DASH
         return write(value) if write else value
 
-    @admin.display(description=title, ordering=path or None if order is OF_PATH else order)
-    def shown(_admin, row):
-        return written(value_of(row))
-
-    shown.value_of, shown.written = value_of, written
     return shown
 
 
