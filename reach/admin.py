@@ -57,7 +57,7 @@ def follow_up_status(visit: Visit) -> str:
 class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
     form: Any = VisitForm
     change_list_template = "admin/reach/visit_list.html"
-    fields = ("firm", "visited_on", "note", ("follow_up", "follow_up_on"), "followed_up_on", ("plan", "visited_by"))
+    fields = (("firm", "visited_on"), "note", ("follow_up", "follow_up_on"), "followed_up_on", ("plan", "visited_by"))
     autocomplete_fields = ("firm",)
     list_display = ("member", "day", "summary", "visitor", "next_step", "is_sample")
     list_details = ("summary",)
@@ -93,11 +93,8 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
         return form
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
-        """Hide the links for editing the related firm and user."""
         if db_field.name == "firm" and (link := first_member_link(request)):
             kwargs["help_text"] = link
-        if db_field.is_relation:
-            return self.formfield_for_foreignkey(db_field, request, **kwargs)
         if db_field.name == "note":
             kwargs["widget"] = forms.Textarea({"rows": 4, "dir": "auto"})
         return super().formfield_for_dbfield(db_field, request, **kwargs)
@@ -131,7 +128,7 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
 @admin.register(JointAction)
 class JointActionAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the mixins are untyped
     form: Any = JointActionForm
-    fields = (("title", "title_en"), "done_on", "firms", ("plan", "amount"), "network", "result")
+    fields = (("title", "title_en"), ("done_on", "network"), "firms", ("plan", "amount"), "result")
     autocomplete_fields = ("firms",)
     list_display = ("title", "day", "taking_part", "plan", "rials", "is_sample")
     list_filter = (jalali_year_filter("done_on"),)
@@ -157,7 +154,7 @@ class JointActionAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc] 
         return super().formfield_for_dbfield(db_field, request, **kwargs)
 
     def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
-        return {"done_on": today()}
+        return {"done_on": today(), "network": request.GET.get("network")}
 
     def save_model(self, request: HttpRequest, obj: JointAction, form: Any, change: bool) -> None:
         if firms := form.cleaned_data["firms"]:

@@ -46,13 +46,12 @@ class VisitForm(forms.ModelForm):
 
 
 class JointActionForm(forms.ModelForm):
+    hides_optional = ("firms",)
+
     plan = PlanField()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if self.instance.pk is None:
-            self.fields["firms"].required = True
-            self.fields["firms"].error_messages["required"] = _("Choose at least two firms.")
         if "plan" in self.fields and (plan := plan_of(self.instance)):
             self.initial["plan"] = plan.pk
             cast("PlanField", self.fields["plan"]).queryset = PlanField.offered(plan.pk)
@@ -63,9 +62,10 @@ class JointActionForm(forms.ModelForm):
         return self.cleaned_data["done_on"]
 
     def clean_firms(self) -> list[Firm]:
-        """Older records name only their network, and can still be corrected."""
+        """An action of a whole network need not name its firms."""
         firms = surviving(self.cleaned_data["firms"])
-        if len(firms) < FEWEST_FIRMS and (self.instance.pk is None or "firms" in self.changed_data):
+        is_stated = "firms" in self.changed_data or not (self.instance.pk or self["network"].data)
+        if len(firms) < FEWEST_FIRMS and is_stated:
             raise forms.ValidationError(_("Choose at least two firms."))
         return firms
 

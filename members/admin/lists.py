@@ -1,9 +1,18 @@
 """Lists that staff keep: what firms can do, the reasons that reviewers give often, the networks of firms."""
 
-from django.contrib import admin
-from django.utils.translation import gettext_lazy as _
+from functools import partial
 
+from django.contrib import admin
+from django.urls import reverse
+from django.utils.text import capfirst
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from core import modules
+from core.admin.actions import Action
 from core.admin.admin import column
+from core.admin.cells import Link, badge, short_date
+from core.admin.record_parts import Row, RowList, admin_url, url_for_reader
 from core.admin.tabs import period_tabs
 from council.admin.base import CouncilAdmin, TypedAdmin
 from filing.versions import VersionedAdmin, VersionedInlineMixin
@@ -71,7 +80,6 @@ class JointActionInline(VersionedInlineMixin, TypedAdmin, admin.StackedInline):
     model = JointAction
     fields = ["done_on", ("title", "title_en"), "result"]
     extra = 0
-    show_change_link = True  # to its firms, plan and amount
 
 
 @admin.register(Network)
@@ -84,13 +92,59 @@ class NetworkAdmin(CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
     list_select_related = ["part_of"]
     search_fields = ["name", "name_en", "key"]
     fields = [
+        "name",
+        "name_en",
         "key",
         ("kind", "legal_form"),
-        ("name", "name_en"),
-        ("purpose", "purpose_en"),
+        "purpose",
+        "purpose_en",
         ("founded_on", "dissolved_on"),
         "part_of",
     ]
-    inlines = [NetworkMemberInline, JointActionInline]
+    opens_on_record = True
+    record_fieldsets = [
+        (pgettext_lazy("members", "purpose"), {"fields": ["purpose"]}),
+        (None, {"fields": ["legal_form", "founded_on", "dissolved_on", "part_of"]}),
+    ]
+    inlines = [NetworkMemberInline]
     generated = ("key", "name_en", "name")
     fixed = ["key"]  # the key is the address of the network's page: it never changes
+
+    def get_inlines(self, request, obj):
+        """The form of earlier releases also posts joint actions."""
+        return [*self.inlines, JointActionInline] if "actions-TOTAL_FORMS" in request.POST else self.inlines
+
+    def get_view_on_site_url(self, obj=None):
+        return obj and reverse("members:network_detail", args=[obj.key])
+
+    def record_badge(self, request, obj):
+        return badge(_("Dissolved"), "stop") if obj.is_dissolved else badge(_("Active"), "ok")
+
+    def record_summary(self, request, obj):
+        return capfirst(obj.get_kind_display())
+
+    def record_actions(self, request, obj):
+        view = "admin:handover_networkofficer_changelist"
+        url = reverse(view, query={"network__id__exact": obj.pk})
+        is_offered = modules.allows("urls", view) and request.user.has_perm("handover.view_networkofficer")
+        return [Action("officers", _("Officers"), url=url, is_offered=is_offered)]
+
+    def record_lists(self, request, obj):
+        may, url_of, lists = request.user.has_perm, partial(url_for_reader, self.admin_site, request), []
+        if may("members.view_networkmember"):
+            rows = [
+                Row(one.firm, url_of(one.firm), membership_period(one)) for one in obj.members.select_related("firm")
+            ]
+            edit = Link(_("Add or remove"), f"{admin_url(obj)}?edit#members-group")
+            lists.append(RowList(_("Members"), rows, edit if may("members.change_network") else None))
+        if may("members.view_jointaction"):
+            rows = [Row(one, url_of(one), short_date(one.done_on), one.result) for one in obj.actions.all()]
+            add = Link(_("Add"), reverse("admin:members_jointaction_add", query={"network": obj.pk}))
+            lists.append(RowList(_("Joint actions"), rows, add if may("members.add_jointaction") else None))
+        return lists
+
+
+def membership_period(member):
+    if member.left_on:
+        return f"{short_date(member.joined_on)} – {short_date(member.left_on)}"
+    return _("Since %(day)s") % {"day": short_date(member.joined_on)}

@@ -1,20 +1,24 @@
 """The rounds of returns as staff run them: opened for a year, watched on a list of late firms, closed."""
 
+from functools import partial
+
 from django import forms
-from django.contrib import admin, messages
+from django.contrib import admin
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
 from accounts import mistakes
+from core.admin.actions import Action, Actions
 from core.admin.admin import column
-from core.admin.pages import read_or_write
+from core.admin.confirmation import confirm_step
+from core.admin.pages import frame, read_or_write
+from core.admin.record_parts import admin_url
 from core.admin.tabs import period_tabs
 from core.db.pagination import page_of
-from core.forms.errors import refusal_told
 from council.models import ProgramYear
 from filing.admin import ReadOnlyAdmin
 from members.admin.survey_corrections import PAGES, PERMISSION
@@ -55,13 +59,9 @@ class OpenForm(DueForm):
         self.fields["year"].initial = years.filter(end__lt=today()).first()
 
 
-def take(form, refusal):
-    """A refusal of the service, at the form's field where it has it."""
-    if hasattr(refusal, "error_dict"):
-        for name, reasons in refusal.message_dict.items():
-            form.add_error(name if name in form.fields else None, reasons)
-    else:
-        form.add_error(None, refusal.messages)
+def require_year_without_survey():
+    if not ProgramYear.objects.filter(start__lte=today(), return_round=None).exists():
+        raise ValidationError(_("Every programme year that has begun already has a survey."))
 
 
 @admin.register(ReturnRound)
@@ -86,24 +86,34 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
     def add_view(self, request, form_url="", extra_context=None):
         if not self.has_add_permission(request):
             raise PermissionDenied
-        form = OpenForm(request.POST or None)
-        if request.method == "POST" and form.is_valid():
-            try:
-                opened = open_round(by=request.user, **form.cleaned_data)
-            except ValidationError as refusal:
-                take(form, refusal)
-            else:
-                warn_of_holidays(request, [form.cleaned_data["due_on"]])
-                messages.success(
-                    request,
-                    if_sent(
-                        _("The survey is open. Firms will see it in “My account” and receive reminders."),
-                        _("The survey is open."),
-                    ),
-                )
-                return redirect("admin:members_returnround_change", opened.pk)
-        context = self.frame(request, title=_("Open an annual survey"), form=form)
-        return render(request, "admin/members/returnround_open.html", context)
+
+        def open_survey(year, due_on):
+            opened = open_round(year=year, due_on=due_on, by=request.user)
+            warn_of_holidays(request, [due_on])
+            return opened
+
+        with_reminders = _(
+            "Active firms will see the survey in “My account” immediately. They are reminded two weeks before the "
+            "deadline, three days before it and the day after it. The survey closes automatically 30 days after the "
+            "deadline, and its totals are then published."
+        )
+        without = _("The survey closes automatically 30 days after the deadline, and its totals are then published.")
+        return confirm_step(
+            request,
+            model=ReturnRound,
+            title=_("Open an annual survey"),
+            consequences=[if_sent(with_reminders, without)],
+            check=require_year_without_survey,
+            form_class=OpenForm,
+            button=_("Open the survey"),
+            perform=open_survey,
+            done=if_sent(
+                _("The survey is open. Firms will see it in “My account” and receive reminders."),
+                _("The survey is open."),
+            ),
+            success_url=admin_url,
+            back=reverse("admin:members_returnround_changelist"),
+        )
 
     @method_decorator(read_or_write)
     def change_view(self, request, object_id, form_url="", extra_context=None):
@@ -113,22 +123,20 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
         rounds = ReturnRound.objects.select_related("year", "opened_by")
         return_round = get_object_or_404(rounds, pk=object_id if str(object_id).isdecimal() else None)
         may_act = request.user.has_perm(PERMISSION)
-        if request.method == "POST" and not may_act:
-            raise PermissionDenied
-        form = DueForm(request.POST or None, initial={"due_on": return_round.due_on})
-        if request.method == "POST" and act(request, return_round, form):
-            return redirect("admin:members_returnround_change", return_round.pk)
+        to_check = responses_to_check(return_round) if may_act and return_round.is_open else []
+        actions = Actions(request, survey_actions(request, return_round, to_check) if may_act else [], default="due")
+        if response := actions.dispatch(request.path):
+            return response
         asked, filed = Firm.objects.asked_for(return_round.year).count(), return_round.response_count
         page = page_of(late_firms(return_round), ON_A_PAGE, request.GET.get("page")) if return_round.is_open else None
-        context = self.frame(
+        context = frame(
             request,
+            ReturnRound,
             title=pgettext("members", "Annual survey %(year)s") % {"year": localised(return_round.year.year)},
             round=return_round,
-            form=form,
-            may_act=may_act and return_round.is_open,
-            corrections=correction_links(return_round) if may_act else [],
+            page_actions=actions,
             withdrawals=[notice(topic, return_round.year.year) for topic in withdrawn_of(return_round)],
-            to_check=responses_to_check(return_round) if may_act and return_round.is_open else [],
+            to_check=to_check,
             page=page,
             late=late_list(return_round, page) if page else [],
             filed=filed,
@@ -139,10 +147,39 @@ class ReturnRoundAdmin(ReadOnlyAdmin):
             is_rung=is_rung(return_round),
             occasion=bool(return_round.is_open and occasion_of(return_round, today())),
         )
-        return render(request, "admin/members/returnround.html", context)
+        return render(request, "admin/members/returnround.html", context, status=actions.status)
 
-    def frame(self, request, **context):
-        return self.admin_site.each_context(request) | {"opts": ReturnRound._meta} | context
+
+def survey_actions(request, survey, to_check):
+    def move_deadline(due_on):
+        move_due_day(return_round=survey, due_on=due_on, by=request.user)
+        warn_of_holidays(request, [due_on])
+
+    return [
+        Action(
+            "close",
+            _("Close the survey"),
+            consequences=[
+                *([_("Some answers look unusual. Check them on this page first.")] if to_check else []),
+                _("Closing publishes the totals. After this, responses cannot be submitted or corrected."),
+                _("This cannot be undone once five firms have responded. Wrong totals can only be withdrawn."),
+            ],
+            perform=partial(close_round, return_round=survey, by=request.user),
+            done=_("The survey is closed. Responses for this year can no longer be submitted or corrected."),
+            is_offered=survey.is_open,
+            is_destructive=True,
+        ),
+        Action(
+            "due",
+            _("Change the deadline"),
+            form_class=partial(DueForm, initial={"due_on": survey.due_on}),
+            perform=move_deadline,
+            done=_("The deadline was changed. Reminders to firms will follow the new date."),
+            is_offered=survey.is_open,
+            is_primary=True,
+        ),
+        *correction_links(survey),
+    ]
 
 
 def correction_links(survey):
@@ -153,7 +190,7 @@ def correction_links(survey):
         ("mistake", mistakes.TITLE, not survey.response_count and not survey.has_published),
     ]
     return [
-        (label, reverse(f"admin:members_returnround_{name}", args=[survey.pk]))
+        Action(name, label, url=admin_url(survey, name), is_destructive=name == "mistake")
         for name, label, is_possible in steps
         if is_possible
     ]
@@ -165,30 +202,3 @@ def verdict_rows(return_round):
         (Question(row.question).label, [row.firms, row.agree, row.neutral, row.disagree])
         for row in verdict_of(return_round)
     ]
-
-
-def act(request, return_round, form):
-    """Run the chosen act; False, with the reason in the form, when the last day cannot be."""
-    if request.POST.get("act") == "close":
-        close(request, return_round)
-        return True
-    try:
-        if form.is_valid():
-            move_due_day(return_round=return_round, due_on=form.cleaned_data["due_on"], by=request.user)
-            warn_of_holidays(request, [form.cleaned_data["due_on"]])
-            messages.success(request, _("The deadline was changed. Reminders to firms will follow the new date."))
-        else:
-            return False
-    except ValidationError as refusal:
-        take(form, refusal)
-        return False
-    return True
-
-
-def close(request, return_round):
-    """Close the round; a refusal, when a colleague was first, is shown on its page."""
-    with refusal_told(request):
-        close_round(return_round=return_round, by=request.user)
-        messages.success(
-            request, _("The survey is closed. Responses for this year can no longer be submitted or corrected.")
-        )

@@ -1,32 +1,31 @@
 """A firm's pages for removing a colleague and for choosing who receives which messages."""
 
+from functools import partial
 from typing import Any
 
 from django import forms
-from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.closed_forms import closed_form
-from core.admin.pages import REFUSED, read_or_write
-from core.forms.errors import refusal_in
-from members.desk.views import own_firm, posted, show
+from core.admin.confirmation import PORTAL_PAGE, confirm_step
+from core.admin.pages import read_or_write
+from core.forms.reasons import reason_form
+from members.desk.views import own_firm, posted
 from members.models import Firm, Representative
 from members.services.colleagues import choose_recipients, remove_representative
 from members.topics import OPTIONAL_TOPICS
-from persian.forms import NormalisedCharField
 
-
-class ReasonForm(forms.Form):
-    reason = NormalisedCharField(
-        label=gettext_lazy("Reason"),
-        help_text=gettext_lazy("This person and all the firm’s representatives will see it."),
-        max_length=500,
-        widget=forms.Textarea({"rows": 3}),
-    )
+ReasonForm = reason_form(
+    gettext_lazy("Reason"),
+    name="reason",
+    help_text=gettext_lazy("This person and all the firm’s representatives will see it."),
+    max_length=500,
+)
 
 
 class RecipientsForm(forms.Form):
@@ -37,8 +36,8 @@ class RecipientsForm(forms.Form):
 
     shown = forms.CharField(widget=forms.HiddenInput, required=False)
 
-    def __init__(self, data: Any, *, people: list[Representative]) -> None:
-        super().__init__(None if data is None else self.brought_up_to_date(data, people))
+    def __init__(self, data: Any = None, *, people: list[Representative], **kwargs: Any) -> None:
+        super().__init__(None if data is None else self.brought_up_to_date(data, people), **kwargs)
         self.people = people
         self.initial["shown"] = " ".join(str(row.pk) for row in people)
         for topic in OPTIONAL_TOPICS:
@@ -74,27 +73,46 @@ def desk_people_remove(request: Any, firm: Firm, pk: int) -> HttpResponse:
     form, back = ReasonForm(posted(request)), reverse("members:desk_people", args=[firm.tracking_code])
     if not row.is_current:
         return closed_form(request, _("This person no longer represents the firm."), back=back, form=form)
-    if form.is_valid():
-        with refusal_in(form, at_fields=True):
-            outcome = remove_representative(representative=row, by=request.user, **form.cleaned_data)
-            messages.success(request, _("%(name)s no longer represents %(firm)s") % {"name": row.user, "firm": firm})
-            outcome.report(request)
-            return redirect(back)
-    return page(request, firm, "remove", form, row=row)
+    remove = partial(remove_representative, representative=row, by=request.user)
+    return confirm_step(
+        request,
+        template=PORTAL_PAGE,
+        title=_("Remove from the firm"),
+        subject=firm,
+        consequences=[loss_of_access(row)],
+        form_class=ReasonForm,
+        perform=lambda reason: remove(reason=reason).report(request),
+        done=_("%(name)s no longer represents %(firm)s") % {"name": row.user, "firm": firm},
+        back=back,
+    )
+
+
+def loss_of_access(row: Representative) -> str:
+    text = _(
+        "<bdi>%(name)s</bdi> will lose access to the firm immediately. Links they received and invitations they sent "
+        "will stop working. Only the secretariat can undo this."
+    )
+    return format_html(text % {"name": "{}"}, row.user)
 
 
 @read_or_write
 @own_firm
 def desk_notifications(request: Any, firm: Firm) -> HttpResponse:
     people = list(firm.representatives.current().filter(user__is_active=True).select_related("user"))
-    form = RecipientsForm(posted(request), people=people)
-    if form.is_valid():
-        choose_recipients(firm=firm, muted=form.muted(), by=request.user)
-        messages.success(request, _("Saved."))
-        return redirect(request.path)
-    return page(request, firm, "notifications", form)
-
-
-def page(request: HttpRequest, firm: Firm, name: str, form: forms.Form, **context: Any) -> HttpResponse:
-    response: HttpResponse = show(request, firm, name, status=REFUSED if form.errors else 200, form=form, **context)
-    return response
+    note = _(
+        "Anyone who has worked on something, such as a bid, always gets updates about it. Everyone gets messages about "
+        "membership and colleagues. New colleagues get all messages."
+    )
+    return confirm_step(
+        request,
+        template=PORTAL_PAGE,
+        title=_("Who gets which messages"),
+        subject=firm,
+        consequences=[note],
+        form_class=partial(RecipientsForm, people=people),
+        button=_("Save"),
+        save=lambda form: choose_recipients(firm=firm, muted=form.muted(), by=request.user),
+        done=_("Saved."),
+        success_url=request.path,
+        back=reverse("members:account_profile", args=[firm.tracking_code]),
+    )

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy
 from accounts.sign_in_fields import EITHER, MAIL_ONLY, by_gateway
 from compat.aliases import moved_names
 from core.forms.layouts import Drawn, English, Group, laid_out
+from core.forms.reasons import reason_field, reason_form
 from council.models import Section
 from filing.file_types import ACCEPTED
 from filing.uploads import store_file
@@ -147,9 +148,7 @@ class ReviewedNowForm(VersionedFormMixin, ReviewedForm):
 class ChangeForm(ReviewedForm):
     """For a member: what differs goes to a reviewer."""
 
-    reason = NormalisedCharField(
-        label=gettext_lazy("Reason for the change"), max_length=600, required=False, widget=forms.Textarea({"rows": 3})
-    )
+    reason = reason_field(gettext_lazy("Reason for the change"), max_length=600, required=False)
 
     def values(self):
         """The reviewed fields as JSON."""
@@ -193,11 +192,7 @@ class AnswerForm(DocumentForm):
         return [(data["kind"], data["file"])] if data.get("file") else []
 
 
-class MessageForm(forms.Form):
-    message = NormalisedCharField(
-        label=gettext_lazy("What has changed since then"), max_length=2000, required=False,
-        widget=forms.Textarea({"rows": 4}),
-    )  # fmt: skip
+MessageForm = reason_form(gettext_lazy("What has changed since then"), name="message", max_length=2000, required=False)
 
 
 class InviteForm(forms.Form):
@@ -224,9 +219,7 @@ class LeaveForm(forms.Form):
     """The name is typed, so that nobody leaves by a slip."""
 
     name = NormalisedCharField(label=gettext_lazy("Type the firm’s name to confirm"), max_length=160)
-    reason = NormalisedCharField(
-        label=gettext_lazy("Reason for leaving"), max_length=2000, required=False, widget=forms.Textarea({"rows": 3})
-    )
+    reason = reason_field(gettext_lazy("Reason for leaving"), max_length=2000, required=False)
 
     def __init__(self, *args, firm, **kwargs):
         super().__init__(*args, **kwargs)

@@ -1,24 +1,27 @@
 """Who acts for a firm, invited by a link and gone when they leave; its documents; all that is kept of it in a file."""
 
 import uuid
+from functools import partial
 
 from django.contrib import messages
 from django.contrib.auth import get_user_model
 from django.db import transaction
 from django.http import StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.links import link_view
 from accounts.proof import opens
 from accounts.sessions import begin_session
-from core.admin.pages import REFUSED, read_or_write
+from core.admin.confirmation import confirm_step
+from core.admin.pages import read_or_write
 from core.forms.errors import refusal_told
 from filing.idempotency import claim
 from members.desk.export import stream_export
 from members.desk.forms import DocumentForm, InviteForm, JoinForm
-from members.desk.views import done, own_firm, posted, show
+from members.desk.views import form_step, own_firm
 from members.models import Firm, FirmDocument
 from members.services import documents, people
 
@@ -29,28 +32,15 @@ GONE = 410
 @own_firm
 def desk_people(request, firm):
     """The people and the open invitations; POST invites one more."""
-    form = InviteForm(posted(request))
-    if request.method == "POST" and form.is_valid() and invite(request, firm, form):
-        return redirect("members:desk_people", firm.tracking_code)
-    return show(
-        request,
-        firm,
-        "people",
-        status=REFUSED if form.errors else 200,
-        form=form,
-        rows=list(firm.representatives.current().select_related("user")),
-        removed=list(firm.representatives.restorable().select_related("user", "removed_by")),
-        is_closed=firm.state in people.CLOSED,
-        invitations=list(people.open_invitations(firm).select_related("invited_by")),
-    )
-
-
-def invite(request, firm, form):
-    """False, with the reason in the form, when it was refused."""
-    if not done(form, people.invite_representative, firm=firm, by=request.user, **form.cleaned_data):
-        return False
-    messages.success(request, _("The invitation is being sent. It can be used once, within 14 days."))
-    return True
+    context = {
+        "rows": list(firm.representatives.current().select_related("user")),
+        "removed": list(firm.representatives.restorable().select_related("user", "removed_by")),
+        "is_closed": firm.state in people.CLOSED,
+        "invitations": list(people.open_invitations(firm).select_related("invited_by")),
+    }
+    invite = partial(people.invite_representative, firm=firm, by=request.user)
+    done = _("The invitation is being sent. It can be used once, within 14 days.")
+    return form_step(request, firm, "people", context, form_class=InviteForm, perform=invite, done=done)
 
 
 @require_POST
@@ -88,11 +78,15 @@ def desk_join(request, link):
     holder = get_user_model().objects.find(invitation.contact) if is_new else None
     if holder and opens(invitation.contact, holder):
         return render(request, "members/desk/join.html", context | {"must_sign_in": True})
-    form = JoinForm(posted(request), is_new=is_new, initial={"full_name": invited_name(invitation)})
-    if request.method == "POST" and form.is_valid() and join(request, invitation, form):
-        messages.success(request, _("You now represent %(firm)s.") % {"firm": invitation.firm})
-        return redirect("accounts:home")
-    return render(request, "members/desk/join.html", context | {"form": form}, status=REFUSED if form.errors else 200)
+    return confirm_step(
+        request,
+        template="members/desk/join.html",
+        context=context,
+        form_class=partial(JoinForm, is_new=is_new, initial={"full_name": invited_name(invitation)}),
+        perform=partial(join, request, invitation),
+        done=_("You now represent %(firm)s.") % {"firm": invitation.firm},
+        back=reverse("accounts:home"),
+    )
 
 
 def invited_name(invitation):
@@ -103,14 +97,12 @@ def invited_name(invitation):
     return firm.contact_person or (firm.name if firm.is_producer else "")
 
 
-def join(request, invitation, form):
-    """False, with the reason in the form, when it was refused. A new person is signed in at once."""
+def join(request, invitation, **typed):
+    """A new person is signed in at once."""
     if request.user.is_authenticated:
-        return done(form, people.accept_invitation, invitation=invitation, user=request.user, **form.cleaned_data)
-    if not done(form, people.accept_as_new, invitation=invitation, **form.cleaned_data):
-        return False
-    begin_session(request, get_user_model().objects.find(invitation.contact))
-    return True
+        people.accept_invitation(invitation=invitation, user=request.user, **typed)
+    else:
+        begin_session(request, people.accept_as_new(invitation=invitation, **typed))
 
 
 def papers_of(firm):
@@ -121,35 +113,21 @@ def papers_of(firm):
 @own_firm
 def desk_documents(request, firm):
     """The firm's papers; POST adds one. The same post twice adds it once."""
-    form = DocumentForm(posted(request), request.FILES or None, by=request.user)
-    if request.method == "POST" and form.is_valid() and add(request, firm, form):
-        return redirect("members:desk_documents", firm.tracking_code)
-    return show(
-        request,
-        firm,
-        "documents",
-        status=REFUSED if form.errors else 200,
-        form=form,
-        rows=list(papers_of(firm)),
-        key=uuid.uuid4().hex,
-        may_add=firm.state != Firm.State.LEFT,
-        is_closed=firm.state == Firm.State.LEFT,
-        may_take_back=firm.state not in (Firm.State.APPLIED, Firm.State.LEFT),
-    )
 
+    @transaction.atomic
+    def add(kind, file):
+        if claim("firm_document", request.POST.get("key", ""), firm.pk, file.sha256, user=request.user).is_first:
+            documents.add_document(firm=firm, kind=kind, file=file, by=request.user)
 
-def add(request, firm, form):
-    """False, with the reason in the form, when it was refused."""
-    file = form.cleaned_data["file"]
-    with transaction.atomic():
-        is_first = claim("firm_document", request.POST.get("key", ""), firm.pk, file.sha256, user=request.user).is_first
-        if is_first:
-            facts = {"kind": form.cleaned_data["kind"], "file": file, "by": request.user}
-            if not done(form, documents.add_document, firm=firm, **facts):
-                transaction.set_rollback(True)
-                return False
-    messages.success(request, _("The document was added."))
-    return True
+    context = {
+        "rows": list(papers_of(firm)),
+        "key": uuid.uuid4().hex,
+        "may_add": firm.state != Firm.State.LEFT,
+        "is_closed": firm.state == Firm.State.LEFT,
+        "may_take_back": firm.state not in (Firm.State.APPLIED, Firm.State.LEFT),
+    }
+    form_class, done = partial(DocumentForm, by=request.user), _("The document was added.")
+    return form_step(request, firm, "documents", context, form_class=form_class, perform=add, done=done)
 
 
 @require_POST

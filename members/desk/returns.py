@@ -1,10 +1,10 @@
 """The yearly return at the firm's desk: one page for a phone, to file, to correct, to read once the round is over."""
 
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -12,8 +12,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.start import Offer
-from core.admin.pages import read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from core.choice_lists import ListSelect
+from core.forms.errors import refusal_in
 from council.forms import WholeNumberField, WholeNumberInput
 from members.desk.verdict import VerdictForm
 from members.desk.views import own_firm
@@ -39,7 +40,7 @@ def money(label, help_text=""):
 
 
 class ReturnForm(forms.Form):
-    """Errors of the service come back to their fields by ``take``; ``seen_version`` is what the person saw."""
+    """``seen_version`` is what the person saw."""
 
     staff = people(
         gettext_lazy("People employed at the end of the year"),
@@ -67,10 +68,8 @@ class ReturnForm(forms.Form):
         """What can be seen from the answers alone, all at once: the model's own rules, said at the fields."""
         data = super().clean()
         figures = {name: data.get(name) for name in FIGURES}
-        try:
+        with refusal_in(self, at_fields=True):
             FirmReturn(**{name: value for name, value in figures.items() if value not in (None, "")}).clean()
-        except forms.ValidationError as refusal:
-            self.take(refusal)
         if self.firm:
             self.ask_about_large_changes(figures)
         return data
@@ -88,13 +87,15 @@ class ReturnForm(forms.Form):
     def figures(self):
         return {name: value for name, value in self.cleaned_data.items() if name != "seen_version"}
 
-    def take(self, refusal):
-        """A refusal of the service, each reason at its field where the form has it."""
-        if not hasattr(refusal, "error_dict"):
-            self.add_error(None, refusal.messages)
-            return
-        for name, reasons in refusal.message_dict.items():
-            self.add_error(name if name in self.fields else None, reasons)
+    @contextmanager
+    def catching_up(self):
+        """After a version conflict, submitting the form again replaces the other person's answers."""
+        try:
+            yield
+        except ReturnChangedError as changed:
+            self.data, self.theirs = self.data.copy(), changed.theirs
+            self.data["seen_version"] = changed.theirs.row_version
+            raise
 
 
 @dataclass(frozen=True)
@@ -134,10 +135,12 @@ def firm_return(request, firm, year):
     filed = FirmReturn.objects.filter(firm=firm, year=return_round.year_id).first()
     form = ReturnForm(request.POST if request.method == "POST" else None, initial=shown(filed), firm=firm, year=year)
     verdict = VerdictForm(request.POST if form.is_bound else None, ballot_of(firm, return_round))
-    if form.is_valid() and verdict.is_valid() and send(request, firm, return_round, form, verdict.answers()):
-        return redirect(request.path)
+    if form.is_valid() and verdict.is_valid():
+        with refusal_in(form, at_fields=True):
+            send(request, firm, return_round, form, verdict.answers())
+            return redirect(request.path)
     context = context_of(firm, return_round, filed, form) | {"verdict": verdict}
-    return render(request, "members/desk/return.html", context, status=422 if form.errors or verdict.errors else 200)
+    return render(request, "members/desk/return.html", context, status=REFUSED if form.is_bound else 200)
 
 
 def shown(filed):
@@ -148,30 +151,19 @@ def shown(filed):
 
 
 def send(request, firm, return_round, form, answers):
-    """File it; False, with the reason in the form, when it is refused."""
+    """File it. Raises ValidationError."""
     seen = form.cleaned_data["seen_version"]
-    try:
-        with transaction.atomic():
-            _filed, has_changed = file_return(
-                firm=firm, return_round=return_round, figures=form.figures(), by=request.user, seen_version=seen
-            )
-            has_changed |= bool(answers) and record_verdict(firm=firm, return_round=return_round, answers=answers)
-    except ReturnChangedError as changed:
-        form.data = form.data.copy()
-        form.data["seen_version"] = changed.theirs.row_version
-        form.take(changed)
-        form.theirs = changed.theirs
-        return False
-    except ValidationError as refusal:
-        form.take(refusal)
-        return False
+    with form.catching_up(), transaction.atomic():
+        _filed, has_changed = file_return(
+            firm=firm, return_round=return_round, figures=form.figures(), by=request.user, seen_version=seen
+        )
+        has_changed |= bool(answers) and record_verdict(firm=firm, return_round=return_round, answers=answers)
     if has_changed:
         messages.success(
             request, _("Thank you. Your response was submitted. You can correct it until the survey closes.")
         )
     else:
         messages.info(request, _("These figures have already been submitted. Nothing was changed."))
-    return True
 
 
 def context_of(firm, return_round, filed, form):

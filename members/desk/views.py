@@ -1,7 +1,7 @@
 """The desk of a firm: where it stands, what is asked of it, its profile, its reviewed data, its way out."""
 
 from dataclasses import dataclass
-from functools import wraps
+from functools import partial, wraps
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -14,9 +14,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
-from filing.versions import RowChanged
+from filing.versions import TRIES, RowChanged
 from members.desk.forms import AnswerForm, ChangeForm, LeaveForm, MessageForm, ProfileForm, ReviewedNowForm
 from members.differences import diff_rows
 from members.models import Capability, Firm, FirmChange, FirmReview
@@ -100,13 +101,16 @@ def root_of(row, rows):
     return row
 
 
-TRIES = 3
-
-
 def show(request, firm, name, *, status=200, **context):
     """One page of the desk; ``here`` marks it in the desk's own menu."""
     context |= {"room": "members", "firm": firm, "here": name}
     return render(request, f"members/desk/{name}.html", context, status=status)
+
+
+def form_step(request, firm, name, context, **step):
+    """``confirm_step`` with the template and context that ``show`` would use. By default it returns to itself."""
+    context |= {"room": "members", "firm": firm, "here": name}
+    return confirm_step(request, template=f"members/desk/{name}.html", context=context, back=request.path, **step)
 
 
 @require_safe
@@ -170,7 +174,8 @@ def desk_answer(request, firm):
     form = AnswerForm(request.POST, request.FILES, by=request.user)
     if form.is_valid():
         facts = {"message": form.cleaned_data["message"], "documents": form.documents()}
-        if done(form, answers.send_answer, firm=firm, by=request.user, **facts):
+        with refusal_in(form, at_fields=True):
+            answers.send_answer(firm=firm, by=request.user, **facts)
             messages.success(request, _("Thank you. Your reply was sent to the reviewers."))
             return redirect("members:desk_firm", firm.tracking_code)
     firm.refresh_from_db()
@@ -183,19 +188,13 @@ def desk_apply_again(request, firm):
     """A rejected firm applies again; a former member applies to rejoin."""
     form = MessageForm(request.POST)
     apply = rejoining.ask_to_rejoin if firm.state == Firm.State.LEFT else answers.apply_again
-    if form.is_valid() and done(form, apply, firm=firm, by=request.user, **form.cleaned_data):
-        messages.success(request, _("Your new application was sent to the reviewers."))
-        return redirect("members:desk_firm", firm.tracking_code)
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            apply(firm=firm, by=request.user, **form.cleaned_data)
+            messages.success(request, _("Your new application was sent to the reviewers."))
+            return redirect("members:desk_firm", firm.tracking_code)
     firm.refresh_from_db()
     return overview(request, firm, status=REFUSED, form=form)
-
-
-def done(form, service, **facts):
-    """Whether the service did it; its refusal stands in the form."""
-    with refusal_in(form, at_fields=True):
-        service(**facts)
-        return True
-    return False
 
 
 @read_or_write
@@ -234,18 +233,18 @@ def desk_change(request, firm):
     """Reviewed fields: in place while nothing was accepted, else as a change that a reviewer sees first."""
     if firm.state in profile.UNREVIEWED:
         return edit(request, firm, ReviewedNowForm, "change")
-    change, may_edit = open_change(firm), firm.state == Firm.State.ACTIVE
-    # The form works on a copy: checking it writes what was typed into its row, which the page still shows as accepted.
-    form = ChangeForm(posted(request), instance=Firm.objects.get(pk=firm.pk))
-    if request.method == "POST" and form.is_valid():
-        facts = {"values": form.values(), "reason": form.cleaned_data["reason"]}
-        if done(form, changes.ask_change, firm=firm, by=request.user, **facts):
-            messages.success(request, _("Your change is awaiting review. The public page will not change until then."))
-            return redirect("members:desk_change", firm.tracking_code)
-    status = REFUSED if request.method == "POST" else 200
-    may_edit = may_edit and not change
-    return show(
-        request, firm, "change", status=status, form=form, change=change, may_edit=may_edit, is_closed=not may_edit
+    change = open_change(firm)
+    may_edit = firm.state == Firm.State.ACTIVE and not change
+    ask = partial(changes.ask_change, firm=firm, by=request.user)
+    return form_step(
+        request,
+        firm,
+        "change",
+        {"change": change, "may_edit": may_edit, "is_closed": not may_edit},
+        # A copy: validation writes what was typed into its row, which the page still shows as accepted.
+        form_class=partial(ChangeForm, instance=Firm.objects.get(pk=firm.pk)),
+        save=lambda form: ask(values=form.values(), reason=form.cleaned_data["reason"]),
+        done=_("Your change is awaiting review. The public page will not change until then."),
     )
 
 
@@ -263,17 +262,14 @@ def desk_change_withdraw(request, firm, pk):
 @own_firm
 def desk_leave(request, firm):
     """Leaving the cluster, confirmed by the firm's typed name."""
-    form = LeaveForm(posted(request), firm=firm)
-    if request.method == "POST" and form.is_valid() and leave(request, firm, form):
-        return redirect("members:desk_firm", firm.tracking_code)
     may_leave = Firm.State.LEFT in Firm.TRANSITIONS[firm.state]
-    status = REFUSED if form.errors else 200
-    return show(request, firm, "leave", status=status, form=form, may_leave=may_leave, is_closed=not may_leave)
-
-
-def leave(request, firm, form):
-    """False, with the reason in the form, when it was refused."""
-    if not done(form, leaving.leave_cluster, firm=firm, by=request.user, reason=form.cleaned_data["reason"]):
-        return False
-    messages.success(request, _("The firm has left the cluster. Its data is retained but is no longer public."))
-    return True
+    return form_step(
+        request,
+        firm,
+        "leave",
+        {"may_leave": may_leave, "is_closed": not may_leave},
+        form_class=partial(LeaveForm, firm=firm),
+        save=lambda form: leaving.leave_cluster(firm=firm, by=request.user, reason=form.cleaned_data["reason"]),
+        done=_("The firm has left the cluster. Its data is retained but is no longer public."),
+        success_url=reverse("members:desk_firm", args=[firm.tracking_code]),
+    )

@@ -14,13 +14,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods
 
 from accounts import door
 from accounts.closed_forms import closed_form
 from accounts.sign_in_fields import ContactField
 from accounts.throttle import STRANGERS, Throttle
-from core.admin.pages import read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from core.forms.layouts import Group, laid_out
 from council.models.cluster import in_language
@@ -30,7 +29,7 @@ from members.models import DirectoryEntry, Enquiry, Firm
 from members.services.enquiries import may_reply, note_answered, reply_to_enquiry, ways_to, write_to_firm
 from persian.forms import NormalisedCharField
 
-REFUSED, ON_A_PAGE = 422, 20
+ON_A_PAGE = 20
 throttle = Throttle("enquiries", {"begin": STRANGERS["begin"], "firm": "30/d/key"})
 
 
@@ -57,7 +56,7 @@ class ReplyForm(forms.Form):
 
 
 @never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
+@read_or_write
 def firm_write(request: HttpRequest, slug: str) -> HttpResponse:
     """Only for listed firms, so that unlisted ones are not revealed."""
     if request.method == "POST" and not DirectoryEntry.objects.filter(slug=slug).exists():

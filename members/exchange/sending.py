@@ -2,7 +2,6 @@
 
 import uuid
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -57,11 +56,9 @@ def file_response(rows, name, ending, title):
 def order_page(request, sheet, **order):
     """Says how long the list is; POST orders it. The same page sent twice is one order."""
     if request.method == "POST":
-        try:
+        with refusal_told(request):
             return redirect("admin:members_exportjob_change", order_once(request, order).pk)
-        except ValidationError as refusal:
-            messages.error(request, " ".join(refusal.messages))
-            return redirect(sheet.address)
+        return redirect(sheet.address)
     context = frame(
         request,
         title=_("Request an export"),

@@ -2,6 +2,7 @@
 
 import time
 import uuid
+from functools import partial
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -9,7 +10,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.actions import Action, Actions
+from core.admin.pages import for_who_may, framed
 from filing.idempotency import claim
 from members.exchange.columns import COLUMNS
 from members.exchange.matching import answer, shown_job
@@ -73,12 +75,12 @@ def import_job(request, pk):
     undo = UndoFirms(str(job.pk))
     if "undo" in request.GET:
         return undo_page(request, undo, TEMPLATE, frame(request, title=_("Firm import"), job=job))
-    refused = None
-    if request.method == "POST":
-        if take(request, job) or request.POST.get("act") != "answer" or job.state != State.MATCHING:
-            return redirect("admin:members_importjob_change", job.pk)
+    actions = Actions(request, import_actions(request, job))
+    if response := actions.dispatch(request.path):
+        return response
+    if actions.posted:
         job.refresh_from_db()
-        refused = request.POST
+    refused = request.POST if request.POST.get("act") == "answer" and job.state == State.MATCHING else None
     waiting = imported_by(job).count() if job.state == State.DONE else 0
     decides = job.state == State.DONE and request.user.has_perm("members.approve_firm")
     context = frame(
@@ -91,10 +93,11 @@ def import_job(request, pk):
         channels=Channel.choices if asks_for_consent(job) else [],
         invitable=invitable(job).count() if decides else 0,
         states=State,
+        page_actions=actions,
         **shown_job(job, refused),
         **(sending(FileForm()) if job.state == State.REFUSED else {}),
     )
-    return page_of(render(request, TEMPLATE, context, status=REFUSED if refused else 200), job)
+    return page_of(render(request, TEMPLATE, context, status=actions.status), job)
 
 
 def asks_for_consent(job):
@@ -133,30 +136,18 @@ def invite(request, job, end):
     Outcome(queued=invited, unreachable=tuple(refused)).report(request)
 
 
-def take(request, job):
-    """Run the chosen act and return whether it succeeded; a refusal is shown on the job's page."""
-    act = request.POST.get("act")
-    try:
-        if act == "write":
-            confirm_import(job=job, by=request.user)
-        elif act == "answer":
-            answer(request, job)
-        elif act == "match":
-            ask_again(job=job)
-        elif act == "empty":
-            answer_import(job=job, empties=True)
-        elif act == "empty-ticked" and request.POST.getlist("cell"):
-            answer_import(job=job, empties=request.POST.getlist("cell"))
-        elif act == "drop":
-            drop_import(job=job, by=request.user)
-            messages.success(request, _("The file was discarded. Nothing was imported."))
-        elif act == "approve" and request.user.has_perm("members.approve_firm"):
-            approve(request, job)
-        elif act == "invite" and request.user.has_perm("members.approve_firm"):
-            invite(request, job, time.monotonic() + APPROVING_FOR)
-        else:
-            raise ValidationError(_("Choose an action."))
-    except ValidationError as refusal:
-        messages.error(request, " ".join(refusal.messages))
-        return False
-    return True
+def import_actions(request, job):
+    """The wizard's templates have their own buttons and inputs for these."""
+    step = partial(Action, label="", is_offered=False)
+    decision = partial(step, permission="members.approve_firm")
+    discarded, ticked = _("The file was discarded. Nothing was imported."), request.POST.getlist("cell")
+    return [
+        step("write", perform=partial(confirm_import, job=job, by=request.user)),
+        step("answer", perform=partial(answer, request, job)),
+        step("match", perform=partial(ask_again, job=job)),
+        step("empty", perform=partial(answer_import, job=job, empties=True)),
+        step("empty-ticked", perform=partial(answer_import, job=job, empties=ticked) if ticked else None),
+        step("drop", perform=partial(drop_import, job=job, by=request.user), done=discarded),
+        decision("approve", perform=partial(approve, request, job)),
+        decision("invite", perform=lambda: invite(request, job, time.monotonic() + APPROVING_FOR)),
+    ]

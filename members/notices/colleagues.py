@@ -1,9 +1,8 @@
 """Everybody at a firm is notified when a colleague is removed or restored, the colleague included."""
 
-from django.utils import translation
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
-from council.documents.addresses import absolute
+from council.documents.addresses import absolute_lazy
 from members import message_kinds as kinds
 from members.models import Representative
 from members.recipients import Recipient, Topic, recipient_for, recipients_of
@@ -24,30 +23,29 @@ def tell_of_change(row: Representative, *, reason: str) -> Outcome:
 def _message(row: Representative, recipient: Recipient, reason: str) -> Message:
     """It does not name who acted: erasure can blank a message for only one person besides its recipient."""
     is_concerned, is_removal = recipient.user == row.user, not row.is_current
-    with translation.override(recipient.language):
-        subject = {
-            (True, True): _("You no longer represent %(firm)s"),
-            (True, False): _("You represent %(firm)s again"),
-            (False, True): _("%(name)s no longer represents %(firm)s"),
-            (False, False): _("%(name)s represents %(firm)s again"),
-        }[is_concerned, is_removal]
-        has_access = recipient.user is not None and not (is_concerned and is_removal)
-        context = {
-            "person": recipient.name,
-            "reason": reason,
-            "is_removal": is_removal,
-            "url": absolute("members:desk_people", row.firm.tracking_code) if has_access else "",
-        }
-        made: Message = letter(
-            recipient.address,
-            "members/email/colleague",
-            context,
-            subject=subject % {"firm": row.firm, "name": row.user},
-            key=f"firm-colleague/{row.pk}/{'removed' if is_removal else 'restored'}/{recipient.key}",
-            kind=kinds.REMOVED if is_concerned and is_removal else kinds.COLLEAGUES,
-            about=row,
-            facts={"firm": row.firm_id},
-            owner=recipient.user,
-            author=row.user,
-        )
+    subject = {
+        (True, True): gettext_lazy("You no longer represent %(firm)s"),
+        (True, False): gettext_lazy("You represent %(firm)s again"),
+        (False, True): gettext_lazy("%(name)s no longer represents %(firm)s"),
+        (False, False): gettext_lazy("%(name)s represents %(firm)s again"),
+    }[is_concerned, is_removal]
+    has_access = recipient.user is not None and not (is_concerned and is_removal)
+    context = {
+        "firm": row.firm,
+        "name": row.user,
+        "reason": reason,
+        "is_removal": is_removal,
+        "url": absolute_lazy("members:desk_people", row.firm.tracking_code) if has_access else "",
+    }
+    made: Message = letter(
+        recipient,
+        "members/email/colleague",
+        context,
+        subject=subject,
+        key=f"firm-colleague/{row.pk}/{'removed' if is_removal else 'restored'}/{recipient.key}",
+        kind=kinds.REMOVED if is_concerned and is_removal else kinds.COLLEAGUES,
+        about=row,
+        facts={"firm": row.firm_id},
+        author=row.user,
+    )
     return made

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
 from members import message_kinds as kinds
@@ -55,15 +54,8 @@ def tell_of_withdrawn_invitation(invitation: RepresentativeInvitation) -> Outcom
 
 def _message(person: Any, text: Any, words: dict[str, Any], *, key: str) -> Message:
     firm = words.get("firm")
-    with translation.override(person.language):
-        made: Message = letter(
-            person.address,
-            "members/email/withdrawn",
-            {},
-            subject=text % words,
-            key=key,
-            kind=kinds.WITHDRAWN,
-            facts={"firm": firm.pk} if firm else None,
-            owner=person.user,
-        )
+    about = {"facts": {"firm": firm.pk} if firm else None, "language": person.language, "owner": person.user}
+    made: Message = letter(
+        person.address, "members/email/withdrawn", words, subject=text, key=key, kind=kinds.WITHDRAWN, **about
+    )
     return made

@@ -113,7 +113,6 @@ def write(firm, return_round, reader, key):
     with translation.override(reader.language):
         context = {
             "firm": firm,
-            "person": reader.name,
             "year": localised(return_round.year.year),
             "day": format_day(return_round.due_on),
             "is_late": return_round.due_on < today(),
@@ -123,7 +122,7 @@ def write(firm, return_round, reader, key):
         }
         subject = _("Annual survey for %(firm)s") % {"firm": firm.name[:120]}
         send_letter(
-            reader.address,
+            reader,
             "members/email/return",
             context,
             subject=subject,
@@ -131,7 +130,6 @@ def write(firm, return_round, reader, key):
             kind=kinds.SURVEY_REMINDER,
             about=return_round,
             facts={"firm": firm.pk},
-            owner=reader.user,
         )
 
 

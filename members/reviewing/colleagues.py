@@ -13,10 +13,11 @@ from django.utils.translation import gettext_lazy
 from accounts.closed_forms import closed_form
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
-from members.desk.colleagues import ReasonForm
+from members.desk.colleagues import ReasonForm, loss_of_access
+from members.desk.views import posted
 from members.models import Firm, Representative
-from members.reviewing.views import posted
 from members.services.colleagues import STAFF_PERMISSION, remove_representative, restore_representative
+from post.channels import can_send_messages
 
 ACTIONS = {
     "remove": (remove_representative, gettext_lazy("Remove from the firm")),
@@ -54,12 +55,8 @@ def effects(row: Representative) -> Iterator[str]:
         yield format_html(_("Removed by <bdi>%(by)s</bdi>:") % {"by": "{}"} + " {}", row.removed_by, row.removal_reason)
         yield _("This person will regain full access to the firm.")
         return
-    text = _(
-        "<bdi>%(name)s</bdi> will lose access to the firm immediately. Links they received and invitations they sent "
-        "will stop working. Only the secretariat can undo this."
-    )
-    yield format_html(text % {"name": "{}"}, row.user)
-    if not row.firm.representatives.current().exclude(pk=row.pk).exists():
+    yield loss_of_access(row)
+    if can_send_messages() and not row.firm.representatives.current().exclude(pk=row.pk).exists():
         yield _(
             "No one else represents this firm. To get access, someone will have to register it again and be added "
             "during the review."

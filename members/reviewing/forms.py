@@ -23,6 +23,7 @@ VERDICTS = {
     REJECT: pgettext_lazy("verdict on a firm", "Reject"),
     JOIN: pgettext_lazy("verdict on a firm", "Same firm"),
 }
+SHOWN_REASON = _("Reason (shown to the firm)")
 FOUND = [(RIGHT, _("correct")), ("wrong", _("incorrect")), ("unreadable", _("unreadable"))]
 OTHER = [(OTHER_FIRM, _("a different firm")), (SAME_FIRM, _("the same firm"))]
 LABELS = {
@@ -152,21 +153,3 @@ class ReviewForm(forms.Form):
             data["other"] = same[0]
         else:
             self.add_error("verdict", _("Mark exactly one possible duplicate as “the same firm”."))
-
-
-class ChangeForm(forms.Form):
-    hides_optional = True
-
-    message = NormalisedCharField(
-        label=_("Explanation for the firm"),
-        help_text=_("Required if you reject the change. If you accept it, the public page is updated immediately."),
-        max_length=2000,
-        required=False,
-        widget=forms.Textarea({"rows": 4, "class": "tall"}),
-    )
-
-
-class StandingForm(forms.Form):
-    reason = NormalisedCharField(
-        label=_("Reason (shown to the firm)"), max_length=2000, widget=forms.Textarea({"rows": 4, "class": "tall"})
-    )

@@ -1,8 +1,10 @@
 """The review desk inside the admin. A refusal is shown in the form; who comes too late keeps the letter."""
 
-from django.contrib import admin, messages
+from functools import partial
+
+from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
@@ -11,16 +13,20 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_safe
 
+from core.admin.actions import Action, Actions
 from core.admin.confirmation import confirm_step
-from core.admin.pages import for_who_may
+from core.admin.pages import LATE, REFUSED, for_who_may, frame
 from core.db.pagination import page_of
+from core.forms.errors import add_refusal
+from core.forms.reasons import reason_form
 from members.conflicts import is_barred
+from members.desk.views import posted
 from members.differences import diff_rows
 from members.directory.confirming import firms_to_ring
 from members.models import Firm, FirmChange, FirmReview
 from members.notices.representatives import outcome_of
 from members.reviewing import reading
-from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, ChangeForm, ReviewForm, StandingForm
+from members.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, SHOWN_REASON, ReviewForm
 from members.services import changes, joining, leaving, rejoining, review
 from members.services.duplicates import possible_duplicates
 from members.staff.overview import correction_links
@@ -31,7 +37,6 @@ QUEUE = "admin:members_review_queue"
 DECIDE = "members.approve_firm"
 ON_A_PAGE = 15
 UNDOING_A_DECISION = ("reopen", "withdraw-question", "undo-admission")
-LATE, REFUSED = 409, 422
 ACTS = {
     APPROVE: review.approve_firm,
     ASK: review.ask_for_more,
@@ -67,15 +72,6 @@ STANDING = {
 }
 
 
-def frame(request, **context):
-    return admin.site.each_context(request) | {"opts": Firm._meta, "title": TITLE} | context
-
-
-def posted(request):
-    """What was sent, be it nothing; None when the page is only opened."""
-    return request.POST if request.method == "POST" else None
-
-
 @require_safe
 @permission_required("members.review_firm", raise_exception=True)
 def review_queue(request):
@@ -85,6 +81,8 @@ def review_queue(request):
         lists["firms"] = lists["firms"].filter(Q(last_act__isnull=True) | ~Q(last_act=FirmReview.Act.CHECKED))
     context = frame(
         request,
+        Firm,
+        title=TITLE,
         **{name: page_of(rows, ON_A_PAGE, request.GET.get(name)) for name, rows in lists.items()},
         asked=Firm.objects.filter(state=Firm.State.MORE_INFORMATION).count(),
     )
@@ -122,7 +120,7 @@ def firm_review(request, pk):
         firm.refresh_from_db()
         return page(request, firm, form, status=LATE, late=late)
     except ValidationError as refusal:
-        form.add_error(None, refusal)
+        add_refusal(form, refusal)
         return page(request, firm, form, status=REFUSED)
     done = DONE[APPROVE if decision.act == FirmReview.Act.REJOINED else form.cleaned_data["verdict"]]
     if form.is_unverified and decision.act == FirmReview.Act.JOINED:
@@ -174,6 +172,8 @@ def page(request, firm, form, *, status=200, late=None):
     barred = is_own and is_barred(firm, request.user)
     context = frame(
         request,
+        Firm,
+        title=TITLE,
         firm=firm,
         form=form,
         late=late,
@@ -202,50 +202,39 @@ def page(request, firm, form, *, status=200, late=None):
 def change_review(request, pk):
     """Old beside new; POST ``accept`` or ``refuse``, for who may approve."""
     change = get_object_or_404(FirmChange.objects.select_related("firm", "asked_by", "decided_by"), pk=pk)
-    form = ChangeForm(posted(request))
-    status = 200
-    if request.method == "POST":
-        if not request.user.has_perm(DECIDE):
-            raise PermissionDenied
-        if form.is_valid() and decide_change(request, change, form):
-            return redirect(QUEUE)
-        status = REFUSED
-        change.refresh_from_db()
-    context = frame(
-        request,
-        title=_("Member’s change request"),
-        change=change,
-        firm=change.firm,
-        rows=diff_rows(change),
-        form=form,
-        is_open=change.state == FirmChange.State.PENDING,
-        may_decide=request.user.has_perm(DECIDE),
-    )
-    return render(request, "admin/members/change.html", context, status=status)
+    actions = Actions(request, change_actions(request, change), default="refuse")
+    if response := actions.dispatch(reverse(QUEUE)):
+        return response
+    facts = {"change": change, "firm": change.firm, "rows": diff_rows(change), "page_actions": actions}
+    context = frame(request, Firm, title=_("Member’s change request"), **facts)
+    return render(request, "admin/members/change.html", context, status=actions.status)
 
 
-def decide_change(request, change, form):
-    """False, with the reason in the form, when it was refused."""
-    message, by = form.cleaned_data["message"], request.user
-    try:
-        if request.POST.get("act") == "accept":
-            changes.accept_change(change=change, by=by, message=message)
-            messages.success(request, _("The change was accepted and now appears on the public page."))
-        else:
-            changes.refuse_change(change=change, by=by, message=message)
-            messages.success(request, _("The change was rejected."))
-    except ValidationError as refusal:
-        form.add_error(None, flat(form, refusal))
-        return False
-    outcome_of(change.firm.reviews.last()).report(request)
-    return True
+def change_actions(request, change):
+    def decide_with(service, message):
+        outcome_of(service(change=change, by=request.user, message=message)).report(request)
 
-
-def flat(form, refusal):
-    """A refusal of a field that this form does not have is said on top."""
-    if hasattr(refusal, "error_dict") and set(refusal.error_dict) - set(form.fields):
-        return ValidationError(refusal.messages)
-    return refusal
+    decision = partial(Action, permission=DECIDE, is_offered=change.state == FirmChange.State.PENDING)
+    message_form = partial(reason_form, _("Explanation for the firm"), name="message", max_length=2000)
+    return [
+        decision(
+            "accept",
+            _("Accept the change"),
+            form_class=message_form(required=False),
+            perform=partial(decide_with, changes.accept_change),
+            done=_("The change was accepted and now appears on the public page."),
+            is_primary=True,
+        ),
+        decision(
+            "refuse",
+            _("Reject the change"),
+            form_class=message_form(error_messages={"required": _("Enter a message for the firm.")}),
+            perform=partial(decide_with, changes.refuse_change),
+            done=_("The change was rejected."),
+            is_destructive=True,
+        ),
+        Action("firm", _("View the firm"), url=reverse("admin:members_firm_change", args=[change.firm_id])),
+    ]
 
 
 def standing_effects(firm, act):
@@ -274,19 +263,13 @@ def firm_standing(request, pk, act):
         raise Http404
     service, title, done = STANDING[act]
     firm = get_object_or_404(Firm, pk=pk)
-
-    def form_class(**data):
-        form = StandingForm(**data)
-        form.fields["reason"].required = act != "rejoin"
-        return form
-
     return confirm_step(
         request,
         model=Firm,
         title=title,
         subject=f"{firm} · {firm.get_state_display()}",
         consequences=standing_effects(firm, act),
-        form_class=form_class,
+        form_class=reason_form(SHOWN_REASON, name="reason", max_length=2000, required=act != "rejoin"),
         perform=lambda reason: outcome_of(service(firm=firm, by=request.user, reason=reason)).report(request),
         back=reverse("admin:members_firm_change", args=[pk]),
         done=done,

@@ -10,7 +10,7 @@ from filing.services import record_change
 from members.models import Firm, FirmChange, FirmReview
 from members.notices.representatives import tell_representatives
 from members.services.directory import publish_firm
-from members.services.review import refuse_own, same_identifier
+from members.services.review import refuse_own, require_letter, same_identifier
 from members.services.states import lock_firm
 
 State = FirmChange.State
@@ -63,8 +63,7 @@ def refuse_change(*, change, by, message):
     """The firm stays as it was and reads why. Raises ValidationError."""
     firm = lock_firm(change.firm)
     refuse_own(firm, by)
-    if not message.strip():
-        raise ValidationError({"message": _("Enter a message for the firm.")}, code="letter")
+    require_letter(message)
     decide(change, by=by, state=State.REFUSED, message=message)
     return tell(firm, FirmReview.Act.CHANGE_REFUSED, by=by, message=message)
 

@@ -15,7 +15,7 @@ from filing.services import record_change
 from members.models import Firm, Representative
 from members.notices.colleagues import tell_of_change
 from members.recipients import represents
-from members.services.review import refuse_own
+from members.services.review import refuse_own, require_reason
 from members.services.states import lock_firm
 from post.models import Message
 from post.outcome import Outcome
@@ -35,7 +35,7 @@ def remove_representative(*, representative: Representative, by: User, reason: s
         raise ValidationError(_("This person no longer represents the firm."), code="gone")
     if not by.has_perm(STAFF_PERMISSION) and (row.user == by or not represents(by, firm)):
         raise ValidationError(_("Only a colleague or the secretariat can remove someone."), code="not_allowed")
-    _require(reason)
+    require_reason(reason)
     row.left_at, row.removed_by, row.removal_reason = timezone.now(), by, reason
     row.save(update_fields=["left_at", "removed_by", "removal_reason"])
     firm.invitations.open().filter(contact__in=addresses_of(row.user)).update(expires_at=row.left_at)
@@ -55,7 +55,7 @@ def restore_representative(*, representative: Representative, by: User, reason: 
         )
     if removed.user == by:
         raise ValidationError(_("You cannot restore your own access. Ask the firm to invite you."), code="own")
-    _require(reason)
+    require_reason(reason)
     row = firm.representatives.create(user=removed.user, position=removed.position, muted_topics=removed.muted_topics)
     give_role(user=row.user, role=FIRM_REPRESENTATIVE, by=by)
     Message.objects.about(removed).drop(Message.DropReason.SUPERSEDED)
@@ -74,8 +74,3 @@ def choose_recipients(*, firm: Firm, muted: Mapping[int, Collection[str]], by: U
     if changed:
         Representative.objects.bulk_update(changed, ["muted_topics"])
         record_change(firm, by=by, old="", new="recipients chosen")
-
-
-def _require(reason: str) -> None:
-    if not reason.strip():
-        raise ValidationError({"reason": _("Enter a reason. The firm will see it.")}, code="reason")

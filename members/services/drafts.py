@@ -22,7 +22,6 @@ from accounts.drafts import (
     hold_draft,
 )
 from council.documents.addresses import absolute
-from council.models import Cluster
 from filing.uploads import store_file
 from members import message_kinds as kinds
 from members.models import FirmDocument, RegistrationDraft
@@ -68,7 +67,6 @@ def send_code(*, draft):
             "url": link_to(draft),
             "earlier_url": link_to(earlier) if earlier else "",
             "days": localised(KEPT_FOR.days),
-            "cluster": Cluster.objects.first(),
         }
         key = f"registration-code/{draft.pk}/{draft.code_sent_at.timestamp()}"
         shared = {"subject": _("Your firm’s registration: link and code"), "about": draft, "at_once": True}

@@ -6,10 +6,10 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from council.documents.addresses import absolute
-from council.models import Cluster
+from council.documents.addresses import absolute_lazy
 from members import message_kinds as kinds
 from members.models import Enquiry, EnquiryReply, Firm
 from members.recipients import Topic, recipients_of
@@ -51,27 +51,27 @@ def note_answered(enquiry: Enquiry) -> None:
 
 
 def tell(enquiry: Enquiry, address: str, language: str, *, key: str, is_copy: bool, owner: User | None = None) -> Any:
-    with translation.override(language):
-        words = _("Your message to %(firm)s") if is_copy else _("New message for %(firm)s")
-        context = {
-            "enquiry": enquiry,
-            "is_copy": is_copy,
-            "url": absolute("members:desk_enquiries", enquiry.firm.tracking_code) if owner else "",
-            "cluster": Cluster.objects.first(),
-        }
-        return send_letter(
-            address,
-            "members/email/enquiry",
-            context,
-            subject=words % {"firm": enquiry.firm},
-            key=key,
-            kind=kinds.ENQUIRY_COPY if is_copy else kinds.ENQUIRY,
-            about=enquiry,
-            facts={"firm": enquiry.firm_id},
-            owner=owner,
-            author=enquiry.contact,
-            reply_to="" if is_copy else enquiry.contact,
-        )
+    words = gettext_lazy("Your message to %(firm)s") if is_copy else gettext_lazy("New message for %(firm)s")
+    context = {
+        "enquiry": enquiry,
+        "firm": enquiry.firm,
+        "is_copy": is_copy,
+        "url": absolute_lazy("members:desk_enquiries", enquiry.firm.tracking_code) if owner else "",
+    }
+    return send_letter(
+        address,
+        "members/email/enquiry",
+        context,
+        language=language,
+        subject=words,
+        key=key,
+        kind=kinds.ENQUIRY_COPY if is_copy else kinds.ENQUIRY,
+        about=enquiry,
+        facts={"firm": enquiry.firm_id},
+        owner=owner,
+        author=enquiry.contact,
+        reply_to="" if is_copy else enquiry.contact,
+    )
 
 
 def may_reply(enquiry: Enquiry) -> bool:
@@ -93,17 +93,17 @@ def reply_to_enquiry(*, enquiry: Enquiry, text: str, by: User) -> EnquiryReply:
     reply = enquiry.replies.create(text=text, by=by)
     note_answered(enquiry)
     firm, copy = enquiry.firm, Message.objects.filter(key=f"enquiry/{enquiry.pk}/copy").first()
-    with translation.override(copy.language if copy else firm.language):  # the language in which they wrote
-        url = absolute("members:firm_write", firm.slug) if hasattr(firm, "entry") else ""
-        send_letter(
-            enquiry.contact,
-            "members/email/enquiry_reply",
-            {"person": enquiry.name, "firm": firm, "reply": reply, "url": url},
-            subject=_("Reply from %(firm)s") % {"firm": firm},
-            key=f"enquiry/{enquiry.pk}/reply/{reply.pk}",
-            kind=kinds.ENQUIRY_REPLY,
-            about=reply,
-            author=by,
-            reply_to=by.email or "",
-        )
+    url = absolute_lazy("members:firm_write", firm.slug) if hasattr(firm, "entry") else ""
+    send_letter(
+        enquiry.contact,
+        "members/email/enquiry_reply",
+        {"person": enquiry.name, "firm": firm, "reply": reply, "url": url},
+        language=copy.language if copy else firm.language,  # the one in which they wrote
+        subject=gettext_lazy("Reply from %(firm)s"),
+        key=f"enquiry/{enquiry.pk}/reply/{reply.pk}",
+        kind=kinds.ENQUIRY_REPLY,
+        about=reply,
+        author=by,
+        reply_to=by.email or "",
+    )
     return reply

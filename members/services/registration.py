@@ -3,17 +3,17 @@
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
-from django.utils import timezone, translation
+from django.utils import timezone
 from django.utils.text import slugify
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts.drafts import AlreadySent
 from accounts.loading import DOMAIN
 from accounts.proof import give_up_claim, take_over
 from accounts.roles import FIRM_REPRESENTATIVE
 from accounts.services import open_account
-from council.documents.addresses import absolute
-from council.models import Cluster
+from council.documents.addresses import absolute_lazy
 from members import message_kinds as kinds
 from members import unverified
 from members.codes import new_code
@@ -137,26 +137,24 @@ def require_representative(firm, user):
 
 def send_tracking_code(firm, contact):
     """The application has arrived; the same for a repeated one, whose code stays."""
-    with translation.override(firm.language):
-        context = {
-            "firm": firm,
-            "url": absolute("members:register_track", firm.tracking_code),
-            "sign_in_url": absolute("accounts:login"),
-            "cluster": Cluster.objects.first(),
-        }
-        subject = _("Application received: tracking code %(code)s") % {"code": firm.tracking_code}
-        key = f"registration/{firm.pk}/{firm.round}"
-        send_letter(
-            contact,
-            "members/email/applied",
-            context,
-            subject=subject,
-            key=key,
-            at_once=True,
-            kind=kinds.RECEIPT,
-            about=firm,
-            facts={"firm": firm.pk},
-        )
+    context = {
+        "firm": firm,
+        "code": firm.tracking_code,
+        "url": absolute_lazy("members:register_track", firm.tracking_code),
+        "sign_in_url": absolute_lazy("accounts:login"),
+    }
+    send_letter(
+        contact,
+        "members/email/applied",
+        context,
+        language=firm.language,
+        subject=gettext_lazy("Application received: tracking code %(code)s"),
+        key=f"registration/{firm.pk}/{firm.round}",
+        at_once=True,
+        kind=kinds.RECEIPT,
+        about=firm,
+        facts={"firm": firm.pk},
+    )
 
 
 def claim_draft(draft):

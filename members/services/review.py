@@ -4,6 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
+from core import refusals
 from members.checklist import CHECKS, OTHER_FIRM, RIGHT, found
 from members.conflicts import has_colleague, is_barred
 from members.models import Firm, FirmReview
@@ -152,8 +153,7 @@ def same_identifier():
 
 
 def require_letter(message):
-    if not message.strip():
-        raise ValidationError({"message": _("Enter a message for the firm.")}, code="letter")
+    refusals.require_reason(message, _("Enter a message for the firm."), field="message")
 
 
 def told(review):
@@ -192,5 +192,4 @@ def standing(firm, by, *, state, act, reason, only_from=None):
 
 
 def require_reason(reason):
-    if not reason.strip():
-        raise ValidationError({"reason": _("Enter a reason. The firm will see it.")}, code="reason")
+    refusals.require_reason(reason, _("Enter a reason. The firm will see it."), field="reason")

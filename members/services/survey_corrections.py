@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from accounts.mistakes import delete_mistake, describe
 from accounts.models import User
+from core.refusals import require_reason
 from filing.services import record_change
 from members import figure_changes
 from members.models import FirmReturn, FirmReview, ReturnRound
@@ -130,8 +131,7 @@ def _mark(survey: ReturnRound, topics: Collection[str], allowed: Collection[str]
 
 
 def _lock(survey: ReturnRound, why: str) -> tuple[ReturnRound, ReturnRound | None]:
-    if not why.strip():
-        raise ValidationError({"why": _("Enter a reason.")}, code="reason")
+    require_reason(why)
     locked: tuple[ReturnRound, ReturnRound | None] = lock_with_next(survey)
     return locked
 

@@ -5,9 +5,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
-from django.contrib import messages
-from django.http import HttpRequest
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
@@ -31,10 +28,10 @@ class MemberAction:
     text: Any
     permission: str
     is_possible: Callable[[Firm], bool]
-    run: Callable[[HttpRequest, Firm, dict[str, Any]], None]
-    form: Callable[[Any, Firm], forms.Form] = lambda data, _firm: forms.Form(data)
+    perform: Callable[..., Any]  # called with firm, by and the form's values
+    done: Any = ""  # without it, ``perform`` returns an Outcome to report
+    form: Callable[..., forms.Form] = lambda firm, **posted: forms.Form(**posted)
     is_dangerous: bool = False
-    upload_form: Callable[[Any, Any, Firm], forms.Form] | None = None  # instead of ``form``; gets the files too
     template: str = ""  # shown below the text
     is_final: bool = False
 
@@ -48,30 +45,6 @@ def may_invite(firm: Firm) -> bool:
     return bool(takeover_address(firm)) and without_access(Firm.objects.filter(pk=firm.pk)).exists()
 
 
-def send_message(request: Any, firm: Firm, data: dict[str, Any]) -> None:
-    write_to_member(firm, text=data["text"], by=request.user).report(request)
-
-
-def invite(request: Any, firm: Firm, _data: dict[str, Any]) -> None:
-    invite_contact(firm=firm, by=request.user)
-    messages.success(request, _("The invitation was queued."))
-
-
-def confirm(request: Any, firm: Firm, _data: dict[str, Any]) -> None:
-    confirm_firm(firm=firm, by=request.user)
-    messages.success(request, _("The details are confirmed for a year."))
-
-
-def change_logo(request: Any, firm: Firm, data: dict[str, Any]) -> None:
-    set_logo(firm=firm, upload=data["upload"], by=request.user)
-    messages.success(request, _("Saved."))
-
-
-def erase(request: Any, firm: Firm, data: dict[str, Any]) -> None:
-    erase_producer(firm=firm, by=request.user, confirmed=data.get("confirmed", ()))
-    messages.success(request, _("The personal data was erased."))
-
-
 ACTIONS = {
     "message": MemberAction(
         gettext_lazy("Send a message"),
@@ -80,8 +53,8 @@ ACTIONS = {
         ),
         "notices.send_notice",
         lambda firm: bool(recipients_of(firm, Topic.MEMBERSHIP)),
-        send_message,
-        lambda data, _firm: MemberMessageForm(data),
+        write_to_member,
+        form=lambda firm, **posted: MemberMessageForm(**posted),
         is_final=True,
     ),
     "invite": MemberAction(
@@ -92,30 +65,34 @@ ACTIONS = {
         ),
         EDIT,
         may_invite,
-        invite,
+        invite_contact,
+        gettext_lazy("The invitation was queued."),
     ),
     "confirm": MemberAction(
         gettext_lazy("Confirm the details"),
         gettext_lazy("Record that the member has told you its details are still correct. This is valid for a year."),
         "members.review_firm",
         lambda firm: firm.state == Firm.State.ACTIVE,
-        confirm,
+        confirm_firm,
+        gettext_lazy("The details are confirmed for a year."),
     ),
     "logo": MemberAction(
         gettext_lazy("Change the logo"),
         gettext_lazy("The logo is shown in the directory and on the member’s public page."),
         EDIT,
         lambda firm: firm.state in Firm.MEMBER_STATES,
-        change_logo,
-        upload_form=lambda data, files, firm: LogoForm(data, files, firm=firm),
+        lambda remove, **facts: set_logo(**facts),
+        gettext_lazy("Saved."),
+        LogoForm,
     ),
     "erase": MemberAction(
         gettext_lazy("Erase personal data"),
         "",
         EDIT,
         is_erasable,
-        erase,
-        lambda data, firm: EraseForm(data, firm=firm),
+        lambda name, **facts: erase_producer(**facts),
+        gettext_lazy("The personal data was erased."),
+        EraseForm,
         template="admin/members/member/erase.html",
         is_dangerous=True,
         is_final=True,

@@ -15,10 +15,11 @@ from django.utils.translation import gettext_lazy as _
 from accounts.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
+from core.forms.reasons import reason_field, reason_form
 from members.conflicts import DECIDE, REVIEW
 from members.models import Firm, FirmReview, JointAction
 from members.notices.representatives import outcome_of
-from members.reviewing.forms import StandingForm
+from members.reviewing.forms import SHOWN_REASON
 from members.services import corrections
 from members.services.deletion import delete_firm, require_deletable
 from members.services.review import refuse_own
@@ -26,11 +27,12 @@ from members.staff.actions import EDIT
 from persian.forms import JalaliDateField
 
 DELETE = "members.add_firm"
+StandingForm = reason_form(SHOWN_REASON, name="reason", max_length=2000)
 
 
-class JoiningDateForm(StandingForm):
-    field_order = ("joined_on", "reason")
+class JoiningDateForm(forms.Form):
     joined_on = JalaliDateField(label=_("Member since"))
+    reason = reason_field(SHOWN_REASON, max_length=2000)
 
 
 @dataclass(frozen=True)

@@ -50,7 +50,7 @@ LABELS = {
 class MemberForm(ReviewedForm):
     """``duplicates`` holds pairs of a similar record and the reasons; staff confirm that it is somebody else."""
 
-    hides_optional = True
+    hides_optional: bool | tuple[str, ...] = True
 
     founded = FoundingYearField(label=Firm._meta.get_field("founded").verbose_name, required=False)
     postal_code = CodeField(
@@ -115,6 +115,43 @@ class MemberForm(ReviewedForm):
 
 
 class AddMemberForm(MemberForm):
+    hides_optional = ("contact_phone", "size", "channel", "is_different")  # each is required in some cases
+    field_templates = {
+        "is_different": "admin/members/member/duplicates.html",
+        **dict.fromkeys(Firm.IDENTIFIERS, "admin/members/member/number_field.html"),
+    }
+    fieldsets = [
+        (
+            None,
+            {
+                "fields": [
+                    "is_different",
+                    ("name", "contact_phone"),
+                    "legal_kind",
+                    tuple(Firm.IDENTIFIERS),
+                    ("size", "city"),
+                    "sections",
+                    "joined_on",
+                    "channel",
+                ]
+            },
+        ),
+        (
+            gettext_lazy("Contacts"),
+            {
+                "fields": [("contact_person", "contact_email"), "address", ("postal_code", "language")],
+                "description": gettext_lazy("Never public"),
+            },
+        ),
+        (
+            gettext_lazy("Profile"),
+            {
+                "fields": ["about", "website", ("public_phone", "founded"), "capabilities"],
+                "description": gettext_lazy("Description, website, capabilities"),
+            },
+        ),
+    ]
+
     joined_on = JalaliDateField(
         label=gettext_lazy("Member since"),
         help_text=gettext_lazy("For an existing member, enter the date it joined. If left blank, it joins today."),

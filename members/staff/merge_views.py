@@ -14,13 +14,13 @@ from django.utils.translation import gettext_lazy
 from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
+from members.desk.views import posted
 from members.firm_fields import firm_field
 from members.merging import rules
 from members.merging.details import FILLED, IDENTITY, PRECEDENCE, merged_details, merged_state
 from members.merging.forms import detail_fields
 from members.models import Firm
 from members.notices.representatives import outcome_of
-from members.reviewing.views import posted
 from members.services.duplicates import likeness, possible_duplicates
 from members.services.membership import gaps_between, periods_of
 from members.services.merging import conflicts_of, merge_firms, require_mergeable, stamp_of

@@ -1,11 +1,11 @@
 """A member's page in the admin, adding a member, and entering its survey answers."""
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.forms import Form
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -18,11 +18,11 @@ from core.forms.errors import refusal_in
 from filing.versions import TRIES, RowChanged
 from members.conflicts import is_barred
 from members.desk.returns import shown
+from members.desk.views import posted
 from members.models import Firm, FirmReturn, ReturnRound
 from members.notices.representatives import outcome_of
-from members.reviewing.views import posted
 from members.services import staff_entry
-from members.services.returns import ReturnChangedError, is_counted, require_member, require_open
+from members.services.returns import is_counted, require_member, require_open
 from members.staff import registry, tabs
 from members.staff.actions import ACTIONS, EDIT
 from members.staff.corrections import CORRECTIONS, correction_page
@@ -33,7 +33,7 @@ from persian.digits import localised
 from persian.jalali import format_day, year_of
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy, released
-from post.outcome import Outcome
+from post.outcome import Outcome, if_sent
 from spreadsheets.export.spreadsheets import csv_response
 
 State = Firm.State
@@ -137,16 +137,28 @@ def timeline_file(request: Any, firm: Firm) -> HttpResponse:
 
 @for_who_may("members.add_firm")
 def member_add(request: Any) -> HttpResponse:
-    form = AddMemberForm(posted(request))
-    if form.is_valid():
-        with refusal_in(form, at_fields=True):
-            facts = {name: form.cleaned_data[name] for name in ("channel", "joined_on")}
-            step = staff_entry.add_member(values=form.values(), by=request.user, **facts)
-            messages.success(request, _("%(firm)s was added as a member.") % {"firm": step.firm})
-            outcome_of(step).report(request)
-            return redirect(request.path if "another" in request.POST else page_of(step.firm))
-    context = frame(request, title=_("Add a member"), form=form)
-    return render(request, "admin/members/member/add.html", context, status=REFUSED if form.errors else 200)
+    def add(form: AddMemberForm) -> Firm:
+        facts = {name: form.cleaned_data[name] for name in ("channel", "joined_on")}
+        step = staff_entry.add_member(values=form.values(), by=request.user, **facts)
+        messages.success(request, _("%(firm)s was added as a member.") % {"firm": step.firm})
+        outcome_of(step).report(request)
+        return step.firm
+
+    summary = if_sent(
+        _("The member needs no approval, and is notified by email or SMS."), _("The member needs no approval.")
+    )
+    return confirm_step(
+        request,
+        model=Firm,
+        title=_("Add a member"),
+        template="admin/members/member/add.html",
+        context={"summary": summary, "add_another": True},
+        form_class=AddMemberForm,
+        button=_("Save"),
+        save=add,
+        success_url=request.path if {"_addanother", "another"} & set(request.POST) else page_of,
+        back=reverse("admin:members_firm_changelist"),
+    )
 
 
 @for_who_may("members.view_firm")
@@ -158,12 +170,8 @@ def member_action(request: Any, pk: int, name: str) -> HttpResponse:
     action, firm = ACTIONS[name], get_object_or_404(Firm, pk=pk)
     if not request.user.has_perm(action.permission) or is_barred(firm, request.user):
         raise PermissionDenied
-
-    def form_class(data: Any = None, files: Any = None) -> Form:
-        return action.upload_form(data, files or None, firm) if action.upload_form else action.form(data, firm)
-
     if not action.is_possible(firm):
-        form = form_class(posted(request), request.FILES)
+        form = action.form(firm=firm, data=posted(request), files=request.FILES or None)
         return closed_form(request, _("This is not possible for this member now."), back=page_of(firm), form=form)
     return confirm_step(
         request,
@@ -171,10 +179,10 @@ def member_action(request: Any, pk: int, name: str) -> HttpResponse:
         title=action.title,
         subject=firm,
         consequences=[action.text] if action.text else [],
-        form_class=form_class,
-        perform=lambda **typed: action.run(request, firm, typed),
+        form_class=partial(action.form, firm=firm),
+        perform=partial(action.perform, firm=firm, by=request.user),
         back=page_of(firm),
-        done="",  # each action reports its own result
+        done=action.done or (lambda outcome: outcome.report(request)),
         is_final=action.is_final,
         details=action.template,
     )
@@ -187,7 +195,7 @@ def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
     survey = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
     filed = FirmReturn.objects.filter(firm=firm, year=survey.year_id).first()
     initial = shown(filed) | {"channel": filed.channel if filed else ""}
-    form = StaffSurveyForm(posted(request), initial=initial, firm=firm, year=year)
+    form_class = partial(StaffSurveyForm, initial=initial, firm=firm, year=year)
     back = f"{page_of(firm)}?tab=surveys"
     if request.GET.get("from") == "survey":
         back = reverse("admin:members_returnround_change", args=[survey.pk])
@@ -196,28 +204,25 @@ def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
         if not is_counted(filed):
             require_member(firm, survey.year)
     except ValidationError as refusal:
-        return closed_form(request, refusal.messages[0], back=back, form=form)
-    if form.is_valid() and enter(request, firm, survey, form):
-        return redirect(back)
-    title = _("Annual survey of %(year)s") % {"year": localised(year)}
-    context = frame(request, title=title, firm=firm, form=form, filed=filed, back=back)
-    context["earlier"] = filed.history.order_by("-history_id")[1:] if filed else []
-    return render(request, "admin/members/member/survey.html", context, status=REFUSED if form.errors else 200)
+        return closed_form(request, refusal.messages[0], back=back, form=form_class(posted(request)))
+    return confirm_step(
+        request,
+        model=Firm,
+        title=_("Annual survey of %(year)s") % {"year": localised(year)},
+        subject=firm,
+        details="admin/members/member/survey.html",
+        context={"filed": filed, "earlier": filed.history.order_by("-history_id")[1:] if filed else []},
+        form_class=form_class,
+        button=_("Save"),
+        save=partial(enter, request, firm, survey),
+        back=back,
+    )
 
 
-def enter(request: Any, firm: Firm, survey: ReturnRound, form: Any) -> bool:
-    facts = {"channel": form.cleaned_data["channel"], "seen": form.cleaned_data["seen_version"]}
-    try:
-        step = staff_entry.enter_survey(
-            firm=firm, return_round=survey, figures=form.figures(), by=request.user, **facts
-        )
-    except ValidationError as refusal:
-        if isinstance(refusal, ReturnChangedError):
-            form.data = form.data.copy()
-            form.data["seen_version"] = refusal.theirs.row_version
-        form.take(refusal)
-        return False
+def enter(request: Any, firm: Firm, survey: ReturnRound, form: StaffSurveyForm) -> None:
+    facts = {"channel": form.cleaned_data["channel"], "seen": form.cleaned_data["seen_version"], "by": request.user}
+    with form.catching_up():
+        step = staff_entry.enter_survey(firm=firm, return_round=survey, figures=form.figures(), **facts)
     messages.success(request, _("The answers were saved.") if step else _("Nothing was changed."))
     if step:
         outcome_of(step).report(request)
-    return True

@@ -243,7 +243,7 @@ def test_an_erased_producer_is_not_named_in_a_networks_history(staff):
     office, firm = browser_of(staff), build_firms.producer("Zahra Weaver")
     network = Network.objects.create(key="weavers", name="بافندگان", kind="inclusive", legal_form="association")
     page = url("admin:members_network_change", network.pk)
-    form = office.open(page).form("name")
+    form = office.open(f"{page}?edit").form("name")
     prefix = office.open(page).response.context["inline_admin_formsets"][0].formset.prefix
     row = {f"{prefix}-TOTAL_FORMS": 1, f"{prefix}-0-firm": firm.pk, f"{prefix}-0-joined_on": "2024-06-01"}
     form.submit(row).accepted()

@@ -200,7 +200,7 @@ def test_a_last_day_before_the_first_is_refused_on_the_page(client, staff, opene
 
     opened.refresh_from_db()
     assert (response.status_code, opened.due_on, list(response.context["form"].errors)) == (
-        200,
+        422,
         DUE,
         ["due_on"],
     )
@@ -242,7 +242,9 @@ def test_staff_move_the_last_day_and_close_the_round(client, staff, opened):
     opened.refresh_from_db()
     assert not opened.is_open
     again = client.post(path, {"act": "close"}, follow=True)
-    assert [message.level_tag for message in again.context["messages"]] == ["success", "success", "error"]
+    assert [message.level_tag for message in again.context["messages"]] == ["success", "success"]
+    assert again.status_code == 422
+    assert again.context["page_actions"].posted.form.errors
     late = client.post(path, {"act": "due", "due_on": "۱۴۹۹/۰۲/۰۱"})
     assert list(late.context["form"].errors) == ["__all__"]
 
