@@ -15,7 +15,7 @@ from persian.numbers import number, with_percent_sign
 from persian.numbers import percent as _percent
 from persian.numbers import rial as _rial
 from persian.numbers import rial_in_words as _rial_in_words
-from persian.pairs import persian_mark
+from persian.pairs import PERSIAN, persian_mark
 from persian.sample_english import sample_english
 
 register = template.Library()
@@ -139,9 +139,10 @@ def translated(text):
 
 
 @register.filter
-def language_attributes(text):
-    """``lang`` and ``dir`` for the element that holds ``text|translated``."""
-    return format_html('lang="{}" dir="{}"', *(("en", "ltr") if sample_english(text) else ("fa", "rtl")))
+def language_attributes(text, shown=None):
+    """``lang`` and ``dir`` for the element that holds ``text|translated``, or ``shown`` as in ``in_persian``."""
+    is_english = sample_english(text) if shown is None else shown != text or not PERSIAN.search(text)
+    return format_html('lang="{}" dir="{}"', *(("en", "ltr") if is_english else ("fa", "rtl")))
 
 
 @register.simple_tag
