@@ -83,6 +83,7 @@ class SiteContent:
         has_office = cluster.office_phone or cluster.office_email or cluster.office_address
         combined = {
             "results": has("reach") or has_purchases or (has("surveys") and modules.is_on("surveys")),
+            "council": has("council") or has("decisions"),
             "members": has("members") or has("networks"),
             "market": has("market") or has_purchases,
             "courses": has("courses") or (has("jobs") and modules.is_on("jobs")),

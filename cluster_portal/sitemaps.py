@@ -120,7 +120,7 @@ class DecisionSitemap(BilingualSitemap):
     changed = "recorded_at"
 
     def items(self):
-        return Decision.objects.visible_to(NOBODY).adopted().order_by("number")
+        return Decision.objects.visible_to(NOBODY).adopted().without_corrections().order_by("number")
 
     def location(self, item):
         return reverse("council:decision_detail", args=[item.slug])

@@ -31,7 +31,7 @@ class Panels:
 
 @dataclass(frozen=True)
 class DecisionFilter:
-    """One more list in the filter bar of the register of decisions.
+    """One more URL parameter that filters the register of decisions.
 
     ``name`` in the address and ``label``; ``choices(user)`` gives pairs of value and words; ``which(value)`` gives the
     ``Q`` over ``Decision`` of one of these values.

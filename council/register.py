@@ -6,16 +6,15 @@ or its objects would tell them.
 
 from django import forms
 from django.db.models import Q
-from django.http import QueryDict
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from council import effects
 from council.models import ActionItem, AgendaItem, Decision, DecisionWords, Institution, ProgramYear, Remark
 from council.models.decision import is_open_on
 from council.panels import decision_filters
-from persian.digits import localised
 from persian.forms import NormalisedCharField
-from persian.jalali import today
+from persian.jalali import today, year_name
 from persian.ordering import by_name
 from persian.text import search_key
 from persian.trigrams import narrowed
@@ -25,9 +24,7 @@ PLAIN = "resolution"  # of none of the kinds that rooms registered
 
 
 class DecisionFilterForm(forms.Form):
-    """The filter bar, a GET form. One query for each list to choose from; a value that is in no list is refused."""
-
-    hides_optional = True
+    """The filters. One query for each list to choose from; a value that is in no list is refused."""
 
     year = forms.ChoiceField(label=_("year"), required=False)
     kind = forms.ChoiceField(label=_("type"), required=False)
@@ -35,18 +32,16 @@ class DecisionFilterForm(forms.Form):
     q = NormalisedCharField(label=_("text or number"), required=False, max_length=LONGEST_TEXT)
 
     def __init__(self, data, *, user):
-        super().__init__({name: data.get(name, "") for name in data}, auto_id="filter_%s")
-        every = [("", _("all"))]
+        super().__init__({name: data.get(name, "") for name in data})
         years = ProgramYear.objects.visible_to(user).order_by("-year").values_list("year", flat=True)
         kinds = [(kind.name, kind.label) for kind in effects.kinds().values()]
         institutions = Institution.objects.visible_to(user).only("key", "name", "name_en")
-        self.fields["year"].choices = every + [(str(year), localised(year)) for year in years]
-        self.fields["kind"].choices = [*every, *kinds, (PLAIN, _("general resolution"))]
-        self.fields["institution"].choices = every + [(row.key, str(row)) for row in sorted(institutions, key=by_name)]
+        self.fields["year"].choices = [(str(year), year_name(year)) for year in years]
+        self.fields["kind"].choices = [*kinds, (PLAIN, _("general resolution"))]
+        self.fields["institution"].choices = [(row.key, str(row)) for row in sorted(institutions, key=by_name)]
         for one in decision_filters.lists.values():
-            self.fields[one.name] = forms.ChoiceField(
-                label=one.label, required=False, choices=every + one.choices(user)
-            )
+            if data.get(one.name):
+                self.fields[one.name] = forms.ChoiceField(label=one.label, choices=one.choices(user))
         self.order_fields(["year", "kind", *decision_filters.lists, "institution", "q"])
 
     @property
@@ -58,22 +53,23 @@ class DecisionFilterForm(forms.Form):
             else {}
         )
 
-    @property
-    def is_filtered(self):
-        return not self.is_valid() or bool(self.chosen)
-
-    def query(self):
-        """The chosen filters for an address, such as that of the next page or of the file."""
-        query = QueryDict(mutable=True)
-        query.update(self.chosen)
-        return query.urlencode()
+    def menus(self, names):
+        """Those of these fields that the form has, as ``core.public_filters`` takes them."""
+        return [
+            (name, field.label, {value: capfirst(label) for value, label in field.choices})
+            for name, field in self.fields.items()
+            if name in names
+        ]
 
 
-def filtered(decisions, form, user):
-    """Those of the decisions that match every filter; none when one of the values was refused."""
-    if not form.is_valid():
-        return decisions.none()
-    chosen = form.chosen
+def public_register(user):
+    """The council's adopted decisions, the highest number first."""
+    return Decision.objects.visible_to(user).adopted().without_corrections().order_by("-number")
+
+
+def filtered(chosen, user):
+    """The decisions of the register that match every chosen filter."""
+    decisions = public_register(user)
     if "year" in chosen:
         decisions = decisions.filter(agenda_item__meeting__year__year=chosen["year"])
     conditions = [content_filter(name, value, user) for name, value in chosen.items() if name not in ("year", "q")]

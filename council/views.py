@@ -1,49 +1,46 @@
 """Who sits on the council, and what each institution does in the cluster."""
 
 from django.core.paginator import Paginator
-from django.db.models import Count, Q
+from django.db.models import Count, Min, Q
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
 from core.db import periods
-from council.models import (
-    AgendaItem,
-    Attendance,
-    CouncilRule,
-    Institution,
-    MailRule,
-    Meeting,
-    Seat,
-    Section,
-    Statement,
-)
+from council.electorate import Quorum, electors_of
+from council.models import AgendaItem, Attendance, CouncilRule, Institution, MailRule, Meeting, Seat
 from council.panels import institution_panels
+from council.register import filtered, public_register
 from persian.jalali import today
 from persian.ordering import by_name
 
+LATEST_DECISIONS = 4
 ON_A_PAGE = 20  # views and meetings of an institution
 
 
 @require_safe
 @public_page
 def composition(request):
-    """Who sits on the council today, under which rule, and who sat on it before. Five queries and the frame's one."""
+    """The next meeting, the latest decisions, and who sits on the council under which rule."""
     day = today()
     seats = list(Seat.objects.visible_to(request.user).select_related("institution", "alternate_for").order_by("pk"))
     rank = {role: place for place, role in enumerate(Seat.Role.values)}
     seats.sort(key=lambda seat: (rank[seat.role], seat.pk))
     current = [seat for seat in seats if seat.is_in_force(day)]
+    rule = CouncilRule.objects.in_force(day)
+    voting = [seat for seat in current if seat.is_voting and seat.alternate_for_id is None]
+    meetings, decisions = Meeting.objects.select_related("year"), public_register(request.user)
+    upcoming = meetings.filter(state=Meeting.State.CALLED, held_on__gte=day).order_by("held_on", "pk").first()
     context = {
         "room": "council",
         "seats": current,
-        "institutions": list(dict.fromkeys(seat.institution for seat in current if seat.institution)),
-        "former": [seat for seat in seats if seat.has_ended(day)],
-        "voting": sum(seat.is_voting and seat.alternate_for_id is None for seat in current),
-        "rule": CouncilRule.objects.in_force(day),
+        "terms": current + [seat for seat in seats if seat.has_ended(day)],
+        "quorum": Quorum(rule, call=1, electors=electors_of(voting, {})),
+        "rule": rule,
         "mail_rule": MailRule.objects.in_force(day),
-        "sections": list(Section.objects.all()),
-        "latest": Meeting.objects.visible_to(request.user).select_related("year").order_by("-held_on").first(),
+        "meeting": upcoming or meetings.filter(state__in=Meeting.AFTER).order_by("held_on", "pk").last(),
+        "decisions": latest(decisions),
+        "register": decisions.aggregate(count=Count("pk"), since=Min("adopted_on")),
     }
     return render(request, "council/composition.html", context)
 
@@ -51,10 +48,7 @@ def composition(request):
 @require_safe
 @public_page
 def institution_list(request):
-    """Every institution by kind, with its seats held today and its agreements; and why cooperation comes first.
-
-    Three queries and the frame's one.
-    """
+    """Every institution by kind, with its seats held today and its agreements. One query and the frame's one."""
     day = today()
     held = periods.in_force(day, start="seats__valid_from", end="seats__valid_to")
     institutions = Institution.objects.visible_to(request.user).annotate(
@@ -63,17 +57,12 @@ def institution_list(request):
     context = {
         "room": "council",
         "institutions": sorted(institutions, key=lambda row: (row.kind, by_name(row), row.pk)),
-        "statements": cooperation(),
     }
     return render(request, "council/institution_list.html", context)
 
 
-def cooperation():
-    """What sources say of cooperation. One query."""
-    return list(Statement.objects.filter(topic=Statement.Topic.COOPERATION).select_related("source"))
-
-
-LEARNED = {Institution.Kind.UNIVERSITY, Institution.Kind.INCUBATOR, Institution.Kind.VOCATIONAL_TRAINING}
+def latest(decisions):
+    return list(decisions.for_rows().order_by("-adopted_on", "-number")[:LATEST_DECISIONS])
 
 
 def public_remarks(institution, user):
@@ -108,12 +97,10 @@ def institution_detail(request, key):
         "seats": list(institution.seats.order_by("-valid_from", "pk")),
         "remarks": list(views),
         "meetings": list(meetings),
-        "has_said": said.count,
-        "has_come": came.count,
         "page": page,
         "agreements": list(institution.agreements.visible_to(request.user).select_related("file")),
         "open_files": set(institution.agreements.with_file_for(request.user).values_list("pk", flat=True)),
-        "statements": cooperation() if institution.kind in LEARNED else [],
+        "decisions": latest(filtered({"institution": key}, request.user)),
         "panels": institution_panels.of(institution, request.user),
     }
     return render(request, "council/institution_detail.html", context)

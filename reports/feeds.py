@@ -76,8 +76,8 @@ class YearFeed(ClusterFeed):
 
 
 def read_decisions(year):
-    adopted = Decision.objects.visible_to(NOBODY).adopted().filter(agenda_item__meeting__year=year)
-    return adopted.order_by("-recorded_at", "-pk")[:NEWEST]
+    adopted = Decision.objects.visible_to(NOBODY).adopted().without_corrections()
+    return adopted.filter(agenda_item__meeting__year=year).order_by("-recorded_at", "-pk")[:NEWEST]
 
 
 def read_reports(year):

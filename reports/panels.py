@@ -2,10 +2,12 @@
 
 from django.db.models import Q
 from django.urls import reverse
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from actionplans.models import ActionPlan, Baseline, PlanProposal
+from actionplans.money import Sums
 from actionplans.money import institution_money as money_of
 from actionplans.proposal_changes import differences
 from council import subjects
@@ -14,14 +16,15 @@ from council.panels import DecisionFilter
 from persian.jalali import today
 from persian.numbers import rial
 from reports.pages.money import institution_money as money_by_year
-from reports.pages.status import awaits_closing, year_state
+from reports.pages.money import paid_of_budget
 from reports.pages.words import Words
+from reports.templatetags.plan_rows import plan_rows
 
 ACTS = [PlanProposal.Act.APPROVE, PlanProposal.Act.AMEND, PlanProposal.Act.STOP]
 
 
 def decision_plans(decision, user):
-    """The plans that this decision approves, amends or stops, as far as the reader may see them. Two queries."""
+    """The plans that this decision approves, amends or stops, as far as the reader may see them."""
     proposals = list(
         decision.plan_proposals.filter(plan__in=ActionPlan.objects.visible_to(user))
         .select_related("plan__year")
@@ -37,17 +40,29 @@ def decision_plans(decision, user):
     tabled = [item for item in (decision.snapshot or {}).get("approved", []) if "table" in item]
     reweighted = {item["facts"][0]["value"]["en"] for item in tabled}
     listed = [(act, plan) for act, plan in pairs if plan.key not in reweighted]
-    groups = [(act, [plan_line(plan, words) for one, plan in listed if one == act]) for act in ACTS]
-    changes = {row.plan_id: adopted_changes(row, decision, words) for row in proposals}
-    for _act, lines in groups:
-        for line in lines:
-            line["changes"] = changes.get(line["key"], [])
+    rows = plan_rows([plan for _act, plan in listed], user)
+    groups = [(act, [row for (one, _plan), row in zip(listed, rows, strict=True) if one == act]) for act in ACTS]
+    tables = [
+        (_("What changed in plan %(number)s") % {"number": words.digits(row.plan.number)}, changes)
+        for row in proposals
+        if row.plan.key not in reweighted and (changes := adopted_changes(row, decision, words))
+    ]
     context = {
-        "groups": [{"act": act.value, "plans": plans} for act, plans in groups if plans],
-        "tables": subjects.display(tabled),
-        "is_sample": any(plan.is_sample for _act, plan in pairs),
+        "groups": [(plans_heading(decision, act, len(found), words), found) for act, found in groups if found],
+        "tables": tables + [(table.heading, table.changes) for table in subjects.display(tabled)],
     }
     return {"template": "reports/decision_plans.html", "context": context}
+
+
+def plans_heading(decision, act, count, words):
+    if decision.corrected_number or decision.is_revoked:
+        return _("Action plans")
+    texts = {
+        PlanProposal.Act.APPROVE: ngettext("%(count)s action plan approved", "%(count)s action plans approved", count),
+        PlanProposal.Act.AMEND: ngettext("%(count)s action plan amended", "%(count)s action plans amended", count),
+        PlanProposal.Act.STOP: ngettext("%(count)s action plan stopped", "%(count)s action plans stopped", count),
+    }
+    return capfirst(texts[act] % {"count": words.count(count)})
 
 
 def adopted_changes(proposal, decision, words):
@@ -106,31 +121,23 @@ plan_filter = DecisionFilter("plan", gettext_lazy("plan"), plan_choices, decisio
 
 
 def institution_plans(institution, user):
-    """The plans that an institution leads and those it joins, newest year first. Two queries."""
+    """The plans that an institution leads and those it joins, newest year first."""
     plans = ActionPlan.objects.visible_to(user).select_related("year").order_by("-year__year", "number")
     led, joined = list(plans.filter(lead=institution)), list(plans.filter(partners=institution))
     if not led and not joined:
         return None
-    words = Words()
-    context = {
-        "led": [plan_line(plan, words) for plan in led],
-        "joined": [plan_line(plan, words) for plan in joined],
-        "is_sample": any(plan.is_sample for plan in [*led, *joined]),
-    }
+    years, roles = {}, [_("Lead for")] * len(led) + [_("Partner in")] * len(joined)
+    for role, row in zip(roles, plan_rows(led + joined, user), strict=True):
+        years.setdefault(row["plan"].year.year, {}).setdefault(role, []).append(row)
+    context = {"years": dict(sorted(years.items(), reverse=True))}
     return {"template": "reports/institution_plans.html", "context": context}
 
 
 def plan_line(plan, words):
-    has_run_out = plan.is_in_progress and awaits_closing(plan.year)
     return {
-        "key": plan.pk,
         "url": reverse("reports:plan_detail", args=[plan.year.year, plan.number]),
         "number": words.digits(plan.number),
-        "year": words.year_name(plan.year.year),
         "name": words.name(plan.title, plan.title_en),
-        "state": year_state(plan.year) if has_run_out else plan.get_state_display(),
-        "coming_stop": plan.coming_stop,
-        "is_sample": plan.is_sample,
     }
 
 
@@ -186,4 +193,5 @@ def institution_money(institution, user):
         "day": words.day(today()),
         "is_sample": any(line.funding.plan.is_sample for line in lines),
     }
-    return {"template": "reports/institution_money.html", "context": context}
+    paid = paid_of_budget(Sums.of(lines), words)
+    return {"template": "reports/institution_money.html", "context": context, "key_figure": paid}

@@ -93,7 +93,7 @@ def decisions():
     """A confidential one by its number and its day only."""
     is_open = Q(confidential_until__isnull=True) | Q(confidential_until__lt=today())
     return rows_of(
-        Decision.objects.visible_to(NOBODY).adopted(),
+        Decision.objects.visible_to(NOBODY).adopted().without_corrections(),
         title=F("number"),
         text=Case(When(is_open, then=F("text")), default=blank(TextField)),
         text_en=Case(When(is_open, then=F("text_en")), default=blank(TextField)),

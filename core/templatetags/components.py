@@ -3,11 +3,13 @@
 ``includes/<name>.html`` renders each and lists its parameters; it has no access to the page's context.
 """
 
+import datetime as dt
 from typing import Any
 
 from django.template import Context, Engine, Library
 from django.template.defaultfilters import stringfilter
 from django.urls import resolve
+from django.utils import timezone
 from django.utils.safestring import SafeString
 
 from core import governance, modules
@@ -16,6 +18,7 @@ from core.forms.errors import refused_reason
 from core.icons import icon
 from core.responsive_tables import table
 from core.sample_marks import sample_mark
+from persian.jalali import day_and_month, format_day
 
 register = Library()
 register.simple_block_tag(table)
@@ -72,6 +75,20 @@ def fold(context: Context, content: SafeString, title: str, **words: Any) -> Saf
 def leaf(context: Context, content: SafeString, title: str, **words: Any) -> SafeString:
     """An expandable list item."""
     return drawn(context, "leaf", title=title, inside=content, **words)
+
+
+@register.simple_block_tag(takes_context=True)
+def entry(context: Context, content: SafeString, title: str, day: dt.date | None = None, **words: Any) -> SafeString:
+    """A row of a public list."""
+    day = timezone.localdate(day) if isinstance(day, dt.datetime) else day
+    tile = (*day_and_month(day), format_day(day).split()[-1]) if day else None
+    return drawn(context, "entry", title=title, day=day, tile=tile, inside=content, **words)
+
+
+@register.simple_block_tag(takes_context=True)
+def fact(context: Context, content: SafeString, symbol: str, value: str, url: str = "") -> SafeString:
+    """A fact with its icon, on a detail page."""
+    return drawn(context, "fact", symbol=symbol, value=value, url=url, inside=content)
 
 
 @register.inclusion_tag("includes/bar.html")

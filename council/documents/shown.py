@@ -173,6 +173,7 @@ def decision_words(decision, *, with_hashes):
         "slug": (decision["number"] or "").replace("/", "-"),
         "state": Decision.State(decision["state"]).label,
         "is_adopted": decision["state"] == Decision.State.ADOPTED,
+        "is_in_force": decision["state"] == Decision.State.ADOPTED and not decision.get("revoked"),
         "is_sample": decision["is_sample"],
         "is_closed": decision.get("is_closed", False),
     }

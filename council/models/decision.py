@@ -2,7 +2,8 @@
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Q, Value
+from django.db.models import Exists, OuterRef, Q, Value
+from django.utils import timezone
 
 from core.db.constraints import always
 from council.models.cluster import Source, in_language
@@ -63,6 +64,11 @@ class DecisionQuerySet(models.QuerySet):
         For what the public sees listed or counted. Budgets, the API and annual reports need every row.
         """
         return self.filter(snapshot__paper__corrects__isnull=True)
+
+    def for_rows(self):
+        """With all that ``council/decision_rows.html`` reads, including ``is_superseded``."""
+        later = Decision.objects.adopted().filter(supersedes=OuterRef("pk"))
+        return self.select_related("agenda_item", "source", "revocation").annotate(is_superseded=Exists(later))
 
     def undecided(self):
         """Proposals that the council may still decide on, at their meeting or at another one."""
@@ -265,6 +271,13 @@ class Decision(models.Model):
         """The day on which it is or will be decided."""
         meeting = self.agenda_item.meeting
         return self.adopted_on or (today() if meeting.is_between else meeting.held_on)
+
+    @property
+    def listed_on(self):
+        """The day in a public list. A correction is stored with the paper's date, but was made later."""
+        if self.corrected_number:
+            return timezone.localdate(self.recorded_at)
+        return self.adopted_on or self.ballot.last_day
 
     @property
     def is_revoked(self):

@@ -19,7 +19,7 @@ def decisions_between(request: HttpRequest, year: int) -> HttpResponse:
     between = get_object_or_404(Meeting.rows.select_related("year"), year__year=year, number=Meeting.BETWEEN)
     decided = (Decision.State.ADOPTED, Decision.State.REJECTED)
     rows = Decision.objects.visible_to(request.user).filter(agenda_item__meeting=between, state__in=decided)
-    rows = rows.select_related("agenda_item", "ballot", "revocation").order_by("-ballot__last_day", "-pk")
+    rows = rows.without_corrections().for_rows().select_related("ballot").order_by("-ballot__last_day", "-pk")
     if not rows:
         raise Http404
     between.has_paper_decisions = any(row.paper for row in rows)

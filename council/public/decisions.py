@@ -2,19 +2,23 @@
 
 from django.core.paginator import Paginator
 from django.shortcuts import get_object_or_404, render
+from django.utils.text import capfirst
 from django.views.decorators.http import require_safe
 
 from core import governance
 from core.cache.caching import public_page
+from core.public_filters import filter_context
 from council import names
 from council.exports import decisions_csv
 from council.models import Decision, PaperMinutes, Seat, Vote
-from council.panels import decision_panels
-from council.register import DecisionFilterForm, filtered
+from council.panels import decision_filters, decision_panels
+from council.register import DecisionFilterForm, filtered, public_register
 from filing.corrections import corrections_of
 from persian.pairs import in_language
 
 PER_PAGE = 25
+MENUS = ("year", "kind", "institution")
+LONGEST_HEADING = 200
 
 
 @require_safe
@@ -28,27 +32,24 @@ def decision_list(request):
     form = DecisionFilterForm(request.GET, user=request.user)
     keys = list(decisions_for(request.user, form).values_list("pk", flat=True))
     page = Paginator(keys, PER_PAGE).get_page(request.GET.get("page"))
-    page.object_list = in_order(Decision.objects.visible_to(request.user).filter(pk__in=page.object_list))
-    context = {"room": "council", "form": form, "page": page, "query": form.query(), "is_filtered": form.is_filtered}
+    page.object_list = public_register(request.user).filter(pk__in=page.object_list).for_rows()
+    context = filter_context(form.menus(MENUS), form.chosen, len(keys), hidden=form.menus(decision_filters.lists))
+    context["is_filtered"] |= bool(form.errors)
+    context |= {"room": "council", "form": form, "page": page, "search_label": capfirst(form["q"].label)}
     return render(request, "council/decision_list.html", context)
 
 
 def decisions_for(user, form):
-    """Adopted decisions in the order of their numbers, newest first: the page and the file show the same rows."""
-    decisions = Decision.objects.visible_to(user).adopted()
-    return in_order(filtered(decisions, form, user))
-
-
-def in_order(decisions):
-    """With their meetings, the newest first."""
-    return decisions.select_related("agenda_item__meeting__year", "source").order_by("-number")
+    """The rows of both the page and the file; none when a value was refused."""
+    return filtered(form.chosen, user) if form.is_valid() else Decision.objects.none()
 
 
 @require_safe
 @public_page
 def decision_csv(request):
     """The rows that the register shows under the same filters, all pages of it."""
-    return decisions_csv(decisions_for(request.user, DecisionFilterForm(request.GET, user=request.user)))
+    decisions = decisions_for(request.user, DecisionFilterForm(request.GET, user=request.user))
+    return decisions_csv(decisions.select_related("agenda_item__meeting__year", "source"))
 
 
 @require_safe
@@ -56,9 +57,7 @@ def decision_csv(request):
 def decision_detail(request, slug):
     """One adopted decision: its words, its meeting, who was there and how they voted, and what rests on it."""
     year, meeting, number = slug.split("-")
-    decisions = Decision.objects.visible_to(request.user).select_related(
-        "agenda_item__meeting__year", "source", "supersedes", "revocation"
-    )
+    decisions = Decision.objects.visible_to(request.user).for_rows().select_related("agenda_item__meeting__year")
     decision = get_object_or_404(decisions, number=f"{year}/{meeting}-{number}")
     with governance.as_of(decision.adopted_on):
         return render_decision(request, decision)
@@ -72,6 +71,8 @@ def render_decision(request, decision):
         "meeting": decision.agenda_item.meeting,
         "paper_minutes": decision.paper
         and PaperMinutes.objects.visible_to(request.user).filter(decision=decision).first(),
+        "is_text_heading": not decision.is_closed and len(decision.shown_text) <= LONGEST_HEADING,
+        "paper_corrections": paper_corrections(decision, request.user),
         "chain": chain_of(decision),
         "electors": electors,
         "is_by_name": any(elector["vote"] for elector in electors),
@@ -79,6 +80,14 @@ def render_decision(request, decision):
         "panels": decision_panels.of(decision, request.user),
     }
     return render(request, "council/decision_detail.html", context)
+
+
+def paper_corrections(decision, user):
+    """The office's corrections of a paper decision, oldest first. No query for any other decision."""
+    if not decision.paper:
+        return []
+    rows = Decision.objects.visible_to(user).filter(snapshot__paper__corrects=decision.number)
+    return list(rows.for_rows().order_by("pk"))
 
 
 def chain_of(decision):

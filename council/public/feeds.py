@@ -72,7 +72,8 @@ class DecisionFeed(ClusterFeed):
     page, address, key = "council:decision_list", "council:feed", "decisions"
 
     def items(self):
-        return Decision.objects.visible_to(AnonymousUser()).adopted().order_by("-adopted_on", "-number")[:NEWEST]
+        decisions = Decision.objects.visible_to(AnonymousUser()).adopted().without_corrections()
+        return decisions.order_by("-adopted_on", "-number")[:NEWEST]
 
     def item_title(self, decision):
         return _("Decision %(number)s") % {"number": reference(decision.number)}

@@ -13,11 +13,12 @@ from core import cluster_settings
 from core.cache.caching import public_page
 from council.documents.calendar import public_calendar, public_meetings
 from council.documents.pdf import minutes_pdf
-from council.documents.reading import read_minutes
+from council.documents.reading import day_of, read_minutes
 from council.documents.shown import minutes_words
 from council.models import ActionItem, AgendaItem, Decision, Meeting, MeetingFile
 from documents.responses import word_response
 from persian.digits import to_latin
+from persian.jalali import today
 
 PER_PAGE = 25
 
@@ -28,11 +29,11 @@ def meeting_list(request):
     """The meetings that this reader may know of, newest first. Three queries and the frame's one."""
     meetings = Meeting.objects.visible_to(request.user).select_related("year", "source").order_by("-held_on", "-pk")
     page = Paginator(meetings, PER_PAGE).get_page(request.GET.get("page"))
-    adopted = Decision.objects.filter(state=Decision.State.ADOPTED, agenda_item__meeting__in=list(page)).order_by()
+    adopted = Decision.objects.adopted().filter(agenda_item__meeting__in=list(page)).order_by()
     counts = dict(adopted.values_list("agenda_item__meeting").annotate(Count("pk")))
     for meeting in page:
         meeting.adopted = counts.get(meeting.pk, 0)
-    return render(request, "council/meeting_list.html", {"room": "council", "page": page})
+    return render(request, "council/meeting_list.html", {"room": "council", "page": page, "today": today()})
 
 
 @require_safe
@@ -45,18 +46,21 @@ def meeting_detail(request, slug):
         "meeting": meeting,
         "is_reported": meeting.source_id is not None,
         "shows_minutes": shows_minutes(meeting, request.user),
-        "has_entry": meeting.state not in (Meeting.State.DRAFT, Meeting.State.CANCELLED),
         "may_open_papers": request.user.has_perm("council.view_invitation"),
         "paper_decisions": paper_decisions(meeting, request.user),
     }
     if context["shows_minutes"]:
         reading = read_minutes(meeting, request.user)
         words = minutes_words(reading)
+        adopted = sum(one["is_in_force"] for item in words["agenda"] for one in item["decisions"])
         context |= words | {
+            "adopted": adopted + len(context["paper_decisions"]),
+            "turnout": reading.document["quorum"] if words["quorum"] else None,
+            "has_files": not meeting.source_id and meeting.state != Meeting.State.CANCELLED,
             "frozen": reading.frozen,
             "hash_parts": wrap(reading.frozen.sha256, 8) if reading.frozen else [],
             "is_draft": reading.is_draft,
-            "action_items": as_of_today(words["action_items"], meeting, request.user),
+            "action_items": as_of_today(words["action_items"], reading, request.user),
             "kept": kept_files(meeting, request.user),
             "statements": list(meeting.source.statements.all()) if meeting.source else [],
         }
@@ -68,8 +72,8 @@ def paper_decisions(meeting, user):
     set_up_on = getattr(cluster_settings.cluster(), "set_up_on", None)
     if set_up_on is None or meeting.held_on >= set_up_on or meeting.state == Meeting.State.CANCELLED:
         return []
-    rows = Decision.objects.visible_to(user).adopted().filter(adopted_on=meeting.held_on, paper_minutes__isnull=False)
-    return list(rows.order_by("pk"))
+    rows = Decision.objects.visible_to(user).adopted().without_corrections().for_rows()
+    return list(rows.filter(adopted_on=meeting.held_on, paper_minutes__isnull=False).order_by("pk"))
 
 
 def kept_files(meeting, user):
@@ -92,13 +96,18 @@ def shows_minutes(meeting, user):
     return meeting.state == Meeting.State.PUBLISHED or user.has_perm("council.view_meeting")
 
 
-def as_of_today(items, meeting, user):
+def as_of_today(items, reading, user):
     """The action items of the minutes with their state of today; the minutes say only how it stood then. One query."""
     if not items:
         return []
-    rows = ActionItem.objects.visible_to(user).filter(meeting=meeting).only("number", "state")
-    states = {row.number: row.get_state_display() for row in rows}
-    return [item | {"today": states[item["number"]]} for item in items if item["number"] in states]
+    rows = ActionItem.objects.visible_to(user).filter(meeting=reading.meeting).only("number", "state")
+    states = {row.number: row for row in rows}
+    due = {row["number"]: day_of(row["due_on"]) for row in reading.document["action_items"]}
+    return [
+        item | {"today": states[item["number"]], "due_on": due[item["number"]]}
+        for item in items
+        if item["number"] in states
+    ]
 
 
 @require_safe

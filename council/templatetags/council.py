@@ -2,6 +2,7 @@
 
 from django import template
 from django.utils.html import format_html
+from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from council import proposal_links as links
@@ -12,8 +13,13 @@ from council.panels import decision_links
 from council.rule_sentences import MAIL_RULE, MEETING_RULE
 from persian.digits import localised
 from persian.direction import reference
+from persian.initials import initials
+from persian.jalali import year_name
+
+LONGEST_ROW = 300
 
 register = template.Library()
+register.filter(initials)
 
 
 @register.filter
@@ -36,15 +42,58 @@ def decision_name(decision, plain=False):
     return format_html("{} {}", _("Decision"), format_html('<bdi dir="ltr">{}</bdi>', number))
 
 
+@register.filter
+def entry_name(decision):
+    """“Decision 1403/02-04”, or “Correction 1403/00-02” for the office's correction of a paper entry."""
+    if decision.corrected_number:
+        return _("Correction %(number)s") % {"number": reference(decision.number)}
+    return decision_name(decision, plain=True)
+
+
+@register.filter
+def row_title(decision):
+    """A decision's title in a list. A rejected proposal has no page, so its text is never shortened."""
+    if not decision.number:
+        return _("Proposal") if decision.is_closed else decision.shown_text
+    return entry_name(decision) if decision.is_closed else Truncator(decision.shown_text).chars(LONGEST_ROW)
+
+
+@register.filter
+def outcome(decision):
+    """What a row or a side card says in place of “Adopted”, if anything. ``decision`` comes from ``for_rows()``."""
+    if decision.is_revoked:
+        return capfirst(_("revoked"))
+    if decision.corrected_number:
+        return _("Correction")
+    if decision.is_superseded:
+        return _("Superseded")
+    if not decision.number:
+        return capfirst(decision.get_state_display())
+    return _("Confidential") if decision.is_closed else ""
+
+
 @register.simple_tag
-def meeting_name(meeting):
+def meeting_name(meeting, name_year=localised):
     """«جلسه ۱ سال ۱۴۰۳»."""
+    year = name_year(meeting.year.year)
     if meeting.has_paper_decisions:
-        return _("Decisions without minutes in the portal, %(year)s") % {"year": localised(meeting.year.year)}
+        return _("Decisions without minutes in the portal, %(year)s") % {"year": year}
     if meeting.is_between:
-        return _("Decisions by correspondence, %(year)s") % {"year": localised(meeting.year.year)}
-    words = _("Meeting %(number)s of %(year)s")
-    return words % {"number": localised(meeting.number), "year": localised(meeting.year.year)}
+        return _("Decisions by correspondence, %(year)s") % {"year": year}
+    return _("Meeting %(number)s of %(year)s") % {"number": localised(meeting.number), "year": year}
+
+
+@register.filter
+def public_name(meeting):
+    """A meeting's name on public pages, where English says “Meeting 1 of 2024/25”."""
+    return meeting_name(meeting, year_name)
+
+
+@register.filter
+def vote_counts(snapshot):
+    """“8 for, 1 against, 1 abstained”."""
+    counts = {name: localised(snapshot.get(name) or 0) for name in ("for", "against", "abstain")}
+    return _("%(for)s for, %(against)s against, %(abstain)s abstained") % counts
 
 
 @register.simple_tag

@@ -11,7 +11,6 @@ from django.views.decorators.http import require_safe
 from core import governance
 from core.cache.caching import public_page
 from core.charts.plot import Plot
-from council.models import Statement
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing
 from handover.standing import lacks_of, missing_of, readiness_of, share_of
 from handover.successor import run_by
@@ -97,7 +96,6 @@ class Scorecard:
     lines: list
     duties: list
     closing: HandoverClosing | None
-    statements: list
     readiness: object
     missing: list
     trend: dict | None = None
@@ -120,7 +118,7 @@ class Scorecard:
 def read_scorecard(*, user, day):
     """Everything of the page, what is missing first.
 
-    Criteria, assessments, evidence, duties, the closing, the source's statements.
+    Criteria, assessments, evidence, duties, the closing.
     """
     criteria = Criterion.objects.visible_to(user).with_newest(day).with_counts(day)
     criteria = list(criteria.select_related("confirmed_by"))
@@ -137,7 +135,6 @@ def read_scorecard(*, user, day):
         ),
         duties=sorted(duties, key=lambda duty: duty.state == Duty.State.ACCEPTED),
         closing=read_closing(user),
-        statements=list(Statement.objects.filter(topic=Statement.Topic.HANDOVER).select_related("source")),
         readiness=readiness_of(criteria),
         missing=missing_of(criteria, duties),
         trend=trend(points_of(criteria, assessments), day),

@@ -7,7 +7,6 @@ from django.views.decorators.http import require_safe
 from actionplans.models import ActionPlan
 from core import modules
 from core.cache.caching import public_page
-from council.models import Statement
 from ideas.models import Idea, IdeaCall
 from persian.jalali import today
 
@@ -18,7 +17,7 @@ PAST_SHOWN = 5
 @require_safe
 @public_page
 def idea_list(request):
-    """Calls, what the sources say, adopted ideas twenty a page. Six queries and the frame's one, at any size."""
+    """Calls, and adopted ideas twenty a page. Four queries and the frame's one, at any size."""
     day = today()
     calls = IdeaCall.objects.all()
     past = list(calls.filter(closes_on__lt=day)[: PAST_SHOWN + 1])
@@ -27,7 +26,6 @@ def idea_list(request):
         "open_calls": list(calls.filter(closes_on__gte=day).order_by("opens_on", "pk")[:PER_PAGE]),
         "past_calls": past[:PAST_SHOWN],
         "has_more_calls": len(past) > PAST_SHOWN,
-        "statements": list(Statement.objects.filter(topic=Statement.Topic.IDEAS).select_related("source")),
         "page": Paginator(adopted(), PER_PAGE).get_page(request.GET.get("page")),
         "day": day,
     }
@@ -36,7 +34,7 @@ def idea_list(request):
 
 def adopted():
     """What the council adopted, the newest first."""
-    rows = Idea.objects.public().select_related("firm", "decision").prefetch_related("sections")
+    rows = Idea.objects.public().select_related("firm", "decision")
     return rows.order_by("-decision__adopted_on", "-decided_at", "-pk")
 
 
@@ -51,7 +49,7 @@ def call_list(request):
 @require_safe
 @public_page
 def call_detail(request, slug):
-    """A call with its days and weights, and what came of it. Five queries and the frame's one."""
+    """A call with its days and weights, and what came of it. Four queries and the frame's one."""
     call, takes_ideas = get_object_or_404(IdeaCall, slug=slug), modules.is_on("ideas")
     context = {
         "room": "ideas",
@@ -67,7 +65,7 @@ def call_detail(request, slug):
 @require_safe
 @public_page
 def idea_detail(request, pk):
-    """An adopted idea: what it is about, the decision, the plan it became once that is public. Three queries more."""
+    """An adopted idea: what it is about, the decision, the plan it became once that is public."""
     rows = Idea.objects.public_to(request.user).select_related("firm", "call", "decision__agenda_item__meeting__year")
     idea = get_object_or_404(rows, pk=pk)
     plans = ActionPlan.objects.visible_to(request.user).filter(pk=idea.plan_id).select_related("year")
@@ -75,6 +73,6 @@ def idea_detail(request, pk):
         "room": "ideas",
         "idea": idea,
         "sections": list(idea.sections.all()),
-        "plan": plans.first() if idea.plan_id else None,
+        "plans": list(plans) if idea.plan_id else [],
     }
     return render(request, "ideas/detail.html", context)

@@ -1,18 +1,16 @@
-"""The public pages: the published figures in words and tables, their file, and the cases that were released."""
+"""The public pages: the published figures in words and charts, their file, and the cases that were released."""
 
 from fractions import Fraction
 
 from django.core.paginator import Paginator
-from django.db.models import F
 from django.http import Http404
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
-from council.models import AgendaItem, Institution, Meeting, Statement
 from council.models.cluster import in_language
 from market.cases.counts import finished_years
-from market.cases.periods import awards, cell_share, is_complete, period_name, published_periods
+from market.cases.periods import cell_share, is_complete, period_name, published_periods
 from market.cases.sums import CATEGORIES, QUARTERS, REASONS, SUPPLY, WINNERS
 from market.models import CaseFigures, ProcurementCase
 from members.suppression import LEAST_FIRMS, LEAST_TOTAL
@@ -20,7 +18,7 @@ from persian.digits import localised
 from persian.jalali import years_of_quarter
 from persian.numbers import number, percent, rial, rial_in_words, rounded_percent
 from persian.wording import gettext as _
-from persian.wording import gettext_lazy, pgettext, pgettext_lazy, released
+from persian.wording import gettext_lazy, pgettext, released
 from spreadsheets.export.labels import export_label
 from spreadsheets.export.spreadsheets import csv_response
 
@@ -31,22 +29,6 @@ TITLES = {
     REASONS: gettext_lazy("By reason"),
     QUARTERS: gettext_lazy("By quarter"),
     SUPPLY: gettext_lazy("Could members have supplied it?"),
-}
-HEADS = {
-    WINNERS: pgettext_lazy("market", "Location"),
-    CATEGORIES: gettext_lazy("What was bought"),
-    REASONS: gettext_lazy("Reason"),
-    QUARTERS: gettext_lazy("Quarter"),
-    SUPPLY: gettext_lazy("Staff assessment"),
-}
-NOTES = {
-    WINNERS: gettext_lazy("All counted purchases. Shares are by value."),
-    CATEGORIES: gettext_lazy("Purchases won by suppliers outside the province. Shares are by value."),
-    REASONS: gettext_lazy(
-        "A purchase can have several reasons and is counted under each, so the rows do not add up to the total."
-    ),
-    QUARTERS: gettext_lazy("By the date of the buyer’s decision, in quarters of the Jalali year."),
-    SUPPLY: gettext_lazy("Based on members’ registered capabilities, reviewed case by case."),
 }
 ORDER = (WINNERS, REASONS, CATEGORIES, QUARTERS, SUPPLY)
 SEASONS = {
@@ -65,14 +47,12 @@ def case_figures(request):
         "figures": figures,
         "years": years,
         "sample": bool(figures and figures.is_sample) or any(year.is_sample for year in years),
-        "headline": headline(document) if figures else None,
-        "tables": tables(document) if figures else [],
+        "outside": headline(document)["outside"] if figures else None,
+        "charts": charts(document) if figures else [],
         "period": period_name(document) if figures else "",
         "periods": period_links(figures.document) if figures else [],
         "chosen": (chosen := request.GET.get("period", "")),
         "query": f"?period={chosen}" if chosen else "",
-        "told": told_by_unions(),
-        "statements": list(Statement.objects.filter(topic=Statement.Topic.MARKET).select_related("source")),
         "has_released": ProcurementCase.objects.released().exists(),
         "least": localised(LEAST_FIRMS),
         "least_total": localised(LEAST_TOTAL),
@@ -94,21 +74,6 @@ def period_links(document):
     return [("", period_name(document)), *reversed(links)] if len(links) > 1 else []
 
 
-def told_by_unions():
-    """What a union's own people said of it in a published meeting, as a source reports: shown with its meeting.
-
-    An item with a decision is none of it: that has its own page and may be confidential. One query.
-    """
-    spoke = {
-        "meeting__attendances__institution__kind": Institution.Kind.GUILD_UNION,
-        "meeting__attendances__person__gt": "",
-        "presenter__contains": F("meeting__attendances__person"),
-    }
-    items = AgendaItem.objects.filter(meeting__state=Meeting.State.PUBLISHED, meeting__is_sample=False, **spoke)
-    items = items.filter(decisions__isnull=True).exclude(text="").exclude(pk__in=AgendaItem.objects.confidential())
-    return list(items.select_related("meeting__year").order_by("-meeting__held_on", "order").distinct())
-
-
 def newest():
     return CaseFigures.objects.defer("made_by").order_by("-number").first()
 
@@ -116,14 +81,12 @@ def newest():
 def headline(document):
     """The totals in words; what is None is not published."""
     everything, outside = document["all"], document["outside"]
-    found = {"all": None, "outside": None, "share": ""}
+    found = {"all": None, "outside": None}
     if everything:
         found["all"] = {"cases": number(everything["cases"]), **money(everything["amount"])}
         found["all"]["is_incomplete"] = not is_complete(everything)
     if outside:
         found["outside"] = {"cases": number(outside["cases"]), **money(outside["amount"])}
-    if won := awards(document):
-        found["share"], found["local_share"] = share(won.outside, won.amount), share(won.local, won.amount)
     return found
 
 
@@ -136,17 +99,25 @@ def share(part, whole):
     return _("%(share)s%%") % {"share": percent(Fraction(100 * part, whole))}
 
 
+def charts(document):
+    """Amounts by reason and by product on one scale, the largest first. A withheld row has only its name."""
+    found = []
+    for name in (REASONS, CATEGORIES):
+        rows = sorted(document["tables"].get(name, []), key=lambda row: 0 if row.get("hidden") else -row["amount"])
+        bars = [row_of(name, row, None) | {"amount": row["amount"]} for row in rows if not row.get("hidden")]
+        withheld = [name_of(name, row) for row in rows if row.get("hidden")]
+        if rows:
+            found.append({"name": name, "title": TITLES[name], "bars": bars, "withheld": withheld})
+    scale = max((bar["amount"] for chart in found for bar in chart["bars"]), default=0)
+    return [chart | {"scale": scale} for chart in found]
+
+
 def tables(document):
     """Each published table with its rows in words; a hidden row has no figure at all."""
     return [
         {
-            "name": name,
             "title": TITLES[name],
-            "head": HEADS[name],
-            "note": NOTES[name],
             "rows": [row_of(name, row, total_of(name, document)) for row in document["tables"][name]],
-            "has_incomplete": any(row.get("incomplete") for row in document["tables"][name]),
-            "has_hidden": any(row.get("hidden") for row in document["tables"][name]),
         }
         for name in ORDER
         if document["tables"].get(name)
@@ -161,7 +132,7 @@ def total_of(name, document):
 
 def row_of(name, row, whole):
     if row.get("hidden"):
-        return {"name": name_of(name, row), "is_hidden": True, "permille": 0}
+        return {"name": name_of(name, row), "is_hidden": True}
     part = cell_share(row, whole)
     return {
         "name": name_of(name, row),
@@ -169,7 +140,6 @@ def row_of(name, row, whole):
         "cases": number(row["cases"]),
         "is_incomplete": not is_complete(row),
         "share": share(row["amount"], whole) if part else "",
-        "permille": round(10 * part) if part else 0,
         **money(row["amount"]),
     }
 

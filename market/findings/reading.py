@@ -2,18 +2,17 @@
 
 from collections import Counter
 
-from django.db.models import Case, Count, F, IntegerField, Prefetch, Value, When, Window
+from django.db.models import Case, Count, F, IntegerField, Value, When, Window
 from django.db.models.functions import RowNumber
 
 from actionplans.models import Evidence, Verification
 from council.models import Statement
 from filing.withholding import Withheld
-from market.models import Finding, FindingPlan
+from market.models import Finding
 
 SHOWN = 6  # of each quadrant on the board
 QUADRANTS = [Finding.Kind.STRENGTH, Finding.Kind.WEAKNESS, Finding.Kind.OPPORTUNITY, Finding.Kind.THREAT]
 TOPICS = [Statement.Topic.STRENGTHS_WEAKNESSES, Statement.Topic.MARKET]
-OWN_COLUMNS = [field.name for field in Finding._meta.fields]
 State = Finding.State
 
 
@@ -67,16 +66,8 @@ def standing_of(state, proof):
 
 
 def with_register(findings):
-    """What a line of a register needs. Two queries: the rows, and their plans that the council approved."""
-    links = FindingPlan.objects.filter(plan__approved_by__isnull=False)
-    links = links.select_related("plan__year", "plan__approved_by").order_by("plan__year__year", "plan__number")
-    columns = ["number", "state", "stopped_on", "is_sample", "approved_by__number"]
-    columns += ["year__year", "year__state", "year__reopened_at"]
-    links = links.only("finding", *(f"plan__{name}" for name in columns))
-    plans = ["closing_entry__activity__plan", "closing_reading__indicator__plan"]
-    rows = findings.with_proof().select_related("section", *(f"{plan}__year" for plan in plans))
-    rows = rows.only(*OWN_COLUMNS, *(f"{plan}__{name}" for plan in plans for name in ("number", "year__year")))
-    return rows.prefetch_related(Prefetch("links", queryset=links, to_attr="public_links"))
+    """What a row of a list needs."""
+    return findings.with_proof().select_related("section")
 
 
 def read_statements():
@@ -86,7 +77,7 @@ def read_statements():
 
 def read_links(finding, user):
     """Its plans, as far as the reader may see them. One query, and what the reader's permissions cost."""
-    links = finding.links.select_related("plan__year", "plan__approved_by").order_by("plan__year__year", "plan__number")
+    links = finding.links.select_related("plan__year").order_by("plan__year__year", "plan__number")
     if not user.has_perm("actionplans.view_actionplan"):
         links = links.filter(plan__approved_by__isnull=False)
     return list(links)

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
+from core.public_filters import filter_context
 from council.models import Section
 from market.findings import reading
 from market.findings.story import proof_of, story
@@ -71,14 +72,11 @@ def section_options(asked, sections):
     return [(value, words, value == asked.section) for value, words in values]
 
 
-def lists(asked, sections):
-    """The lists of the filter form: (name, label, options)."""
-    kinds = [(value, capfirst(label), value == asked.kind) for value, label in Finding.Kind.choices]
-    states = [(value, capfirst(Finding.State(value).label), value == asked.state) for value in Finding.PUBLIC]
+def menus(asked, sections):
     return [
-        ("kind", _("Kind"), kinds),
-        ("section", _("Sector"), section_options(asked, sections)),
-        ("state", _("Status"), states),
+        ("kind", _("Kind"), {value: capfirst(label) for value, label in Finding.Kind.choices}),
+        ("section", _("Sector"), {value: words for value, words, _on in section_options(asked, sections) if sections}),
+        ("state", _("Status"), {str(value): capfirst(Finding.State(value).label) for value in Finding.PUBLIC}),
     ]
 
 
@@ -88,26 +86,19 @@ PER_PAGE = 20
 @require_safe
 @public_page
 def finding_list(request):
-    """Every public finding that matches, twenty a page. Four queries and the frame's one."""
+    """Every public finding that matches, twenty a page. Three queries and the frame's one."""
     sections = read_sections()
     asked = asked_of(request.GET, sections)
     findings = reading.with_register(asked.narrow(reading.public_findings(request.user)))
     page = Paginator(findings.order_by("number"), PER_PAGE).get_page(request.GET.get("page"))
-    context = {
-        "room": "market",
-        "asked": asked,
-        "query": asked.query,
-        "is_filtered": bool(asked.chosen),
-        "lists": lists(asked, sections),
-        "page": page,
-    }
-    return render(request, "market/finding_list.html", context)
+    context = filter_context(menus(asked, sections), asked.chosen, page.paginator.count)
+    return render(request, "market/finding_list.html", context | {"room": "market", "page": page})
 
 
 @require_safe
 @public_page
 def finding_detail(request, number):
-    """One finding from where it was found to what closed it. At most five queries and the frame's one."""
+    """One finding from where it was found to what closed it."""
     rows = Finding.objects.visible_to(request.user).with_proof()
     rows = rows.select_related(
         "section",
@@ -123,8 +114,7 @@ def finding_detail(request, number):
     context = {
         "room": "market",
         "finding": finding,
-        "shows_source": finding.origin != Finding.Origin.FIRM or request.user.has_perm("market.view_finding"),
-        "links": links,
+        "plans": [link.plan for link in links],
         "story": story(finding, links, verdicts, open_to_desk=request.user.has_perm("market.view_finding")),
         "verdict": verdicts[0] if verdicts else None,
         "proof": proof_of(finding, verdicts),

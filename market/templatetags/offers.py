@@ -15,9 +15,10 @@ register.filter(request_status)
 
 
 @register.filter
-def days_left(deadline: dt.datetime) -> int:
+def days_left(deadline: dt.date) -> int:
     """Calendar days from today; 0 on the last day."""
-    return int((timezone.localdate(deadline) - today()).days)
+    last_day = timezone.localdate(deadline) if isinstance(deadline, dt.datetime) else deadline
+    return int((last_day - today()).days)
 
 
 @register.filter

@@ -1,13 +1,12 @@
 """The parts of a firm's card: monogram, size and capability tags."""
 
-import re
 import zlib
 from itertools import accumulate
 
 from django.utils.translation import gettext_lazy as _
 
 from members.models import Firm
-from persian.pairs import PERSIAN
+from persian.initials import initials
 
 TAG_CHARACTERS = 36
 TINTS = ("brand", "green", "grey")
@@ -17,18 +16,6 @@ HEADCOUNTS = {
     Firm.Size.MEDIUM: _("50 to 150 people"),
     Firm.Size.LARGE: _("Over 150 people"),
 }
-# So many names contain these words that their initials would tell no firms apart.
-GENERIC_WORDS = {"the", "and", "of", "شرکت", "مؤسسه", "موسسه", "گروه", "تعاونی", "کارگاه", "فروشگاه"}
-WORD = re.compile(r"[^\W_][\w'’\u200c]*")
-
-
-def initials(name: str) -> str:
-    """Two initials, or one letter of a Persian name, where two would join into a word."""
-    words = WORD.findall(name)
-    words = [word for word in words if word.lower() not in GENERIC_WORDS] or words or [name]
-    first: str = words[0]
-    second = words[1][0] if len(words) > 1 else next(filter(str.isupper, first[1:]), first[1:2])
-    return (first[:1] if PERSIAN.search(first + second) else first[:1] + second).upper()
 
 
 def monogram(name: str, slug: str) -> dict[str, str]:

@@ -16,10 +16,10 @@ from reports.pages.price_note import price_note
 from reports.pages.words import Words
 from reports.results import record_cards, survey_cards
 from reports.results.figures import Results, read_results
+from reports.results.key_figures import key_figures
 from reports.results.verdict_card import verdict_card
-from reports.results.wording import share
+from reports.results.wording import sentences, share
 
-MOST_DOTS, DOTS_IN_A_ROW, DOT_SPACING = 95, 19, 16
 _closing_report: list[Callable[[], bool]] = []
 
 
@@ -32,22 +32,24 @@ def register_closing_report(is_published: Callable[[], bool]) -> None:
 @public_page
 def results_page(request: HttpRequest) -> HttpResponse:
     results, has_surveys = read_results(request.user), modules.is_on("surveys")
+    purchases = record_cards.purchases_card() if modules.allows("urls", "market:case_figures") else None
+    records = [
+        card for card in (record_cards.reach_card(results), record_cards.training_card(results), purchases) if card
+    ]
     context: dict[str, Any] = {
         "room": "results",
-        "has_surveys": has_surveys,
-        "records": [card for card in (record_cards.reach_card(results), record_cards.training_card(results)) if card],
-        "purchases": record_cards.purchases() if modules.allows("urls", "market:case_figures") else None,
-        "towns": record_cards.towns(),
+        "records": records,
+        "plain_records": (plain := [card for card in records if card.plot and card.plot.only_value]),
+        "charted_records": [card for card in records if card not in plain],
         "verdict": verdict_card(results) if has_surveys else None,
         "has_closing_report": any(is_published() for is_published in _closing_report),
-        "lead": _("Jobs, sales and the cluster’s reach, year by year.")
+        "lead": _("Jobs and sales appear here once an annual survey closes with at least five responses.")
         if has_surveys
         else _("The cluster’s reach, year by year."),
-        "sample": any(row.is_sample for row in results.years),
+        "sample": any(row.is_sample for row in results.years) or bool(purchases and purchases.is_sample),
     }
     if has_surveys and results.surveyed:
         context |= _survey_context(results)
-    context["record_count"] = len(context["records"]) + bool(context["purchases"])
     return render(request, "reports/results.html", context)
 
 
@@ -55,7 +57,10 @@ def _survey_context(results: Results) -> dict[str, Any]:
     cards = survey_cards.all_cards(results)
     words = Words()
     indices = [row.index for row in results.years if row.index and row.year in results.prices.levels]
-    context = {
+    return {
+        "lead": survey_cards.summary(cards, words) or _("Jobs, sales and the cluster’s reach, year by year."),
+        "key_figures": key_figures(results),
+        "charts": [card for card in survey_cards.all_cards(results, whole_programme=True) if card.plot or card.steps],
         "cards": cards,
         "response": _response(results),
         "prices": price_note({row.year: row.index for row in results.years if row.survey}),
@@ -65,25 +70,13 @@ def _survey_context(results: Results) -> dict[str, Any]:
             for index in indices
         ],
     }
-    return context | ({"lead": lead} if (lead := survey_cards.summary(cards, words)) else {})
 
 
-def _response(results: Results) -> dict[str, Any]:
+def _response(results: Results) -> str:
     year, survey = results.surveyed[-1]
-    responded, asked = survey.total.firms, survey.asked
-    facts = {"count": number(responded), "year": year_name(year)}
-    if not asked:
-        return {"heading": _("%(count)s firms responded for %(year)s") % facts}
-    facts |= {"asked": number(asked), "share": share(responded, asked)}
-    dots = [
-        (place % DOTS_IN_A_ROW * DOT_SPACING + 7, place // DOTS_IN_A_ROW * DOT_SPACING + 8, place < responded)
-        for place in range(asked if asked <= MOST_DOTS else 0)
-    ]
-    return {
-        "heading": _("%(count)s of %(asked)s firms responded for %(year)s (%(share)s)") % facts,
-        "is_open": survey.is_open,
-        "dots": dots,
-        "height": -(-len(dots) // DOTS_IN_A_ROW) * DOT_SPACING,
-        "responded": responded,
-        "asked": asked,
-    }
+    facts = {"count": number(survey.total.firms), "year": year_name(year)}
+    text = _("%(count)s firms responded for %(year)s")
+    if survey.asked:
+        facts |= {"asked": number(survey.asked), "share": share(survey.total.firms, survey.asked)}
+        text = _("%(count)s of %(asked)s firms responded for %(year)s (%(share)s)")
+    return sentences(f"{text % facts}.", _("The survey is still open.") if survey.is_open else "")

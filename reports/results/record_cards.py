@@ -1,26 +1,14 @@
-"""The findings from the cluster's own records: firms reached, people trained, public purchases, firms by town."""
-
-from collections import Counter
-from typing import Any
+"""The findings from the cluster's own records: firms reached, people trained and public purchases."""
 
 from django.utils.translation import gettext as _
 
 from core.charts.trends import ROOMY, Period, Series
-from market.cases.counts import headline_counts
-from market.cases.periods import awards, headline_period, period_name
-from market.cases.public import newest
-from market.cases.sums import WINNERS
-from market.overview.purchases import locations
-from members.models import DirectoryCell
-from persian.cities import canonical_city, city_name
+from market.cases.counts import finished_years
 from persian.jalali import year_name
-from persian.numbers import number, percent, rial_in_words, with_percent_sign
-from persian.ordering import ranked_cities
+from persian.numbers import number
 from reports.prices import change
 from reports.results.figures import Results, YearResults
 from reports.results.wording import Card, Chart, moved, share
-
-MOST_TOWNS = 12
 
 
 def reach_card(results: Results) -> Card | None:
@@ -73,55 +61,13 @@ def _period(row: YearResults, note: str = "") -> Period:
     return Period(year_name(row.year), _("so far") if row.is_running else note)
 
 
-def purchases() -> dict[str, Any] | None:
-    """The newest year's counts, then the newest published amounts. Two queries."""
-    counts, amounts = headline_counts(), purchase_amounts()
-    if counts is None:
-        return amounts
-    return (amounts or {}) | {"counts": counts, "is_sample": counts.is_sample or bool(amounts and amounts["is_sample"])}
-
-
-def purchase_amounts() -> dict[str, Any] | None:
-    """The shares won, or only the amount that left the province while they are withheld. One query."""
-    publication = newest()
-    if publication is None:
+def purchases_card() -> Card | None:
+    """The counts of the finished years. Amounts are on the purchases page. One query."""
+    years = finished_years()[::-1]
+    if not years:
         return None
-    figures, place = headline_period(publication.document)
-    card = {"period": period_name(figures), "period_number": place, "is_sample": publication.is_sample}
-    if won := awards(figures):
-        text = _("Local firms won %(share)s of reported purchases, by value")
-        rows = [
-            {"name": name, "share": won.share(amount), "is_local": css == "local"}
-            for css, name, amount in locations(figures["tables"][WINNERS], won)
-        ]
-        heading = text % {"share": with_percent_sign(percent(won.share(won.local)))}
-        return card | {"heading": heading, "rows": rows, "count": number(won.cases)}
-    if outside := figures["outside"]:
-        text = _("Suppliers outside the province won %(amount)s in reported purchases")
-        return card | {"heading": text % {"amount": rial_in_words(outside["amount"])}, "rows": []}
-    return None
-
-
-def towns() -> dict[str, Any] | None:
-    """The listed members by town, from the directory's own counts. One query."""
-    cells = DirectoryCell.objects.filter(section=0, capability=0, size="", count__gt=0)
-    counts: Counter[str] = Counter()
-    for city, count in cells.values_list("city", "count"):
-        counts[canonical_city(city)] += count
-    listed = counts.pop("", 0)
-    ranked = [(city_name(city), counts[city]) for city in ranked_cities(counts)]
-    if not ranked:
-        return None
-    rows, (town, most) = ranked[:MOST_TOWNS], ranked[0]
-    rest = listed - sum(count for _town, count in rows)
-    if len(ranked) > 1 and ranked[1][1] == most:
-        heading = _("No town has more than %(share)s of listed members")
-    else:
-        heading = _("%(share)s of listed members are in %(town)s")
-    return {
-        "heading": heading % {"share": share(most, listed), "town": town},
-        "listed": number(listed),
-        "rows": rows,
-        "rest": rest,
-        "scale": max(most, rest),
-    }
+    periods = [Period(one.period, _("of %(count)s") % {"count": number(one.total)}) for one in years]
+    outside, totals = Series([one.outside for one in years]), [one.total for one in years]
+    chart = Chart(_("Outside purchases"), periods, outside, has_columns=True, wholes=totals)
+    heading, is_sample = f"{years[-1].headline} ({years[-1].period})", any(one.is_sample for one in years)
+    return Card("purchases", _("Public purchases"), heading, plot=chart, is_sample=is_sample)

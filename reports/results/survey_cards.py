@@ -73,13 +73,13 @@ def jobs_card(results: Results, whole_programme: bool = False) -> Card:
     found, years = chains(added), _later_years(results)
     if found and len(years) > 1:
         card = replace(card, steps=tuple((year_name(at), added.get(at)) for at in years))
-    return _with_change(card, found, _jobs_finding, years, whole_programme, _notices(results, JOBS))
+    return _with_change(card, found, _jobs_finding, years, whole_programme, withdrawal_notices(results, JOBS))
 
 
 def money_card(results: Results, name: str, whole_programme: bool = False) -> Card:
     rows = [(year, survey) for year, survey in results.surveyed if survey.amount(name)]
     topic, is_sample = str(TOPICS[name]), bool(results.surveyed[-1][1].total.samples)
-    notices = _notices(results, SALES)
+    notices = withdrawal_notices(results, SALES)
     if not rows and notices:
         return _withdrawn_card(name, topic, results, SALES)
     if not rows:
@@ -95,12 +95,15 @@ def money_card(results: Results, name: str, whole_programme: bool = False) -> Ca
     return _with_change(card, found, lambda chain: _money_finding(chain, name, prices), years, whole_programme, notices)
 
 
-def _notices(results: Results, topic: str) -> dict[int, str]:
+def withdrawal_notices(results: Results, topic: str) -> dict[int, str]:
     return {year: notice(topic, year) for year, survey in results.surveyed if topic in survey.withdrawn}
 
 
 def _withdrawn_card(key: str, title: str, results: Results, topic: str) -> Card:
-    note, is_sample = sentences(*_notices(results, topic).values()), bool(results.surveyed[-1][1].total.samples)
+    note, is_sample = (
+        sentences(*withdrawal_notices(results, topic).values()),
+        bool(results.surveyed[-1][1].total.samples),
+    )
     return Card(key, title, _("These figures were withdrawn"), note, is_sample=is_sample)
 
 

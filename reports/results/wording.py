@@ -40,9 +40,21 @@ class Chart:
     has_columns: bool = False
     wholes: Values = ()
 
+    @property
+    def only_value(self) -> str:
+        """“49 of 58” or “80” if just one period has a value, so that there is nothing to chart."""
+        known = [place for place, value in enumerate(self.main.values) if value is not None]
+        if len(known) != 1:
+            return ""
+        value = str(number(self.main.values[known[0]]))
+        if not self.wholes:
+            return value
+        return _("%(share)s of %(weight)s") % {"share": value, "weight": number(self.wholes[known[0]])}
+
     def svg(self) -> str:
         if self.has_columns:
-            return column_chart(self.title, self.periods, self.main.values, wholes=self.wholes)
+            first = next((place for place, value in enumerate(self.main.values) if value is not None), 0)
+            return column_chart(self.title, self.periods[first:], self.main.values[first:], wholes=self.wholes[first:])
         return line_chart(self.title, self.periods, self.main, self.context, label=self.label)
 
 
@@ -75,6 +87,10 @@ class Card:
 
     @cached_property
     def chart(self) -> str:
+        """Steps are columns unless one is a fall, which a column from zero cannot show: ``bars`` then does."""
+        steps = [step for _year, step in self.steps]
+        if steps and all((step or 0) >= 0 for step in steps):
+            return column_chart(_("Jobs added"), [Period(year) for year, _step in self.steps], steps)
         return self.plot.svg() if self.plot else ""
 
 

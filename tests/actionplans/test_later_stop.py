@@ -42,7 +42,7 @@ def test_api_and_pages_agree(client, staff, stopping, days_left):
 
     assert [row["state"] for row in client.get("/api/v1/plans", {"state": state}).json()["rows"]] == [state]
     assert client.get("/api/v1/plans", {"state": other}).json()["rows"] == []
-    assert f"<span>{'in progress' if days_left else 'stopped'}</span>" in institution
+    assert ("Stopped" in institution) == (not days_left)
     assert ["Will stop on" in text for text in (page.text, institution)] == [bool(days_left)] * 2
     assert (page.context["headline"].status == "stopped", bool(page.context["topic"])) == (
         not days_left,

@@ -84,7 +84,7 @@ def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, 
     assert page.url.endswith("history/?as_of=1403-03-05#activity-1")
     assert "مینا ناظری، مشاور-ناظر فنی" in entry.inner_text()
     page.locator("#story").get_by_role("link", name="مصوبه").first.click()
-    assert page.locator("h1").inner_text().endswith("۱۴۰۳/۰۱-۰۱")
+    assert "۱۴۰۳/۰۱-۰۱" in page.title()
 
 
 def test_two_screens_of_a_telephone_say_how_far_and_what_it_cost(visit, year):
@@ -197,8 +197,8 @@ def test_on_a_sheet_of_a4_the_state_of_a_finding_is_not_cut_off(visit, groups):
 
     page.goto("/en/market/findings/")
 
-    assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": None}]
-    assert fitting_on_a_tablet(page) == [True]
+    state = page.locator("#list .st").bounding_box()
+    assert state["x"] + state["width"] <= 688
 
 
 def fitting_on_a_tablet(page):

@@ -151,7 +151,7 @@ def follow_the_figure(page):
     assert "۵۵" in entry
     assert "مشاور-ناظر فنی" in entry
     page.locator("a[href*='/council/decisions/1403-01-01/']").first.click()
-    assert page.locator("h1").inner_text() == "مصوبه ۱۴۰۳/۰۱-۰۱"
+    assert "۱۴۰۳/۰۱-۰۱" in page.title()
     page.locator("a[href*='/council/meetings/1403-01/']").first.click()
     assert "تصویب نُه برنامه عمل" in page.locator("#item-1").inner_text()
 

@@ -6,7 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from council.models import Agreement, Remark, Statement
+from council.models import Agreement, Remark
 from tests import build
 from tests.actionplans.build_desk import PDF
 
@@ -72,17 +72,6 @@ def test_a_wrong_agreement_is_refused_at_its_box(client, facilitator, office, da
     assert Agreement.objects.count() == 0
 
 
-def test_the_source_is_quoted_where_cooperation_has_priority(client, office):
-    other = build.institution("governorate", "استانداری", kind="governorate")
-    Statement.objects.create(
-        source=build.source(), order=1, topic=Statement.Topic.COOPERATION, speaker="گوینده", text="اولویت با همکاری است"
-    )
-
-    assert "اولویت با همکاری است" in page(client, office)
-    assert "اولویت با همکاری است" not in page(client, other)
-    assert "اولویت با همکاری است" in client.get(reverse("council:institution_list")).content.decode()
-
-
 @pytest.mark.parametrize("rows", [1, 3])
 def test_the_list_of_institutions_asks_the_same_for_any_number(client, django_assert_num_queries, rows):
     for _ in range(rows):
@@ -90,7 +79,7 @@ def test_the_list_of_institutions_asks_the_same_for_any_number(client, django_as
         build.seat(institution=office)
         Agreement.objects.create(institution=office, subject="x", valid_from=dt.date(2024, 3, 20))
 
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(2):
         response = client.get(reverse("council:institution_list"))
     assert [(row.held, row.agreed) for row in response.context["institutions"]] == [(1, 1)] * rows
 
@@ -108,4 +97,5 @@ def test_many_views_of_an_institution_stand_on_several_pages(client, office):
     assert 'href="?page=2"' in first
     second = client.get(reverse("council:institution_detail", args=[office.key]), {"page": 2}).text
     assert ("نظر 19;" in second, "نظر 20;" in second) == (False, True)
-    assert "جلسات این نهاد در صفحه‌های قبل آمده است." in second
+    assert 'id="meetings"' in first
+    assert 'id="meetings"' not in second

@@ -8,6 +8,7 @@ from council import services
 from council.models import Institution, Meeting
 from tests import build
 from tests.council.build_minutes import rich_meeting
+from tests.reports.shown import section
 from tests.responses import compact_html
 
 pytestmark = pytest.mark.django_db
@@ -27,15 +28,15 @@ def test_the_page_says_who_was_there_when_and_as_what(client):
     rich_meeting()
     page = compact_html(client.get(PATH))
 
-    assert rows_of(page, 'id="h-attendance"') == [
+    assert rows_of(page, 'id="attendance"') == [
         ["زهرا کریمی", "رئیس", "شرکت شهرک‌ها", "حاضر"],
         ["علی رضایی", "نهاد پشتیبان", "آموزش فنی", "حاضر جانشین: مریم صالحی"],
         ["سارا امینی", "فعال خوشه", "—", "حاضر ورود: ۱۰:۴۵ خروج: ۱۲:۰۰"],
         ["حسین نوری", "دبیر (عامل توسعه خوشه)", "—", "غیبت موجه"],
         ["مهدی چنانی", "مهمان · استاد دانشگاه", "شرکت شهرک‌ها", "حاضر"],
     ]
-    assert "۳ نفر از ۴ عضو دارای حق رأی حاضر بودند؛ حد نصاب ۳ نفر بود." in page
-    assert "به ریاست <bdi>زهرا کریمی</bdi>" in page
+    assert "۳ از ۴ عضو حاضر بودند حد نصاب ۳ نفر بود" in section(client.get(PATH), "figures").text
+    assert "زهرا کریمی رئیس جلسه" in section(client.get(PATH), "facts").text
 
 
 def test_the_page_shows_votes_what_is_to_be_done_and_how_to_check(client):
@@ -43,9 +44,9 @@ def test_the_page_shows_votes_what_is_to_be_done_and_how_to_check(client):
     page = compact_html(client.get(PATH))
 
     assert "۲ موافق، ۱ مخالف، ۰ ممتنع" in page
-    assert rows_of(page, 'id="h-follow"') == [["۱. فهرست شرکت‌ها", "سارا امینی فعال خوشه", "۳۱ خرداد ۱۴۰۳", "باز"]]
+    assert section(client.get(PATH), "follow").one("li").text == "۳۱ خرداد ۱۴۰۳ فهرست شرکت‌ها سارا امینی (فعال خوشه) باز"
     assert meeting.minutes.sha256 in page.replace("<wbr>", "")
-    for path in [f"{PATH}minutes.pdf", f"{PATH}meeting.ics"]:
+    for path in [f"{PATH}minutes.pdf", f"{PATH}minutes.docx"]:
         assert f'href="{path}"' in page
         assert client.get(path).status_code == 200
     assert "papers" not in page
@@ -55,7 +56,7 @@ def test_the_state_of_an_action_item_is_that_of_today(client):
     rich_meeting()
     Meeting.objects.get().action_items.filter(number=1).update(state="done", closed_on=build.APPROVAL_DAY)
 
-    assert rows_of(compact_html(client.get(PATH)), 'id="h-follow"')[0][3] == "انجام شد"
+    assert section(client.get(PATH), "follow").one(class_="st").text == "انجام شد"
 
 
 def test_the_page_reads_the_document_and_not_the_rows(client):
@@ -88,7 +89,7 @@ def test_a_reported_meeting_offers_its_source_and_no_pdf(client):
     page = compact_html(client.get("/council/meetings/1403-01/"))
 
     assert "minutes.pdf" not in page
-    assert 'href="/council/meetings/1403-01/meeting.ics"' in page
+    assert 'href="#source"' in page
     assert "مهمان" not in page
 
 
@@ -110,7 +111,7 @@ def test_the_english_page_speaks_english_and_marks_what_is_persian(client):
     rich_meeting()
     page = compact_html(client.get(f"/en{PATH}"))
 
-    assert rows_of(page, 'id="h-attendance"')[0] == ["Zahra Karimi", "chair", "Towns Company", "present"]
-    assert "<h3>Budget</h3>" in page
+    assert rows_of(page, 'id="attendance"')[0] == ["Zahra Karimi", "chair", "Towns Company", "present"]
+    assert '<bdi class="long">Budget</bdi></h3>' in page
     assert "1,200,000 rials." in page
     assert re.search(r'<p lang="fa" dir="rtl">\s*میانگین پیشرفت ۴۵٫۳ درصد است\.\s*<small[^>]*>\(in Persian\)', page)

@@ -1,13 +1,13 @@
 """The council's public pages."""
 
 import datetime as dt
-import re
 
 import pytest
 from django.urls import reverse
 
 from council.models import Attendance, Decision, Meeting, Remark, Section, Statement
 from tests import build
+from tests.reports.shown import section
 
 pytestmark = pytest.mark.django_db
 
@@ -44,7 +44,7 @@ def test_a_reported_meeting_shows_what_the_source_says_and_that_votes_were_not_r
 def test_the_decision_page_leads_to_the_minutes_and_says_what_it_rests_on(client, reported):
     page = text_of(client.get("/council/decisions/1403-01-01/"))
 
-    assert '<bdi dir="ltr">۱۴۰۳/۰۱-۰۱</bdi>' in page
+    assert "\u2066۱۴۰۳/۰۱-۰۱\u2069" in page
     assert 'href="/council/meetings/1403-01/#item-2"' in page
     assert "این مصوبه به نقل از منبعی ثبت شده" in page
 
@@ -52,9 +52,9 @@ def test_the_decision_page_leads_to_the_minutes_and_says_what_it_rests_on(client
 def test_the_english_pages_are_english_and_mark_persian_text(client, reported):
     page = text_of(client.get("/en/council/meetings/1403-01/"))
 
-    assert "Meeting 1 of 1403" in page
+    assert "Meeting 1 of 2024/25" in page
     assert "15 May 2024" in page
-    assert re.search(r'<p lang="fa" dir="rtl">\s*نُه برنامه عمل تصویب شد\.\s*</p>', page)
+    assert 'lang="fa">نُه برنامه عمل تصویب شد.</bdi>' in page
     assert "gave its view; the source does not include the text" in page
 
 
@@ -73,7 +73,8 @@ def test_an_adopted_decision_shows_the_frozen_electorate(client):
 
     page = text_of(client.get("/council/decisions/1403-01-01/"))
 
-    assert "۱ نفر از ۲ عضو دارای حق رأی؛ حد نصاب ۱ نفر بود" in page
+    assert "۱ از ۲" in page
+    assert "حد نصاب ۱ نفر بود" in page
     assert "۱ موافق، ۰ مخالف، ۰ ممتنع" in page
     assert "شرکت میزبان" in page
     assert "سارا" in page
@@ -159,13 +160,13 @@ def test_the_composition_lists_seats_of_today_in_the_order_of_roles_and_former_o
     page = text_of(client.get("/council/"))
 
     current, former = page.split("اعضای سابق")
-    assert current.index("<bdi>ب</bdi>") < current.index("<bdi>الف</bdi>")
-    assert "<bdi>پ</bdi>" not in current
+    assert current.index(">ب</bdi>") < current.index(">الف</bdi>")
+    assert ">پ</bdi>" not in current
     assert "<bdi>پ</bdi>" in former
-    assert "۲ عضو حق رأی دارند" in page
+    assert "۲ عضو دارای حق رأی" in section(client.get("/council/"), "figures").text
     assert "جلسه با حضور حداقل دوسوم اعضای دارای حق رأی رسمیت می‌یابد." in page
     assert "پیشنهاد با موافقت بیش از نیمی از رأی‌دهندگان تصویب می‌شود." in page
-    assert "نرم‌افزار" in page
+    assert "نرم‌افزار" not in page
 
 
 def test_the_meetings_stand_newest_first_whatever_their_year(client):
@@ -191,9 +192,9 @@ def test_twenty_five_meetings_stand_on_a_page_each_with_what_it_adopted(client):
 
 def test_an_empty_council_says_what_will_appear_and_who_enters_it(client):
     build.cluster(reported_section_count=3)
-    page = text_of(client.get("/council/"))
-    assert "هنوز عضوی ثبت نشده است" in page
-    assert "خوشه در ۳ بخش مرتبط" in page
+    page = text_of(client.get("/en/council/"))
+    assert "Members will appear here once staff" in page
+    assert "sectors" not in page
 
 
 def test_an_institution_page_shows_its_seats_views_and_meetings(client, reported):
@@ -223,12 +224,12 @@ def test_views_in_unpublished_minutes_stay_inside(client):
 @pytest.mark.parametrize(
     ("path", "queries"),
     [
-        ("/council/", 6),
+        ("/council/", 8),
         ("/council/meetings/", 4),
         ("/council/meetings/1403-01/", 18),  # one for paper decisions, as the meeting predates the setup
-        ("/council/decisions/", 6),
+        ("/council/decisions/", 5),
         ("/council/decisions/1403-01-01/", 12),  # editions among its panels
-        ("/council/institutions/tvto/", 13),
+        ("/council/institutions/tvto/", 15),
     ],
 )
 @pytest.mark.parametrize("rows", [1, 3])

@@ -83,13 +83,13 @@ def test_kinds_come_from_the_rooms_that_register_them(client, decisions, monkeyp
 
     assert found(client, "kind=named") == ["1402/01-01"]
     assert found(client, f"kind={PLAIN}") == ["1403/01-03", "1403/01-02", "1403/01-01"]
-    assert "با نام" in client.get("/council/decisions/").text
+    assert "با نام" in client.get("/council/decisions/?year=1403").text
 
 
-def test_a_refused_value_is_said_at_its_field_and_the_way_back_is_shown(client, decisions):
+def test_a_refused_value_is_named_and_the_way_back_is_shown(client, decisions):
     page = client.get("/council/decisions/?year=1399").text
 
-    assert 'id="filter_year_error"' in page
+    assert 'class="err"' in page
     assert "مصوبه‌ای پیدا نشد" in page
     assert 'href="/council/decisions/"' in page
 
@@ -126,10 +126,10 @@ def test_the_file_has_the_scope_of_the_page_for_everybody(client, decisions, cou
 
 
 def test_the_register_asks_in_the_readers_language(client, decisions):
-    page = client.get("/en/council/decisions/").text
+    page = client.get("/en/council/decisions/?year=1403").text
 
-    assert "general resolution" in page
-    assert "4 decisions, newest first." in page
+    assert "General resolution" in page
+    assert "3 decisions" in page
     assert 'action="/en/council/decisions/"' in page
 
 

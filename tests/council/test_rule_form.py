@@ -20,6 +20,7 @@ def _signed_in(client, staff):
 
 
 def test_the_chosen_words_are_stored_and_shown_in_the_list_and_in_public(client):
+    build.seat()
     client.post(ADD, CHOSEN | {"quorum_numerator": "left over"})
 
     for address in ("/en/admin/council/councilrule/", reverse("council:composition")):

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.django_db
 def test_the_council_page_explains_whose_votes_count_in_a_vote_by_correspondence(client, majority_of, sentence):
     build.cluster()
     build.rule()
+    build.seat()
     build.mail_rule(majority_of=majority_of)
 
     assert sentence in client.get("/en/council/").text

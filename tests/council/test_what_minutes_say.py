@@ -14,6 +14,7 @@ from tests.council.build_minutes import rich_meeting
 from tests.council.build_proposals import publish
 from tests.council.editing import errors, post, send, shown, type_line
 from tests.council.pdf_text import text_of as pdf_text
+from tests.reports.shown import section
 from tests.responses import compact_html
 from tests.word_text import Word
 
@@ -74,7 +75,7 @@ def test_page_pdf_and_word_file_say_what_was_typed_into_the_editor(client, full)
 
     assert [words for words in SAID if words not in page] == []
     assert [words for words in SAID if words not in " ".join(word.split())] == []
-    assert "به ریاست <bdi>علی رضایی</bdi>" in page
+    assert "علی رضایی رئیس جلسه" in section(client.get(PATH), "facts").text
     assert [part for words in SAID for part in re.findall(WHOLE, words) if part not in pdf] == []
 
 

@@ -134,7 +134,7 @@ def test_names_apply_from_their_date_and_can_be_removed(staff_client, staff):
     assert "Board" in shown(staff_client.get("/en/progress/1403/?as_of=1403-06-31")).one("nav", class_="nav").text
     assert "the inspector has verified" in text("/en/progress/1403/?as_of=1403-07-01")
     assert "New Inspector Loom Works" in members
-    assert "Old technical supervisor" in members
+    assert "Old Technical supervisor" in members
     assert "council" not in (members + text("/en/admin/")).lower()
     assert "شورا" not in text("/council/")
     staff_client.post("/en/admin/council/cluster/names/", {"remove": "2024-09-22"})

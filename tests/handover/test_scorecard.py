@@ -7,7 +7,6 @@ import pytest
 from django.urls import reverse
 from django.utils import translation
 
-from council.models import Statement
 from handover.models import BEST
 from handover.public.reading import points_of, trend
 from persian.jalali import today
@@ -51,7 +50,7 @@ def test_it_shows_scores_what_is_missing_and_the_duties(client):
 
 
 @pytest.mark.parametrize("rows", [1, 4])
-def test_it_costs_eight_queries_whatever_the_number_of_rows(client, django_assert_num_queries, rows):
+def test_it_costs_seven_queries_whatever_the_number_of_rows(client, django_assert_num_queries, rows):
     build.cluster()
     for _row in range(rows):
         made = build_here.criterion(confirmed_by=build.adopted_decision())
@@ -60,7 +59,7 @@ def test_it_costs_eight_queries_whatever_the_number_of_rows(client, django_asser
         build_here.duty("accepted")
         build_here.duty(holder_seat=build.seat())
 
-    with django_assert_num_queries(8):
+    with django_assert_num_queries(7):
         assert page(client).status_code == 200
 
 
@@ -72,17 +71,6 @@ def test_without_a_row_it_says_what_will_appear(client):
     assert "هنوز معیاری تعیین نشده است" in text
     assert "هنوز وظیفه‌ای ثبت نشده است" in text
     assert "نواقص باقی‌مانده" not in text
-
-
-def test_what_the_source_says_stands_with_its_source(client):
-    Statement.objects.create(source=build.source(), order=1, topic="handover", speaker="گوینده", text="می‌سپاریم")
-    Statement.objects.create(source=build.source(), order=2, topic="market", speaker="دیگری", text="بازار")
-
-    text = page(client).content.decode()
-
-    assert "می‌سپاریم" in text
-    assert "خبر ۳۲۰۷۵" in text
-    assert "بازار</p>" not in text
 
 
 def test_captions_and_fingerprints_are_public_and_files_are_not(client, supervisor):

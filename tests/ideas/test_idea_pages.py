@@ -18,10 +18,12 @@ pytestmark = pytest.mark.django_db
 
 
 def titles(response):
-    return [card.one("h3").text for card in shown(response).all("li", class_="card")]
+    """Those of calls, then those of ideas."""
+    page = shown(response)
+    return [link.text for row in page.all("h3") + page.all(class_="entry-title") for link in row.all("a")]
 
 
-def test_the_front_page_shows_calls_statements_and_adopted_ideas(client):
+def test_the_front_page_shows_calls_and_adopted_ideas(client):
     build_ideas.call(title="اکنون")
     build_ideas.call(title="بعد", opens_in=3, closes_in=9)
     build_ideas.call(title="گذشته", opens_in=-20, closes_in=-10)
@@ -36,17 +38,17 @@ def test_the_front_page_shows_calls_statements_and_adopted_ideas(client):
     page = client.get("/ideas/")
 
     assert titles(page) == ["اکنون", "بعد", "گذشته", "برنامه‌شده", "تصویب‌شده"]
-    assert "ایده‌های نو شناسایی می‌شود." in page.text
+    assert "ایده‌های نو شناسایی می‌شود." not in page.text
     assert "سخنی دیگر" not in page.text
     assert "پنهان" not in page.text
 
 
 def test_an_empty_room_says_what_will_appear(client):
     build.cluster()
-    page = shown(client.get("/ideas/")).text
+    page = shown(client.get("/en/ideas/")).text
 
-    assert "هنوز ایده‌ای تصویب نشده است" in page
-    assert "در حال حاضر فراخوان فعالی وجود ندارد" in page
+    assert "Ideas appear here as soon as" in page
+    assert "Calls for ideas" not in page
     assert client.get("/ideas/calls/").status_code == 200
 
 
@@ -135,7 +137,7 @@ def test_the_pages_take_the_same_queries_at_any_size(client, django_assert_num_q
     call = many(count)
     pk = Idea.objects.first().pk
     for path, queries in {
-        "/ideas/": 7, "/ideas/calls/": 3, f"/ideas/calls/{call.slug}/": 6, f"/ideas/{pk}/": 3,
+        "/ideas/": 5, "/ideas/calls/": 3, f"/ideas/calls/{call.slug}/": 5, f"/ideas/{pk}/": 3,
     }.items():  # fmt: skip
         with django_assert_num_queries(queries):
             client.get(path)

@@ -1,13 +1,11 @@
 """What the public reads: one stored row, hidden cells without a figure anywhere, and no name that was not released."""
 
 import csv
-import datetime as dt
 import io
 
 import pytest
 from django.urls import reverse
 
-from council.models import Statement
 from market.cases.public import quarter_words, share
 from market.models import ProcurementCase
 from market.services.case_figures import publish_figures
@@ -15,6 +13,7 @@ from market.services.cases import release_case
 from tests import build
 from tests.market import build_cases
 from tests.market.case_tables import write
+from tests.reports.shown import shown, texts
 
 pytestmark = pytest.mark.django_db
 PAGES = ("case_figures", "case_csv", "case_released")
@@ -38,15 +37,16 @@ def test_before_the_first_publication_the_page_says_when_figures_come(client):
     assert client.get(reverse("market:case_csv")).status_code == 404
 
 
-def test_the_page_shows_the_figures_and_the_shares(client, published):
-    text = page(client)
+def test_withheld_rows_have_no_bar(client, published):
+    main = shown(client.get("/en/market/cases/")).one("main")
 
-    # 5,500 of 5,650 rials: 97.345… percent; guarantee and one-maker are hidden, the price is 2,200 of 5,500
-    assert "۹۷٫۳ درصد" in text
-    assert "۴۰٫۰ درصد" in text
-    assert "۲٬۲۰۰ ریال" in text
-    assert text.count("محرمانه</td>") == 3 * 4  # two reasons and two branches, three columns each
-    assert "تابستان ۱۴۰۳" in text
+    assert "5,500 rials" in main.one(id="total").text
+    assert "Price 2,200 rials" in texts(main.one(id="reasons"), "li")
+    for chart in main.all("article"):
+        withheld = chart.one("p").text.removeprefix("Withheld: ").split("; ")
+        assert len(withheld) == 2
+        assert [name for name in withheld if name in chart.one("ol").text] == []
+    assert "%" not in main.text
 
 
 def test_no_figure_of_a_hidden_row_stands_on_the_page_or_in_the_file(client, published):
@@ -75,11 +75,11 @@ def test_a_name_that_a_spreadsheet_would_calculate_stays_text(client, firms, bra
 
 
 def test_a_case_that_counts_later_moves_no_amount(client, published, firms, branches):
-    before = page(client).split('id="total"')[1], page(client, "case_csv")
+    before = page(client).split('id="total"')[1].split('id="made"')[0], page(client, "case_csv")
 
     build_cases.row(firm=firms[0], category=branches["software"], amount=77_777)
 
-    assert (page(client).split('id="total"')[1], page(client, "case_csv")) == before
+    assert (page(client).split('id="total"')[1].split('id="made"')[0], page(client, "case_csv")) == before
 
 
 @pytest.mark.parametrize("times", [1, 3])
@@ -92,44 +92,9 @@ def test_the_public_pages_ask_as_often_for_many_cases_as_for_few(
             ProcurementCase.objects.filter(pk=case.pk).update(names_buyer=True, released_at=case.decided_at)
     publish_figures(by=staff)
 
-    for name, queries in (("case_figures", 6), ("case_csv", 1), ("case_released", 4)):
+    for name, queries in (("case_figures", 4), ("case_csv", 1), ("case_released", 4)):
         with django_assert_num_queries(queries):
             page(client, name)
-
-
-def test_the_sources_statements_stand_on_the_page_with_their_source(client):
-    build.cluster()
-    Statement.objects.create(
-        source=build.source(),
-        order=1,
-        topic=Statement.Topic.MARKET,
-        speaker="رئیس اتحادیه",
-        text="هزینه‌های مازاد سنگین",
-    )
-
-    text = page(client)
-
-    assert "هزینه‌های مازاد سنگین" in text
-    assert "۳۲۰۷۵" in text
-
-
-def test_what_a_union_told_the_council_stands_there_with_its_meeting(client):
-    meeting = build.meeting(state="published")
-    union = build_cases.union()
-    for person, institution in (("محمود نایل", union), ("دیگری", build.institution())):
-        build.attendance(meeting, None, person=person, institution=institution)
-    facts = {"meeting": meeting, "kind": "information"}
-    build.agenda_item(**facts, presenter="محمود نایل، رئیس اتحادیه", text="از سامانه تدارکات می‌خرند")
-    build.agenda_item(**facts, presenter="دیگری", text="سخن دیگری")
-    secret = build.agenda_item(**facts, presenter="محمود نایل", text="متن محرمانه")
-    build.decision(secret)
-    build.agenda_item(**facts, presenter="محمود نایل", text="متن محرمانه", thread=1)
-    build.decision(build.agenda_item(thread=1), confidential_until=dt.date(2099, 1, 1))
-
-    text = page(client)
-
-    assert [words in text for words in ("از سامانه تدارکات می‌خرند", "سخن دیگری", "متن محرمانه")] == [True, False, False]
-    assert reverse("council:meeting_detail", args=[meeting.key]) in text
 
 
 def test_the_page_is_kept_by_its_tag(client, published):

@@ -14,14 +14,15 @@ from django.utils import translation
 from market.cases.periods import awards, period_name
 from market.cases.public import newest
 from market.models import CaseFigures, ProcurementCase
+from market.overview.purchases import summary_of
 from market.services.case_figures import publish_figures, publish_nightly
 from market.services.cases import check_case, count_case
 from persian.jalali import to_gregorian, year_of
 from post.tasks import clock
-from reports.results.record_cards import purchases
 from tests import build
 from tests.market import build_cases
 from tests.market.case_tables import OUTSIDE, rows, write
+from tests.reports.shown import shown
 
 pytestmark = pytest.mark.django_db
 
@@ -34,6 +35,10 @@ def english():
 
 def on(day):
     return time_machine.travel(dt.datetime.combine(day, dt.time(9), dt.UTC))
+
+
+def purchases():
+    return summary_of(newest().document)
 
 
 def names():
@@ -100,7 +105,7 @@ def test_share_needs_a_known_winner(firms, branches, winner, count, total):
     for firm in firms[:count]:
         build_cases.row(firm=firm, winner=winner, amount=1000)
     assert publish_figures(by=None).document["all"] == total
-    assert purchases()["heading"] == "Local firms won 2.7% of reported purchases, by value"  # 150 of 5,650
+    assert purchases()["locations"][-1] == ("local", "This province", "2.7%")  # 150 of 5,650
 
 
 def test_incomplete_sums_have_no_share(client, firms, branches):
@@ -116,14 +121,28 @@ def test_incomplete_sums_have_no_share(client, firms, branches):
     api = client.get("/api/v1/procurement?table=winners").json()["rows"]
     assert {row["group"]: row["is_incomplete"] for row in api} == {"local": True, "other_province": False}
     assert {row["share"] for row in api} == {None}
-    assert client.get("/en/market/cases/").text.count("(incomplete)") == 2
+    assert "%" not in shown(client.get("/en/market/cases/")).text
     assert purchases()["period"] == "2025/26"
+
+
+def test_incomplete_row_reads_at_least(client, firms, branches):
+    write(firms, branches)
+    write(firms, branches, year=1404)
+    for number, firm in enumerate(firms[:5]):
+        for branch in branches.values():
+            build_cases.row(firm=firm, category=branch, amount=100 + number)
+    publish_figures(by=None)
+
+    bars = shown(client.get("/en/market/cases/")).one(id="categories").all("li")
+
+    assert ["at least" in bar.text for bar in bars] == [False, True, True]
 
 
 def test_withheld_share_leaves_the_amount(firms, branches):
     write(firms, branches, local=[4])
     publish_figures(by=None)
-    assert purchases()["heading"] == "Suppliers outside the province won 5,500 rials in reported purchases"
+    assert purchases()["outside"]["amount"] == "5,500 rials"
+    assert "share" not in purchases()
 
 
 def test_amounts_are_of_latest_period(client, firms, branches):
@@ -134,7 +153,7 @@ def test_amounts_are_of_latest_period(client, firms, branches):
 
     assert purchases()["period"] == "2025/26"
     assert "/en/market/cases/?period=2" in client.get("/en/market/").text
-    assert "Local firms won 2.7%" in client.get("/en/market/cases/?period=2").text
+    assert shown(client.get("/en/market/cases/?period=2")).one(id="total").text.startswith("5,500 rials")
     assert "all counted purchases,hidden" in client.get("/en/market/cases/figures.csv?period=1").text
     assert client.get("/en/market/cases/?period=3").status_code == 404
 
@@ -151,9 +170,9 @@ def released(firms, branches):
 
 
 def test_rest_of_released_year_is_added(released):
-    assert "6.8%" in purchases()["heading"]
+    assert "6.8%" in purchases()["locations"][-1]
     document = publish_nightly().document
-    assert "3.5%" in purchases()["heading"]  # 400 of 11,400
+    assert "3.5%" in purchases()["locations"][-1]  # 400 of 11,400
     assert document["periods"][0] == released
     assert rows(document, "categories") == {"software": (10, 3000), "hardware": None, "network": None}
     assert names()[1] == "2024/25, purchases not published before"

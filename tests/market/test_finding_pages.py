@@ -22,7 +22,7 @@ AZAR_1 = dt.datetime(2024, 11, 21, 9, tzinfo=dt.UTC)
 
 
 def heads(response):
-    return [node.text for node in shown(response).all("th", role="rowheader")]
+    return [title.text for title in shown(response).all(class_="entry-title")]
 
 
 @pytest.fixture
@@ -66,8 +66,8 @@ def test_the_board_of_a_section_holds_that_section_only(client, section):
     make.finding(State.ACCEPTED, title="بخشی", section=section)
     make.finding(State.ACCEPTED, title="عمومی")
 
-    assert [head.split(" ")[1] for head in heads(client.get("/market/?section=1"))] == ["بخشی"]
-    assert [head.split(" ")[1] for head in heads(client.get("/market/?section=general"))] == ["عمومی"]
+    assert heads(client.get("/market/?section=1")) == ["بخشی"]
+    assert heads(client.get("/market/?section=general")) == ["عمومی"]
     assert len(heads(client.get("/market/"))) == 2
     assert client.get("/market/?section=۱").status_code == 200
 
@@ -77,26 +77,21 @@ def test_a_section_that_does_not_exist_is_not_found(client, section, query):
     assert client.get(f"/market/?{query}").status_code == 404
 
 
-def test_the_register_tells_the_days_the_plan_its_decision_and_the_proof(client, section):
+def test_the_register_leads_to_the_plan_and_the_proof(client, section):
     row, proof = make.closed(make.approved_plan(4), section=section, title="کمبود نیرو", closed_on=dt.date(2024, 10, 1))
     make.link(row, build.plan(5))  # a draft is nobody's business
 
     line = shown(client.get("/market/")).one("details", id="register")
 
-    assert line.rows()[1] == [
-        "۱. کمبود نیرو خدمات ابری · اهمیت: متوسط",
-        "۱۲ خرداد ۱۴۰۳",
-        "۱۲ خرداد ۱۴۰۳ برنامه ۴ سال ۱۴۰۳ · مصوبه ۱۴۰۳/۰۱-۰۱",
-        "۱۰ مهر ۱۴۰۳ گزارش تأییدشده و مستندات",
-        "بسته‌شده با مستندات",
-    ]
-    assert [address for _words, address in line.links()] == [
-        "/market/findings/1/",
-        f"/sections/{section.order}/",
-        "/progress/1403/plans/4/",
-        "/council/decisions/1403-01-01/",
-        f"/progress/1403/plans/4/history/#reading-{proof.pk}",
-    ]
+    assert (
+        line.one(class_="entry-row").text
+        == "۱۲ خرداد ۱۴۰۳ کمبود نیرو کمبود ۱، خدمات ابری، اهمیت: متوسط بسته‌شده با مستندات"
+    )
+    [(_title, url)] = line.links()
+    page = shown(client.get(url))
+    assert "۱۰ مهر ۱۴۰۳" in page.one(id="state").text
+    assert [address for _words, address in page.one(id="plans").links()] == ["/progress/1403/plans/4/"]
+    assert page.one(id="proof").links()[0][1] == f"/progress/1403/plans/4/history/#reading-{proof.pk}"
 
 
 def test_the_counts_leave_out_what_is_in_doubt_and_say_so(client):
@@ -114,7 +109,7 @@ def test_the_counts_leave_out_what_is_in_doubt_and_say_so(client):
     assert [figure.one("b").text for figure in part.one("ul", class_="funnel").all("li")] == ["۴", "۱", "۱", "۱"]
     assert "۱ کمبود دیگر بسته شده بود، اما گزارش مبنای آن بعداً برگشت داده شد" in card.text
     assert (card.one("h3").text, len(card.all("li"))) == ("از ۴ کمبود بازار، ۱ مورد رفع شده است", 3)
-    assert [row[4] for row in part.rows()[1:]] == [
+    assert [state.text for state in part.all(class_="st")] == [
         "پذیرفته‌شده، هنوز بدون برنامه", "دارای برنامه", "بسته‌شده با مستندات", "گزارش مبنا برگشت داده شده",
     ]  # fmt: skip
 
@@ -205,7 +200,7 @@ def test_a_finding_in_doubt_says_why(client):
     make.give_back(proof)
     page = shown(client.get(f"/market/findings/{row.number}/"))
     assert page.one("div", role="alert").text.startswith("ناظر گزارشی را که مبنای بستن این یافته بود برگشت داده است.")
-    assert "سند دیگری است" in page.one("section", id="story").text
+    assert "سند دیگری است" in page.one(id="story").text
 
 
 def test_what_a_firm_said_is_not_for_the_public(client, council_member):
@@ -262,7 +257,8 @@ def test_the_pages_speak_english(client, section):
     row = make.finding(State.ACCEPTED, title="کمبود", title_en="Too few people", section=section)
     page = shown(client.get(f"/en/market/findings/{row.number}/"))
     assert (page.one("h1").text, "Cloud services" in page.text) == ("Too few people", True)
-    assert heads(client.get("/en/market/")) == ["1. Too few people Cloud services · importance: medium"]
+    assert heads(client.get("/en/market/")) == ["Too few people"]
+    assert "Gap 1, Cloud services, importance: medium" in shown(client.get("/en/market/")).text
 
 
 # Cost ----------------------------------------------------------------------------------------------------------------
@@ -275,9 +271,9 @@ def test_the_pages_take_a_fixed_number_of_queries(client, django_assert_num_quer
             for other in plans:
                 row.links.get_or_create(plan=other)
         make.entry(plan)
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(11):
         client.get("/market/")
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(4):
         client.get("/market/findings/")
-    with django_assert_num_queries(8):
+    with django_assert_num_queries(11):
         client.get("/market/findings/1/")

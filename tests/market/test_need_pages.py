@@ -91,7 +91,7 @@ def test_the_list_costs_the_same_for_one_need_and_for_three(client, count, djang
         build_needs.need("decided")
     client.get(LIST)
 
-    with django_assert_num_queries(9):
+    with django_assert_num_queries(8):
         client.get(LIST)
 
 

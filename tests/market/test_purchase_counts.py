@@ -51,7 +51,7 @@ def test_headlines_name_newest_year(client):
     for url in ("/en/market/", "/en/market/cases/", reverse("reports:results")):
         text = client.get(url).text
         assert "4 of 5 recorded purchases went outside the province" in text
-        assert "Not all purchases are recorded" in text
+        assert ("Not all purchases are recorded" in text) == (url == "/en/market/cases/")
     assert headline_counts(through=1402).local == 5
 
 

@@ -5,7 +5,6 @@ from django.urls import reverse
 
 from members.directory import searching
 from persian.cities import FILE, canonical_city
-from reports.results.record_cards import towns
 from search.indexing import refresh_entries
 from tests.members import build_firms
 from tests.reports.shown import shown, texts
@@ -99,7 +98,6 @@ def test_directory_merges_spellings(client, city):
 
     assert page.one(id="res").text == "2 of 3 firms"
     assert texts(page.all("details", name="filter")[0], "bdi") == ["Ahvaz", "Dezful"]
-    assert [count for _town, count in towns()["rows"]] == [2, 1]
     assert client.get("/members/", {"q": city}).context["count"] == 2
     assert len(client.get("/api/v1/firms", {"city": city}).json()["rows"]) == 2
 
@@ -124,7 +122,7 @@ def test_jobs_merge_spellings(client, city):
     response = client.get("/en/jobs/", {"city": city})
 
     assert len(response.context["page"]) == 2
-    assert texts(shown(response).one("select", name="city"), "option")[1:] == ["Ahvaz (2)", "Dezful (1)"]
+    assert texts(shown(response).all("details", name="filter")[1], "bdi") == ["Ahvaz", "Dezful"]
     assert len(client.get("/api/v1/jobs", {"city": city}).json()["rows"]) == 2
 
 

@@ -102,10 +102,10 @@ def test_partners_and_filters_in_english_order(client, english):
         plan.partners.add(partner)
         build_trainings.course(provider=partner)
 
-    decisions = shown(client.get("/en/council/decisions/")).one("select", name="institution")
+    decisions = shown(client.get("/en/council/decisions/?year=1403")).all("details", name="filter")[-1]
     courses = shown(client.get("/en/trainings/")).one("select", name="provider")
 
-    assert texts(decisions, "option")[1:] == ENGLISH_ORDER
+    assert texts(decisions, "bdi") == ENGLISH_ORDER
     assert texts(courses, "option")[1:] == [f"{name} (1)" for name in ENGLISH_ORDER]
     assert [str(partner) for partner in read_partners()] == ENGLISH_ORDER
     assert order_on(client, "/en/progress/1403/plans/1/history/") == ENGLISH_ORDER

@@ -91,11 +91,11 @@ def test_an_institution_s_logo_is_shown_with_the_council(client, staff):
 
     assert client.post(change, fields | {"logo_upload": image()}).status_code == 302
 
-    (url,) = logos("/council/")
-    assert logos("/council/institutions/") == logos("/council/institutions/uni/") == [url]
+    (url,) = logos("/council/institutions/")
+    assert logos("/council/institutions/uni/") == [url]
     assert Client().get(url).status_code == 200
     client.post(change, fields | {"remove_logo": "on"})
-    assert logos("/council/") == []
+    assert logos("/council/institutions/") == []
 
 
 def test_a_firm_s_page_leads_with_how_to_reach_it(client, firm):

@@ -5,7 +5,7 @@ import pytest
 from actionplans.models import ActionPlan, PlanProposal
 from tests import build
 from tests.reports.build_year import day, small_year
-from tests.reports.shown import section, shown
+from tests.reports.shown import section, shown, texts
 
 pytestmark = pytest.mark.django_db
 DECISION = "/council/decisions/1403-01-01/"
@@ -20,7 +20,7 @@ def test_a_decision_leads_to_the_plans_that_it_approved(client):
 
     part = section(client.get(DECISION), "plans")
 
-    assert [node.text for node in part.all("h3")] == ["تصویب‌شده"]
+    assert [node.text for node in part.all("h2")] == ["دو برنامه عمل تصویب شد"]
     assert listed(part) == [("برنامه یکم", "/progress/1403/plans/1/"), ("برنامه دوم", "/progress/1403/plans/2/")]
 
 
@@ -32,8 +32,17 @@ def test_a_decision_tells_approving_amending_and_stopping_apart(client):
 
     part = section(client.get("/en/council/decisions/1403-02-01/"), "plans")
 
-    assert [node.text for node in part.all("h3")] == ["Amended", "Stopped"]
+    assert [node.text for node in part.all("h2")][-2:] == ["One action plan amended", "One action plan stopped"]
     assert listed(part) == [("برنامه دوم", "/en/progress/1403/plans/2/"), ("Plan one", "/en/progress/1403/plans/1/")]
+
+
+def test_rows_match_the_year_page(client):
+    small_year()
+
+    rows, of_year = (section(client.get(url), "plans").one("ol") for url in (DECISION, "/progress/1403/"))
+
+    for name in ("plan-value", "st"):
+        assert sorted(texts(rows, class_=name)) == sorted(texts(of_year, class_=name)) != []
 
 
 def test_a_draft_on_a_decision_is_for_who_may_read_drafts(client, council_member):
@@ -51,7 +60,7 @@ def test_a_draft_on_a_decision_is_for_who_may_read_drafts(client, council_member
 def test_a_decision_without_plans_has_no_such_block(client):
     build.adopted_decision()
 
-    assert shown(client.get(DECISION)).all("section", id="plans") == []
+    assert shown(client.get(DECISION)).all(id="plans") == []
 
 
 def test_an_institution_shows_what_it_leads_and_joins(client):

@@ -49,7 +49,7 @@ def test_equal_sales_with_an_index_of_100_and_145_are_a_fall(client, equal_sales
     assert "In 2024/25, member firms lost jobs and local sales fell in real terms." in page
     assert "At current prices the amount did not change, while prices rose 45%." in page
     assert "10 of 10 firms responded for 2024/25 (100%)" in page
-    assert "Change is not proof of impact" in page
+    assert "A change is not proof that the cluster caused it." in page
     assert (
         "در سال ۱۴۰۳، فروش استانی بنگاه‌های پاسخ‌دهنده در دو سال متوالی به قیمت ثابت ۳۱" in client.get("/results/").text
     )
@@ -186,12 +186,12 @@ def test_a_years_members_follow_gaps_and_merges(client, staff):
 
 
 def test_an_empty_portal_and_a_survey_of_four_show_no_figures(client):
-    assert "No survey results yet" in client.get(PAGE).text
+    assert "Jobs and sales appear here once" in client.get(PAGE).text
     survey(1403, members(4), staff=777, verdict=["agree"] * 4)
 
     response = client.get(PAGE)
 
-    assert ("No survey results yet" in response.text, response.context["verdict"]) == (True, None)
+    assert ("Jobs and sales appear here once" in response.text, response.context["verdict"]) == (True, None)
     assert client.get("/api/v1/results").json()["rows"][0]["staff"] is None
 
 

@@ -113,7 +113,7 @@ def test_the_page_costs_ten_queries_with_one_row_or_many(client, world):
 
 def test_pages_that_name_a_section_lead_to_it(client, world):
     firm = build_firms.firm("شرکت نام‌دار", sections=[world])
-    pages = ["/", "/council/", "/members/", f"/members/{firm.slug}/", "/market/findings/", "/market/findings/1/"]
+    pages = ["/", "/members/", f"/members/{firm.slug}/", "/market/findings/1/"]
     pages += ["/market/needs/1/", "/market/needs/2/", "/progress/1403/plans/1/history/", "/sitemap-sections.xml"]
     pages += [f"/trainings/{world.courses.exclude(state='draft').get().slug}/"]
 

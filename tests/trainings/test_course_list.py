@@ -5,7 +5,6 @@ import datetime as dt
 import pytest
 import time_machine
 
-from council.models import Statement
 from tests import build
 from tests.persian.hostile import ONE_OF_EACH
 from tests.reports.shown import shown
@@ -146,15 +145,9 @@ def test_a_lapsed_offer_is_a_free_place_though_no_clock_ran(client):
         assert shown(client.get("/trainings/")).one("span", class_="st").text == "۱ جای خالی"
 
 
-def test_the_source_stands_above_the_list_and_an_empty_list_says_what_will_come(client):
-    Statement.objects.create(
-        source=build.source(), order=1, topic="trainings", speaker="مهدی چنانی", text="دوره‌ها برگزار شد."
-    )
-    Statement.objects.create(source=build.source(), order=2, topic="market", speaker="دیگری", text="بازار")
-
+def test_an_empty_list_says_what_will_come(client):
     page = shown(client.get("/trainings/"))
 
-    assert page.one("blockquote").text == "دوره‌ها برگزار شد. مهدی چنانی ۲۶ اردیبهشت ۱۴۰۳ منبع: خبر ۳۲۰۷۵"
     assert page.one("div", class_="empty").one("h2").text == "هنوز دوره‌ای اعلام نشده است"
 
 
@@ -169,13 +162,13 @@ def test_twenty_stand_on_a_page_and_the_filters_travel(client):
 
 
 @pytest.mark.parametrize("rows", [1, 10])
-def test_the_list_takes_six_queries_and_one_for_the_newest_jobs(client, django_assert_num_queries, rows):
+def test_the_list_takes_five_queries_and_one_for_the_newest_jobs(client, django_assert_num_queries, rows):
     for number in range(rows):
         course = build_trainings.course(days=(7,), provider=build.institution(f"place-{number}"), city=f"شهر {number}")
         build_trainings.enrolment(course)
-    with django_assert_num_queries(7):
-        client.get("/trainings/")
     with django_assert_num_queries(6):
+        client.get("/trainings/")
+    with django_assert_num_queries(5):
         client.get("/trainings/?open=1&kind=ict&provider=place-0")
 
 
@@ -189,7 +182,7 @@ def test_the_list_asks_the_same_of_ten_times_the_courses(client, django_assert_n
     CourseSession.objects.bulk_create(
         CourseSession(course=course, day=course.starts_on, starts_at=dt.time(9), ends_at=dt.time(12)) for course in made
     )
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(5):
         client.get("/trainings/?page=3")
 
 

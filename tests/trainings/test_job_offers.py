@@ -150,15 +150,15 @@ def test_two_who_change_an_offer_at_once_see_both_values(client, boss, firm):
     assert vacancy.title == "نخست"
 
 
-def test_the_list_is_narrowed_by_kind_and_city_and_counts_what_stands_behind_each(client, boss, firm):
+def test_the_list_is_narrowed_by_kind_and_city(client, boss, firm):
     build_jobs.vacancy(firm, title="یک")
     build_jobs.vacancy(firm, title="دو", kind="job", city="دزفول")
 
     page = client.get(LIST, {"kind": "job"})
 
     assert [vacancy.title for vacancy in page.context["page"]] == ["دو"]
-    kinds, cities = (options for _name, _label, options in page.context["lists"])
-    assert {(value, is_chosen) for value, _words, is_chosen in kinds} == {("job", True), ("internship", False)}
+    kinds, cities = (menu["options"] for menu in page.context["filters"])
+    assert {(one["url"], one["is_chosen"]) for one in kinds} == {("?", True), ("?kind=internship", False)}
     assert len(cities) == 2
 
 

@@ -17,13 +17,15 @@ from django.views.decorators.http import require_safe
 
 from accounts.current_user import AnyUser
 from core.cache.caching import public_page
+from core.public_filters import Menu, filter_context
 from council.documents.addresses import absolute
 from council.documents.linked_data import linked_data
 from council.public.feeds import ClusterFeed
+from members.directory.asking import read_labels
+from members.directory.pages import card
 from members.models import DirectoryEntry
 from persian.cities import canonical_city, city_name, in_city
 from persian.jalali import format_day
-from persian.numbers import number
 from persian.ordering import ranked_cities
 from persian.text import normalise
 from trainings.models import Vacancy
@@ -61,28 +63,17 @@ def job_list(request: HttpRequest) -> HttpResponse:
     if asked["city"]:
         rows = rows.filter(in_city(rows, asked["city"]))
     page = Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
-    context = {
-        "room": "trainings",
-        "page": page,
-        "lists": lists(asked),
-        "query": "&".join(f"{name}={value}" for name, value in chosen.items()),
-        "is_filtered": bool(chosen),
-    }
+    context = {"room": "trainings", "page": page} | filter_context(menus(), chosen, page.paginator.count)
     return render(request, "trainings/jobs/list.html", context)
 
 
-def lists(asked: dict[str, str]) -> list[tuple[str, str, list[tuple[str, str, bool]]]]:
-    """The filters as (name, label, options), with a count per option. One query."""
+def menus() -> list[Menu]:
+    """The kinds and cities of the open vacancies, the most common first. One query."""
     rows = list(Vacancy.objects.offered().order_by().values_list(*FILTERS))
     kinds, cities = Counter(kind for kind, _city in rows), Counter(canonical_city(city) for _kind, city in rows)
-    words = {value: capfirst(label) for value, label in Vacancy.Kind.choices}
-    labels = {"kind": _("Kind"), "city": _("City")}
     return [
-        (name, labels[name], [(one, f"{write(one)} ({number(count)})", one == asked[name]) for one, count in found])
-        for name, write, found in (
-            ("kind", lambda kind: words[kind], kinds.most_common()),
-            ("city", city_name, [(city, cities[city]) for city in ranked_cities(cities)]),
-        )
+        ("kind", _("Kind"), {kind: capfirst(Vacancy.Kind(kind).label) for kind, _count in kinds.most_common()}),
+        ("city", _("City"), {city: city_name(city) for city in ranked_cities(cities)}),
     ]
 
 
@@ -95,9 +86,11 @@ def job_detail(request: HttpRequest, number: int) -> HttpResponse:
     if not vacancy.is_offered:
         return render(request, "trainings/jobs/over.html", {"room": "trainings", "sample": False}, status=GONE)
     own = Vacancy.objects.run_by(request.user) if request.user.is_authenticated else Vacancy.objects.none()
+    listed = getattr(vacancy.firm, "entry", None)
     context = {
         "room": "trainings",
         "vacancy": vacancy,
+        "firm": card(listed, read_labels()) if listed else None,
         "may_change": own.filter(pk=vacancy.pk).exists(),
         "json_ld": mark_safe(posting_data(vacancy)),  # noqa: S308  (its signs are escaped as JSON)
     }

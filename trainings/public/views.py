@@ -18,7 +18,6 @@ from core.cache.caching import public_page
 from council.documents.addresses import absolute
 from council.documents.calendar import calendar
 from council.documents.linked_data import linked_data
-from council.models import Statement
 from council.panels import Panels
 from council.public.feeds import ClusterFeed
 from council.public.meetings import calendar_response
@@ -142,7 +141,6 @@ def course_list(request):
         "lists": lists(asked, counts, sections),
         "open_count": counts["open"]["1"],
         "vacancies": newest_vacancies() if page.number == 1 and not asked.chosen else [],
-        "statements": statements(),
     }
     return render(request, "trainings/course_list.html", context)
 
@@ -157,11 +155,6 @@ def read_courses(keys):
     rows = Course.objects.filter(pk__in=keys).with_free(timezone.now()).select_related("provider")
     by_key = {course.pk: course for course in stand(rows, today())}
     return [by_key[key] for key in keys if key in by_key]
-
-
-def statements():
-    """What sources say of trainings. One query."""
-    return list(Statement.objects.filter(topic=Statement.Topic.TRAININGS).select_related("source"))
 
 
 @require_safe

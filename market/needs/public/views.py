@@ -15,7 +15,7 @@ from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
 from council.documents.addresses import absolute
-from council.models import Section, Statement
+from council.models import Section
 from council.models.cluster import in_language
 from council.public.feeds import ClusterFeed
 from market.models import Need
@@ -110,7 +110,6 @@ def need_list(request):
         "section": section,
         "sections": [(row.order, str(row), row == section) for row in sections],
         "query": urlencode({name: value for name, value in asked.items() if value}),
-        "statements": statements(),
     }
     return render(request, "market/needs/need_list.html", context)
 
@@ -126,11 +125,6 @@ def recent(needs):
     """What came of the newest needs. One query."""
     decided = needs.filter(state=Need.State.DECIDED).select_related("institution")
     return list(decided.order_by("-decided_on", "-number")[:RECENT])
-
-
-def statements():
-    """What sources say of the market. One query."""
-    return list(Statement.objects.filter(topic=Statement.Topic.MARKET).select_related("source"))
 
 
 @require_safe

@@ -10,6 +10,7 @@ from council.models import Ballot, Decision, Meeting, MeetingFile, Minutes, Prog
 from editions.models import YearEdition
 from tests.simulation.council.records import admin_url, holds
 from tests.simulation.machine import invariant
+from tests.word_text import Word
 
 LISTS = [
     "/", "/council/", "/council/meetings/", "/council/decisions/", "/council/decisions.csv", "/council/meetings.ics",
@@ -60,7 +61,8 @@ class AccessInvariants:
         """They name what each decision approved, unless it is confidential."""
         minutes = Minutes.objects.get(meeting=meeting)
         self.minutes[meeting.pk] = (minutes.sha256, json.dumps(minutes.document, sort_keys=True))
-        text = self.browser(self.facilitator).open(f"/en/council/meetings/{meeting.key}/").text
+        file = self.browser(self.facilitator).get(f"/en/council/meetings/{meeting.key}/minutes.docx")
+        text = " ".join(Word(file.content).text().split())
         for decision in Decision.objects.adopted().filter(agenda_item__meeting=meeting, confidential_until=None):
             missing = [word for word in self.named[decision.pk] if word not in text]
             assert not missing, f"The minutes of {meeting.key} do not name {missing}"
