@@ -102,9 +102,10 @@ class ProgressEntryAdmin(RecordedAdmin):
     list_filter = [program_year_filter("activity__plan__year")]
     list_select_related = ["activity__plan__year", "recorded_by"]
     search_fields = ["activity__title"]
+    readonly_fields = ["shown_percent"]
     fields = [
-        "activity", "as_of", "percent", "progress_word", "narrative", "fall_reason", "obstacle", "corrective_action",
-        "obstacle_en", "corrective_action_en", "recorded_by", "recorded_at",
+        "activity", "as_of", "shown_percent", "progress_word", "narrative", "fall_reason", "obstacle",
+        "corrective_action", "recorded_by", "recorded_at",
     ]  # fmt: skip
 
     shown_percent = column(_("percent complete"), "percent", number)
@@ -114,7 +115,8 @@ class ProgressEntryAdmin(RecordedAdmin):
 @admin.register(IndicatorReading)
 class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     subject_field = "indicator"
-    fields = ["indicator", "as_of", "value", "note", "recorded_by", "recorded_at"]
+    readonly_fields = ["shown_value"]
+    fields = ["indicator", "as_of", "shown_value", "note", "recorded_by", "recorded_at"]
     list_display = ["shown_day", "indicator", "shown_value", "shown_verdict", "recorded_by"]
     list_columns = ["indicator", "shown_value", "shown_verdict", "shown_day", "recorded_by"]
     list_phone = ["shown_value", "shown_verdict"]

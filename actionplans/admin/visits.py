@@ -5,6 +5,7 @@ from functools import partial
 from django.contrib import admin
 from django.urls import path, reverse
 from django.utils.html import format_html
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin import corrections
@@ -34,6 +35,9 @@ class SupervisionVisitAdmin(ReadOnlyAdmin):
         path("<int:object_id>/withdraw/", corrections.withdraw_visit, name="actionplans_supervisionvisit_withdraw"),
         path("<int:object_id>/restore/", corrections.restore_visit, name="actionplans_supervisionvisit_restore"),
     ]
+
+    def record_title(self, request, obj):
+        return capfirst(str(obj))
 
     def record_badge(self, request, obj):
         return badge(_("Entered by mistake"), "stop") if hasattr(obj, "withdrawal") else ""

@@ -278,7 +278,7 @@ def test_the_history_shows_every_entry_and_every_word_on_it(client, supervisor, 
 
     for part in ["۶۰٪ تا ۳۱ خرداد ۱۴۰۳", "کار شد", "برگه نیست", "تأییدشده: ۵۵٪", "برگه رسید", "برگه.pdf"]:
         assert part in text
-    with django_assert_num_queries(10):
+    with django_assert_num_queries(11):
         client.get(path)
     assert client.get("/admin/actionplans/activities/999999999999999999999/progress/").status_code == 404
 
