@@ -19,6 +19,7 @@ from django.utils.translation import gettext_lazy
 
 from core.admin.confirmation import confirm_step
 from core.admin.deletion import NAMED, Consequences
+from core.refusals import require_reason
 from filing.frozen import reports_naming
 from filing.made import remove_made
 from filing.models import StoredFile, Withholding
@@ -169,8 +170,7 @@ def delete_mistake(row: Any, *, by: Any, why: str, is_personal: bool = False) ->
 
     The audit entry holds its name and the reason. With ``is_personal`` it omits the name, which could never be erased.
     """
-    if not why.strip():
-        raise ValidationError({"why": _("Enter a reason.")}, code="reason")
+    why = require_reason(why)
     row = row._meta.base_manager.select_for_update(of=("self",)).filter(pk=row.pk).first()
     if row is None:
         raise ValidationError(_("This record has already been deleted."), code="gone")

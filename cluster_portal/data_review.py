@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from accounts.waiting import Kind, WaitingItem
 from core.admin.confirmation import confirm_step
-from core.admin.pages import read_or_write
+from core.admin.pages import frame, read_or_write
 from filing import data_checks
 from filing.models import AcknowledgedFinding
 
@@ -43,7 +43,7 @@ def review(request: HttpRequest) -> HttpResponse:
             messages.info(request, refusal.messages[0])
         return redirect("admin:data_review")
     groups = [(check, findings) for check in checks if (findings := data_checks.open_findings(check.name))]
-    context = admin.site.each_context(request) | {"title": _("Records to review"), "groups": groups}
+    context = frame(request, title=_("Records to review"), groups=groups)
     if "reviewed" in request.GET:
         context["reviewed"] = data_checks.reviewed_findings(checks)
     return render(request, "admin/data_review.html", context)

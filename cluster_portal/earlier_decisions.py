@@ -18,7 +18,7 @@ from actionplans.models import Funding, PlanProposal
 from actionplans.paper.scan_form import ScanForm
 from actionplans.planning.asking import zero_weights
 from actionplans.services import earlier_approval
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in
 from core.governance import gettext as _
 from core.governance import gettext_lazy
@@ -36,6 +36,7 @@ class PaperForm(ScanForm):
     decided_on = JalaliDateField(label=gettext_lazy("Date of the decision"))
     number = NormalisedCharField(label=gettext_lazy("Number of the paper minutes"), max_length=40)
     is_public = forms.BooleanField(label=gettext_lazy("Show the scan to the public"), required=False)
+    fieldsets = [(None, {"fields": [("decided_on", "number"), "scan", "saved_scan", "zero_weights", "is_public"]})]
 
     def __init__(self, *args: Any, year: ProgramYear | None, user: User) -> None:
         super().__init__(*args)
@@ -88,8 +89,9 @@ def earlier_decision(request: HttpRequest) -> HttpResponse:
         with refusal_in(form, at_fields=True):
             return record(request, year, form.paper)
     years = PlanProposal.objects.filter(decision=OuterRef("decision")).values("plan__year__year")
-    context = framed(Decision)(
+    context = frame(
         request,
+        Decision,
         title=_("Record an earlier decision"),
         cluster=cluster,
         subjects=subjects,

@@ -1,6 +1,5 @@
 """The admin's help: short guides in both languages. A page's Help link opens the guide about it."""
 
-from django.contrib import admin
 from django.http import Http404
 from django.shortcuts import render
 from django.urls import path
@@ -9,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from core import modules
+from core.admin.pages import frame
 
 PAGES = {
     "setup": gettext_lazy("Setup guide"),
@@ -71,10 +71,6 @@ def offered():
 
 def link(name):
     return name, PAGES[name]
-
-
-def frame(request, **context):
-    return admin.site.each_context(request) | context
 
 
 def help_urls(site):

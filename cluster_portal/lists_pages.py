@@ -4,9 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpResponse
-from django.shortcuts import redirect, render
 from django.urls import URLPattern, path
 from django.utils import translation
 from django.utils.text import capfirst
@@ -14,11 +12,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from cluster_portal.context import cluster_of
-from core.admin.pages import REFUSED, for_who_may, framed
+from cluster_portal.setting_page import setting_page
+from core.admin.pages import for_who_may
 from core.choice_lists import KEY_LENGTH, ChoiceList, Entry
-from core.forms.errors import refusal_in
-from council.models import Cluster, Institution
+from council.models import Institution
 from council.services.lists import save_list
 from members import sales_bands
 from members.models import FirmReturn
@@ -141,15 +138,15 @@ PAGES: dict[str, tuple[Any, ChoiceList, type[KindsForm | SalesBandsForm]]] = {
 @for_who_may("council.change_cluster")
 def edit_list(request: Any, name: str) -> HttpResponse:
     title, choice_list, form_class = PAGES[name]
-    form = form_class(request.POST if request.method == "POST" else None, choice_list)
-    has_cluster = cluster_of(request) is not None
-    if has_cluster and form.is_valid():
-        with refusal_in(form):
-            form.save(request.user)
-            messages.success(request, _("Saved."))
-            return redirect(request.path)
-    context = framed(Cluster)(request, title=title, form=form, has_cluster=has_cluster)
-    return render(request, form.template, context, status=REFUSED if form.errors else 200)
+    return setting_page(
+        request,
+        title=title,
+        form_class=lambda data=None, **_files: form_class(data, choice_list),
+        save=lambda form: form.save(request.user),
+        done=_("Saved."),
+        success_url=request.path,
+        template=form_class.template,
+    )
 
 
 def list_urls(site: Any) -> list[URLPattern]:

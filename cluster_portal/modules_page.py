@@ -3,16 +3,14 @@
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpResponse
-from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from cluster_portal.context import cluster_of
+from cluster_portal.setting_page import setting_page
 from core import modules
-from core.admin.pages import REFUSED, for_who_may, framed
-from core.forms.errors import refusal_in
-from council.models import Cluster
+from core.admin.pages import for_who_may
 from council.services.modules import switch_modules
 
 
@@ -49,12 +47,13 @@ def unfinished_work(keys: list[str]) -> list[tuple[str, int]]:
 @for_who_may("council.change_cluster")
 def choose_modules(request: Any) -> HttpResponse:
     cluster = cluster_of(request)
-    has_cluster, has_chosen = cluster is not None, cluster is not None and cluster.modules is not None
-    form = ModulesForm(request.POST if request.method == "POST" else None)
-    if has_cluster and form.is_valid():
-        with refusal_in(form):
-            switch_modules(choices=form.choices, by=request.user)
-            messages.success(request, _("The modules were saved."))
-            return redirect("admin:modules" if has_chosen else "admin:index")
-    context = framed(Cluster)(request, title=_("Modules"), form=form, has_cluster=has_cluster)
-    return render(request, "admin/modules.html", context, status=REFUSED if form.errors else 200)
+    has_chosen = cluster is not None and cluster.modules is not None
+    return setting_page(
+        request,
+        title=_("Modules"),
+        form_class=ModulesForm,
+        save=lambda form: switch_modules(choices=form.choices, by=request.user),
+        done=_("The modules were saved."),
+        success_url=reverse("admin:modules" if has_chosen else "admin:index"),
+        template="admin/modules.html",
+    )

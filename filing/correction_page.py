@@ -3,19 +3,19 @@
 from typing import Any
 
 from django import forms
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.db import models, transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, pgettext
+from django.utils.translation import pgettext
 
 from core.admin.admin import JalaliModelAdmin
-from core.admin.pages import read_or_write
+from core.admin.pages import REFUSED, frame, read_or_write
 from core.forms.errors import refusal_in
+from core.forms.reasons import reason_field
 from filing.corrections import Correctable, as_text, correct_with_consequences, corrections_of, find
-from persian.forms import NormalisedCharField
 
 
 @read_or_write
@@ -35,7 +35,7 @@ def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
     form = form_of(kind)(request.POST or None, initial={name: getattr(row, name) for name in kind.fields})
     preview: list[str] = []
     previewed = ""
-    if request.method == "POST" and form.is_valid():
+    if form.is_valid():
         values = {name: form.cleaned_data[name] for name in kind.fields}
         previewed = "|".join(map(as_text, values.values()))
         with refusal_in(form, at_fields=True), transaction.atomic():
@@ -45,25 +45,24 @@ def correct_row(request: HttpRequest, label: str, pk: int) -> HttpResponse:
                 messages.success(request, _("The value has been corrected, and the correction is shown next to it."))
                 return redirect(kind.page(corrected))
             transaction.set_rollback(True)
-    context = admin.site.each_context(request) | {
-        "opts": kind.model._meta,
+    context = frame(request, kind.model) | {
         "title": pgettext("filing", "Make a correction"),
-        "row": row,
+        "summary": row,
+        "help_page": "slips",
+        "button": _("Save correction"),
         "back": kind.page(row),
         "form": form,
         "preview": preview,
         "previewed": previewed,
         "corrections": corrections_of(row),
     }
-    return render(request, "admin/filing/correct.html", context)
+    return render(request, "admin/filing/correct.html", context, status=REFUSED if form.errors else 200)
 
 
 def form_of(kind: Correctable) -> type[forms.Form]:
     """A form with the correctable fields and the reason."""
     boxes: dict[str, Any] = {name: box(kind.model._meta.get_field(name)) for name in kind.fields}
-    reason = NormalisedCharField(
-        label=gettext_lazy("Reason for the correction (public)"), max_length=1000, widget=forms.Textarea({"rows": 2})
-    )
+    reason = reason_field(_("Reason for the correction (public)"))
     return type("CorrectForm", (forms.Form,), boxes | {"reason": reason})
 
 

@@ -5,7 +5,7 @@ import uuid
 from typing import Any
 
 from django import forms
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import OuterRef, Subquery
@@ -17,10 +17,12 @@ from django.utils.translation import gettext_lazy, ngettext
 from accounts.current_user import signed_in_user
 from accounts.models import User
 from actionplans.desks.attachments import keep_files, kept_token
-from core.admin.pages import REFUSED, for_who_may
+from core.admin.cells import badge
+from core.admin.pages import REFUSED, for_who_may, frame
+from core.forms.errors import refusal_in
 from filing.idempotency import claim
 from handover import services
-from handover.admin.forms import AssessForm
+from handover.admin.forms import SCALE, AssessForm
 from handover.models import Assessment, Criterion
 from handover.standing import readiness_of
 from persian.forms import JalaliDateField
@@ -29,6 +31,7 @@ from persian.numbers import number
 
 STALE = dt.timedelta(days=90)
 BOXES = ("score", "note", "caption", "kept")
+PAGE: dict[str, Any] = {"title": gettext_lazy("Assess the handover"), "help_page": "handover"}
 
 
 class RefusedError(Exception):
@@ -68,6 +71,15 @@ def read_criteria() -> list[Any]:
 def is_stale(criterion: Any) -> bool:
     """Never assessed, or not for three months."""
     return criterion.scored_on is None or criterion.scored_on < today() - STALE
+
+
+def result_badge(criterion: Any) -> str:
+    """Say whether the newest score, which ``with_newest()`` adds, meets the criterion."""
+    if criterion.score is None:
+        return badge(_("Not assessed"), "stop")
+    if criterion.threshold is None:
+        return badge(_("No pass score yet"), "stop")
+    return badge(_("met"), "done") if criterion.is_met_by(criterion.score) else badge(_("not met"), "risk")
 
 
 @for_who_may("handover.assess_criterion")
@@ -131,12 +143,10 @@ def write(scored: list[Any], day: dt.date, *, by: User) -> None:
     for criterion in scored:
         data = criterion.form.cleaned_data
         evidence = [(file, data["caption"]) for file in criterion.form.kept]
-        try:
+        with refusal_in(criterion.form, at_fields=True):
             services.assess(
                 criterion=criterion, as_of=day, score=data["score"], note=data["note"], by=by, evidence=evidence
             )
-        except ValidationError as refusal:
-            criterion.form.take(refusal)
     if any(criterion.form.errors for criterion in scored):
         raise RefusedError
 
@@ -155,8 +165,8 @@ def review(request: HttpRequest, criteria: list[Any], scored: list[Any], day: Da
         if not criterion.is_older:
             criterion.score = criterion.new
     context = frame(
-        request, scored=scored, day=as_of, before=before, after=readiness_of(criteria), carried=carried,
-        key=uuid.uuid4().hex,
+        request, Criterion, scored=scored, day=as_of, before=before, after=readiness_of(criteria), carried=carried,
+        key=uuid.uuid4().hex, **PAGE,
     )  # fmt: skip
     return render(request, "admin/handover/assess_review.html", context)
 
@@ -165,17 +175,18 @@ def listing(request: HttpRequest, criteria: list[Any], day: DayForm, *, problem:
     """Render the form, preserving the input."""
     waits = (request.POST or request.GET).get("waits") == "1"
     rows = [row for row in criteria if not waits or is_stale(row) or hasattr(row, "form")]
+    rows.sort(key=lambda row: not row.must_have)
     refused = [row.form for row in rows if hasattr(row, "form") and row.form.errors]
     for row in rows:
         row.form = getattr(row, "form", None) or ScoreForm(criterion=row)
         row.kept = [(kept_token(file), file) for file in row.form.kept]
         row.chosen = row.form["score"].value() or ""
+        row.badge = result_badge(row)
     problems = [problem] if problem else []
-    context = frame(request, rows=rows, waits=waits, day_form=day, refused=refused, problems=problems)
+    context = frame(
+        request, Criterion, rows=rows, waits=waits, day_form=day, refused=refused, problems=problems, **PAGE
+    )
+    context |= {"scale": SCALE, "is_unconfirmed": all(row.is_open for row in rows)}
+    context["is_sample"] = bool(rows) and all(row.is_sample for row in rows)
     is_refused = bool(refused or problems or day.errors)
     return render(request, "admin/handover/assess_list.html", context, status=REFUSED if is_refused else 200)
-
-
-def frame(request: HttpRequest, **context: Any) -> dict[str, Any]:
-    page = {"opts": Criterion._meta, "title": _("Assess the handover")}
-    return admin.site.each_context(request) | page | context

@@ -1,42 +1,50 @@
 """Criteria by hand, the default list, what the council confirmed, and one criterion with its scores."""
 
+from functools import partial
+
 from django import forms
-from django.contrib import admin, messages
+from django.contrib import admin
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.shortcuts import get_object_or_404, redirect, render
+from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
+from django.template.defaultfilters import linebreaksbr
 from django.urls import path, reverse
+from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from accounts.replaced_forms import lead_to
 from actionplans import measures
 from actionplans.admin.base import FigureAdminMixin
+from core.admin.actions import Action
 from core.admin.admin import column
 from core.admin.confirmation import confirm_step
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.pages import for_who_may
+from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.replaced_pages import ReplacedListAdmin
 from core.admin.years import jalali_year_filter
-from core.forms.errors import refusal_in, refusal_told
+from core.forms.errors import refusal_told
 from core.governance import gettext as _
 from council import subjects
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import WholeNumberField, WholeNumberInput
+from council.models import Decision
 from filing.admin import ReadOnlyAdmin
 from filing.services import record_change
 from filing.versions import VersionedAdmin
 from handover import services
-from handover.admin.assessing import STALE, assess_list
+from handover.admin.assessing import STALE, assess_list, result_badge
 from handover.admin.forms import ConfirmForm
 from handover.models import Assessment, AssessmentEvidence, Criterion
 from handover.models.criterion import CLOSES_HANDOVER
 from handover.public.reading import mark_visible, read_assessments
+from handover.services.assessing import ASSESS
 from handover.services.criteria import TO_CONFIRM, missing_defaults, terms_of
 from persian.jalali import format_day, today
 from persian.numbers import number
 from persian.pairs import in_language
 
 TERMS = {"weight", "must_have", "threshold"}
-frame = framed(Criterion)
 
 
 @for_who_may("handover.add_criterion")
@@ -67,15 +75,36 @@ def take_defaults(request):
 @for_who_may("handover.confirm_criterion")
 def confirm(request):
     """Note which criteria an adopted decision confirmed; from then on their words and terms are the council's."""
-    form = ConfirmForm(request.POST if request.method == "POST" else None, request=request)
-    if form.is_valid():
-        with refusal_in(form):
-            count = services.confirm_criteria(**form.cleaned_data, by=request.user)
-            text = ngettext("%(count)s criterion was confirmed.", "%(count)s criteria were confirmed.", count)
-            messages.success(request, text % {"count": number(count)})
-            return redirect("admin:handover_overview")
-    context = frame(request, title=_("What the council confirmed"), form=form)
-    return render(request, "admin/handover/confirm.html", context, status=REFUSED if form.errors else 200)
+
+    def check() -> None:
+        if not Criterion.objects.filter(confirmed_by=None).exists():
+            raise ValidationError(_("All criteria are confirmed."))
+        if not Decision.objects.visible_to(request.user).adopted().exists():
+            raise ValidationError(
+                _("No decisions have been adopted yet. Only an adopted decision can confirm criteria.")
+            )
+
+    def done(count: int) -> str:
+        text = ngettext("%(count)s criterion was confirmed.", "%(count)s criteria were confirmed.", count)
+        return text % {"count": number(count)}
+
+    effect = _(
+        "Once the council has confirmed a criterion, its text, weight and pass score are read-only until it is "
+        "reopened with a reason."
+    )
+    return confirm_step(
+        request,
+        model=Criterion,
+        title=_("What the council confirmed"),
+        consequences=[effect],
+        form_class=partial(ConfirmForm, request=request),
+        button=_("Mark as confirmed"),
+        check=check,
+        perform=partial(services.confirm_criteria, by=request.user),
+        back=reverse("admin:handover_overview"),
+        done=done,
+        context={"help_page": "handover"},
+    )
 
 
 @for_who_may("handover.confirm_criterion")
@@ -104,14 +133,22 @@ def stale_criteria(day):
 
 @for_who_may("handover.assess_criterion")
 def assess_one(request, pk):
-    """One criterion's scores so far. New ones are given on the page of all criteria."""
-    criterion = get_object_or_404(Criterion.objects.with_newest(today()).with_counts(today()), pk=pk)
-    if request.method == "POST":
-        return lead_to(request, reverse("admin:handover_assess_list"))
-    history = list(read_assessments(today()).filter(criterion=criterion).select_related("by"))
-    mark_visible(history, request.user)
-    context = frame(request, title=_("Assess the handover"), criterion=criterion, history=history)
-    return render(request, "admin/handover/assess.html", context)
+    """A released URL. Scores are listed on the criterion's record, and given on the page of all criteria."""
+    criterion = get_object_or_404(Criterion, pk=pk)
+    return lead_to(request, reverse("admin:handover_assess_list") if request.method == "POST" else admin_url(criterion))
+
+
+def score_row(assessment: Assessment) -> Row:
+    lines = [linebreaksbr(assessment.note)]
+    for proof in assessment.evidence.all():
+        link = format_html('<a href="{}">{}</a>', reverse("filing:file", args=[proof.file_id]), proof.caption)
+        lines.append(link if proof.may_open else proof.caption)
+    return Row(
+        _("%(score)s of 4") % {"score": number(assessment.score)},
+        url=admin_url(assessment),
+        aside=format_html("{} · <bdi>{}</bdi>", format_day(assessment.as_of), assessment.by),
+        detail=format_html_join("", "{}<br>", ([line] for line in lines)),
+    )
 
 
 @admin.register(Assessment)
@@ -162,10 +199,15 @@ class CriterionAdmin(ReplacedListAdmin, ClosingAdmin, FigureAdminMixin, CouncilA
     )
     list_screen = "admin:handover_overview"
     search_fields = ["text", "text_en", "key"]  # for the search in the header
+    opens_on_record = True
+    help_page = "handover"
     fields = [
-        ("key", "order"), ("text", "text_en"), ("measure", "measure_en"), ("source", "source_en"),
-        ("weight", "threshold", "must_have"), "counted",
+        "text", "measure", ("weight", "threshold"), "must_have", "counted", "source", ("key", "order"),
+        "text_en", "measure_en", "source_en",
     ]  # fmt: skip
+    record_fieldsets = [
+        (None, {"fields": ["measure", "shown_count", "must_have", "threshold", "weight", "source", "confirmed_by"]})
+    ]
     generated = ("key", "text_en", "text")
     numbered = "order"
     fixed = ["key"]
@@ -179,6 +221,39 @@ class CriterionAdmin(ReplacedListAdmin, ClosingAdmin, FigureAdminMixin, CouncilA
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
+
+    @admin.display(description=gettext_lazy("Counted by the portal over six months"))
+    def shown_count(self, criterion: Criterion) -> str:
+        count = Criterion.objects.with_counts(today()).get(pk=criterion.pk).count if criterion.counted else None
+        return "" if count is None else f"{criterion.counted_words}: {number(count)}"
+
+    def record_badge(self, request: HttpRequest, obj: Criterion) -> str:
+        return result_badge(Criterion.objects.with_newest(today()).get(pk=obj.pk))
+
+    def record_summary(self, request: HttpRequest, obj: Criterion) -> str:
+        if obj.is_open:
+            return _("To be confirmed by the council")
+        return _("The council has confirmed this criterion, so it is read-only.")
+
+    def record_actions(self, request: HttpRequest, obj: Criterion) -> list[Action]:
+        assess_url = reverse("admin:handover_assess_list", fragment=f"c{obj.pk}")
+        return [
+            Action("assess", _("Record score"), url=assess_url, permission=ASSESS, is_primary=True),
+            Action(
+                "reopen",
+                _("Reopen for editing"),
+                url=reverse("admin:handover_reopen", args=[obj.pk]),
+                permission="handover.confirm_criterion",
+                is_offered=not obj.is_open,
+            ),
+        ]
+
+    def record_lists(self, request: HttpRequest, obj: Criterion) -> list[RowList]:
+        if not request.user.has_perm("handover.view_assessment"):
+            return []
+        scores = list(read_assessments(today()).filter(criterion=obj).select_related("by"))
+        mark_visible(scores, request.user)
+        return [RowList(_("Assessments"), [score_row(one) for one in scores], empty=_("Not assessed yet."))]
 
     def formfield_for_dbfield(self, db_field, request, **kwargs):
         """What the portal counts is chosen; the supervisor reads the count beside the criterion."""

@@ -2,12 +2,13 @@
 
 from django import forms
 from django.contrib import admin
-from django.http import Http404
+from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 from django.urls import path, reverse
 from django.utils.translation import gettext_lazy
 
 from accounts.invitations import tell_appointed
+from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, column
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
@@ -128,7 +129,14 @@ class DutyAdmin(ReplacedListAdmin, WorkingDaysAdmin, ClosingAdmin, CouncilAdmin)
     working_days = ("due_on",)
     list_screen = "admin:handover_overview"
     search_fields = ["title", "title_en"]  # for the search in the header
-    fields = [("title", "title_en"), ("holder", "holder_seat"), ("receiver", "due_on")]
+    opens_on_record = True
+    help_page = "handover"
+    list_tones = {Duty.State.PLANNED: "stop", Duty.State.ACCEPTED: "fine"}
+    fields = ["title", ("holder", "holder_seat"), ("receiver", "due_on"), "title_en"]
+    record_fieldsets = [
+        (gettext_lazy("Details"), {"fields": ["holder", "holder_seat", "receiver", "due_on"]}),
+        (gettext_lazy("Progress"), {"fields": ["shadowing_on", "transferred_on", "accepted_on", "returned_because"]}),
+    ]
     own_pages = [
         path("board/", replaced_by(list_screen), name="handover_board"),
         path("<int:pk>/step/<slug:act>/", duty_step, name="handover_step"),
@@ -136,6 +144,13 @@ class DutyAdmin(ReplacedListAdmin, WorkingDaysAdmin, ClosingAdmin, CouncilAdmin)
 
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
+
+    def record_actions(self, request: HttpRequest, obj: Duty) -> list[Action]:
+        for name, (title, _service, before, _after) in STEPS.items():
+            if obj.state == before:
+                url = reverse("admin:handover_step", args=[obj.pk, name])
+                return [Action(name, title, url=url, permission=TRANSFER, is_primary=True)]
+        return []
 
     def has_delete_permission(self, request, obj=None):
         """What was begun is part of the hand-over's story."""

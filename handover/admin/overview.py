@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.contrib import admin
 from django.core.exceptions import PermissionDenied
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
@@ -14,6 +13,7 @@ from accounts.current_user import signed_in_user
 from accounts.models import User
 from actionplans.models.undecided import undecided
 from core import cluster_settings
+from core.admin.pages import frame
 from core.sample_marks import sample_context
 from council.models import Decision
 from council.proposal_links import proposal_url_for
@@ -60,7 +60,7 @@ def handover_overview(request: HttpRequest) -> HttpResponse:
         only or context["closing"] or context["may_record_earlier"] or not missing_of(criteria, duties)
     )
     context["main"] = main_button(context, user)
-    response = render(request, "admin/handover/overview.html", admin.site.each_context(request) | context)
+    response = render(request, "admin/handover/overview.html", frame(request) | context)
     return page_of(response, context["job"] if only == "finish" else None)
 
 

@@ -1,8 +1,10 @@
 """The hand-over pack on the desk: the export with its progress, the checklist, the transfer of roles."""
 
+from functools import partial
+
 from allauth.mfa.models import Authenticator
 from allauth.usersessions.models import UserSession
-from django.contrib import admin, messages
+from django.contrib import admin
 from django.contrib.auth.decorators import permission_required
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -14,9 +16,9 @@ from django.views.decorators.http import require_safe
 
 from accounts import roles, waiting
 from core.admin.admin import column
-from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.confirmation import confirm_step
+from core.admin.pages import REFUSED, for_who_may, frame
 from core.admin.years import jalali_year_filter
-from core.forms.errors import refusal_in
 from council.models import ActionItem, Seat
 from filing.admin import ReadOnlyAdmin
 from handover.admin.forms import PeopleForm, RolesForm
@@ -62,7 +64,6 @@ def tasks_of(person, day):
 
 
 READ = "handover.read_pack"
-frame = framed(RoleTransfer)
 
 
 def to_last_steps():
@@ -92,50 +93,35 @@ def checklist(request):
 @never_cache
 def transfer_roles(request):
     """First the two people, then what is known of both and which roles; POST moves them, once it is confirmed."""
-    if request.method == "POST":
-        return move(request)
-    people = PeopleForm(request.GET if "leaving" in request.GET else None)
+    chosen = request.GET if "leaving" in request.GET else None
+    people = PeopleForm(request.POST if request.method == "POST" else chosen)
     if not people.is_valid():
-        status = REFUSED if people.is_bound else 200
-        context = frame(request, title=_("Transfer roles"), form=people, step=1)
-        return render(request, "admin/handover/roles.html", context, status=status)
-    form = RolesForm(choices=choices_of(people.cleaned_data["leaving"]), initial=people.data.dict())
-    return look(request, form, people.cleaned_data)
+        context = frame(request, RoleTransfer, title=_("Transfer roles"), form=people, step=1)
+        return render(request, "admin/handover/roles.html", context, status=REFUSED if people.is_bound else 200)
+    who = people.cleaned_data
+    facts = {"leaving": person_facts(who["leaving"]), "arriving": person_facts(who["arriving"], with_tasks=False)}
+
+    def done(names: list[str]) -> str:
+        shown = _(", ").join(str(roles.word(name)) for name in names)
+        return _("%(roles)s transferred from %(leaving)s to %(arriving)s.") % {"roles": shown, **who}
+
+    return confirm_step(
+        request,
+        model=RoleTransfer,
+        title=_("Transfer roles"),
+        form_class=partial(RolesForm, choices=choices_of(who["leaving"])),
+        initial=people.data.dict(),
+        save=lambda form: move_roles(**who, groups=form.cleaned_data["groups"], by=request.user),
+        done=done,
+        back=to_last_steps().url,
+        context=facts | {"step": 2},
+        template="admin/handover/roles.html",
+    )
 
 
 def choices_of(leaving):
     names = leaving.groups.order_by("name").values_list("name", flat=True)
     return [(name, roles.word(name)) for name in names]
-
-
-def look(request, form, people, status=200):
-    """Both people side by side: last sign-ins, second factors, roles, what waits for who leaves."""
-    context = frame(
-        request,
-        title=_("Transfer roles"),
-        form=form,
-        step=2,
-        leaving=person_facts(people["leaving"]),
-        arriving=person_facts(people["arriving"], with_tasks=False),
-    )
-    return render(request, "admin/handover/roles.html", context, status=status)
-
-
-def move(request):
-    people = PeopleForm(request.POST)
-    if not people.is_valid():
-        context = frame(request, title=_("Transfer roles"), form=people, step=1)
-        return render(request, "admin/handover/roles.html", context, status=REFUSED)
-    who = people.cleaned_data
-    form = RolesForm(request.POST, choices=choices_of(who["leaving"]))
-    if form.is_valid():
-        with refusal_in(form):
-            names = move_roles(**who, groups=form.cleaned_data["groups"], by=request.user)
-            shown = _(", ").join(str(roles.word(name)) for name in names)
-            text = _("%(roles)s transferred from %(leaving)s to %(arriving)s.")
-            messages.success(request, text % {"roles": shown, **who})
-            return to_last_steps()
-    return look(request, form, who, REFUSED)
 
 
 @admin.register(RoleTransfer)

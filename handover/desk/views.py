@@ -1,6 +1,5 @@
 """The receiver's page. Works without script; never kept by a shared cache."""
 
-from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied, ValidationError
@@ -14,22 +13,14 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.closed_forms import closed_form
 from core.admin.pages import REFUSED
 from core.forms.errors import refusal_told
+from core.forms.reasons import reason_form
 from handover.models import Duty, NetworkOfficer
 from handover.public.reading import STATUS
 from handover.services import accept_duty, give_back_duty
-from persian.forms import NormalisedCharField
 from persian.jalali import today
 
 ORDER = [Duty.State.TRANSFERRED, Duty.State.SHADOWING, Duty.State.PLANNED, Duty.State.ACCEPTED]
-
-
-class ReasonForm(forms.Form):
-    why = NormalisedCharField(
-        label=gettext_lazy("Reason for returning the task"), max_length=1000, widget=forms.Textarea({"rows": 3})
-    )
-
-    def __init__(self, *args, duty=None, **kwargs):
-        super().__init__(*args, auto_id=f"id_{duty.number}_%s" if duty else "id_%s", **kwargs)
+ReturnForm = reason_form(gettext_lazy("Reason for returning the task"))
 
 
 @require_safe
@@ -50,7 +41,7 @@ def show(request, status=200, number=None, form=None):
     duties.sort(key=lambda duty: (ORDER.index(duty.state), duty.due_on, duty.number))
     for duty in duties:
         duty.status = STATUS[duty.state]
-        duty.form = form if duty.number == number else ReasonForm(duty=duty)
+        duty.form = form if duty.number == number else ReturnForm(auto_id=f"id_{duty.number}_%s")
     context = {"room": "handover", "offices": offices, "duties": duties, "typed": form, "states": Duty.State}
     context["waiting"] = sum(duty.state == Duty.State.TRANSFERRED for duty in duties)
     return render(request, "handover/desk.html", context, status=status)
@@ -93,7 +84,7 @@ def duty_accept(request, number):
 def duty_give_back(request, number):
     """Refuse what was handed over, or give back what was accepted, with the reason."""
     duty = own_duty(request, number)
-    form = ReasonForm(request.POST, duty=duty)
+    form = ReturnForm(request.POST, auto_id=f"id_{duty.number}_%s")
     if form.is_valid():
         try:
             give_back_duty(duty=duty, by=request.user, why=form.cleaned_data["why"])

@@ -8,6 +8,7 @@ from django.db.models import Max
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from core.refusals import require_reason
 from council.loading import DataFile, files
 from filing.services import record_change
 from handover.models import Criterion
@@ -94,8 +95,7 @@ def undo_confirmation(decision, by, why):
 @transaction.atomic
 def reopen_criterion(*, criterion, why, by):
     """Open a confirmed criterion for a change that the council is to confirm anew. Raises ValidationError."""
-    if not why.strip():
-        raise ValidationError({"why": _("Enter a reason for reopening the criterion.")})
+    why = require_reason(why, _("Enter a reason for reopening the criterion."))
     held = Criterion.objects.select_for_update().get(pk=criterion.pk)
     if held.confirmed_by_id is None:
         raise ValidationError(_("“%(criterion)s” is already open.") % {"criterion": held})

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts.invitations import tell_appointed
 from core.db.periods import in_force
+from core.refusals import require_reason
 from council.models import Seat
 from filing.services import move_row, record_change
 from handover.models import Duty, HandoverClosing, NetworkOfficer
@@ -81,11 +82,8 @@ def give_back_duty(*, duty, by, why):
     """Refuse a duty that was handed over, or give back an accepted one, with the reason: both do it together again."""
     held = hold(duty)
     require_receiver(held, by)
-    why = why.strip()
-    if not why:
-        raise ValidationError(
-            {"why": _("Explain why you are returning the task, so that its current owner knows what is missing.")}
-        )
+    hint = _("Explain why you are returning the task, so that its current owner knows what is missing.")
+    why = require_reason(why, hint)
     if held.state not in (State.TRANSFERRED, State.ACCEPTED):
         raise wrong_state(held, State.SHADOWING)
     if held.state == State.ACCEPTED and HandoverClosing.objects.filter(state=HandoverClosing.State.CLOSED).exists():

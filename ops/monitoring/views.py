@@ -3,7 +3,6 @@
 from typing import Any
 
 from django.conf import settings
-from django.contrib import admin
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -14,6 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from core.admin.pages import frame
 from ops.monitoring import request_metrics
 from ops.monitoring.dashboard import MAY_LOOK
 from ops.monitoring.health_checks import read_all
@@ -29,7 +29,7 @@ def watch(request: HttpRequest) -> HttpResponse:
     if not request.user.has_perm(MAY_LOOK):
         raise PermissionDenied
     readings = read_all()
-    context = admin.site.each_context(request) | {
+    context = frame(request) | {
         "title": _("System status"),
         "wrong": [reading for reading in readings if reading.is_wrong],
         "well": [reading for reading in readings if reading.is_known and not reading.is_wrong],

@@ -1,29 +1,30 @@
 """The earlier imports on an importer's page, and the form that undoes one."""
 
+from functools import partial
 from typing import Any
 
-from django import forms
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.core.paginator import Paginator
-from django.http import Http404, HttpRequest
+from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.confirmation import PORTAL_PAGE, confirm_step
+from core.forms.reasons import reason_form
 from filing.models import ImportBatch
+from persian.digits import localised
+from persian.jalali import format_moment
+from persian.numbers import DASH
 from spreadsheets.importing.undo import Undo, obstacles_to, undo_import
 
 PAGE_SIZE = 10
-
-
-class UndoForm(forms.Form):
-    reason = forms.CharField(
-        label=gettext_lazy("Reason for undoing"),
-        help_text=gettext_lazy("This is recorded in the audit log and may be shown to the people concerned."),
-        max_length=500,
-        widget=forms.Textarea({"rows": 3}),
-    )
+UndoForm = reason_form(
+    gettext_lazy("Reason for undoing"),
+    name="reason",
+    help_text=gettext_lazy("This is recorded in the audit log and may be shown to the people concerned."),
+    max_length=500,
+)
 
 
 def history_context(request: HttpRequest, undo: Undo) -> dict[str, Any]:
@@ -48,17 +49,25 @@ def requested_batch(request: HttpRequest, undo: Undo) -> ImportBatch:
     return batch
 
 
-def undo_step(request: HttpRequest, undo: Undo, batch: ImportBatch) -> dict[str, Any] | None:
-    """The context of ``import_undo.html``; None once the import is undone."""
-    form = UndoForm(request.POST if request.method == "POST" else None)
-    obstacles: list[str] = []
-    if form.is_valid():
-        try:
-            undo_import(undo=undo, batch=batch, by=request.user, reason=form.cleaned_data["reason"])
-        except ValidationError as refusal:
-            obstacles = refusal.messages
-        else:
-            messages.success(request, _("The import of “%(name)s” was undone.") % {"name": batch.file_name})
-            return None
-    obstacles = obstacles or obstacles_to(undo, batch, request.user)
-    return {"batch": batch, "undo_form": form, "obstacles": obstacles, "effect": undo.effect}
+def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str, Any]) -> HttpResponse:
+    """Confirm undoing the import in ``?undo=``. ``context`` is the importer's; ``template`` is released but unused."""
+    batch = requested_batch(request, undo)
+
+    def check() -> None:
+        if obstacles := obstacles_to(undo, batch, request.user):
+            raise ValidationError(obstacles)
+
+    origin = format_html("{} · <bdi>{}</bdi>", format_moment(batch.at), batch.by or DASH)
+    return confirm_step(
+        request,
+        subject=batch.file_name,
+        consequences=[origin, format_html("{}: {}. {}", _("Records"), localised(len(batch.row_ids)), undo.effect)],
+        form_class=UndoForm,
+        button=_("Undo import"),
+        check=check,
+        perform=partial(undo_import, undo=undo, batch=batch, by=request.user),
+        done=_("The import of “%(name)s” was undone.") % {"name": batch.file_name},
+        back=request.path,
+        context=context | {"title": _("Undo an import")},
+        template=PORTAL_PAGE if "frame" in context else "admin/confirm_step.html",
+    )

@@ -8,6 +8,7 @@ from django.db import models, transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from core.refusals import require_reason
 from core.user_types import RequestUser
 from filing.models import ImportBatch
 from filing.services import record_change
@@ -92,9 +93,7 @@ def obstacles_to(undo: Undo, batch: ImportBatch, user: RequestUser) -> list[str]
 @transaction.atomic
 def undo_import(*, undo: Undo, batch: ImportBatch, by: RequestUser, reason: str) -> ImportBatch:
     """All rows or none. Raises ValidationError without a reason, or with what rests on the rows."""
-    reason = normalise(reason)
-    if not reason:
-        raise ValidationError(_("Give a reason for undoing the import."))
+    reason = require_reason(reason, _("Give a reason for undoing the import."), field="reason")
     batch = ImportBatch.objects.select_for_update().get(pk=batch.pk)
     undo.lock(batch)
     if obstacles := obstacles_to(undo, batch, by):

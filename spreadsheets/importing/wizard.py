@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from django import forms
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.core import signing
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -19,11 +19,12 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.admin.pages import frame
 from core.forms.errors import refusal_in
 from filing.idempotency import claim
 from persian.digits import localised
 from spreadsheets.importing.answers import take_answers, typed_others
-from spreadsheets.importing.history import history_context, requested_batch, undo_step, with_undo_link
+from spreadsheets.importing.history import history_context, undo_page, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
 from spreadsheets.importing.matching import keep_posted, take_matches
 from spreadsheets.importing.rows import ROW_ANSWER
@@ -74,7 +75,7 @@ def import_steps(
 ) -> HttpResponse:
     """``done()``: the address after writing; ``template`` extends ``admin/filing/import.html``."""
     if importer.undo and "undo" in request.GET:
-        return undo_page(request, importer.undo, template, admin.site.each_context(request) | context)
+        return undo_page(request, importer.undo, template, frame(request, **context))
     form, sent, checked, is_matching = FileForm(), None, None, False
     if request.method == "POST" and "list" in request.POST:
         sent = reopened(request, importer)
@@ -96,14 +97,6 @@ def import_steps(
         if checked.is_good and request.POST.get("act") == "write" and written(request, importer, sent, checked):
             return redirect(done())
     return page(request, importer, form, sent, checked, is_matching, template, context)
-
-
-def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str, Any]) -> HttpResponse:
-    """What undoing the import in ``?undo=`` would do, or what prevents it. Afterwards the importer's page again."""
-    step = undo_step(request, undo, requested_batch(request, undo))
-    if step is None:
-        return redirect(request.path)
-    return render(request, template, context | step, status=REFUSED if request.method == "POST" else 200)
 
 
 def opened(upload: Any, importer: Importer) -> Sent:
@@ -219,7 +212,7 @@ def page(
     heads = shown_heads(sent.sheets) if sent else []
     if sent and sent.is_refused:
         keep_posted(request.POST, heads)
-    context = admin.site.each_context(request) | context | file_facts(form, importer.most)
+    context = frame(request, **context) | file_facts(form, importer.most)
     context |= shown(checked, importer.columns.values(), heads, is_matching=is_matching)
     context |= {
         "list": sent.sealed(request, importer) if sent else "",

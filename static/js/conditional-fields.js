@@ -1,12 +1,15 @@
 /* Shows a field only for the answers that need it, or when it has an error. Without this script every field shows.
-   data-switch on a container selects its controlling inputs; data-only on a part lists the values that show it. */
+   data-switch on a container selects its controlling inputs; data-only on a part lists the values that show it.
+   A part with data-shows-input also stays visible while it holds text or a file. */
 (() => {
   const update = (container) => {
     const controls = [...container.querySelectorAll(container.dataset.switch)];
     const value = controls.find((control) => control.checked ?? true)?.value;
     for (const part of container.querySelectorAll("[data-only]")) {
       const hasError = part.querySelector("[aria-invalid=true], .err:not(:empty)");
-      part.hidden = !hasError && !part.dataset.only.split(" ").includes(value);
+      const inputs = "showsInput" in part.dataset ? [...part.querySelectorAll("input, textarea")] : [];
+      const hasInput = inputs.some((input) => input.value);
+      part.hidden = !hasError && !hasInput && !part.dataset.only.split(" ").includes(value);
     }
   };
   const updateAround = ({ target }) => {

@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from accounts.invitations import tell_appointed
 from accounts.proof import proved_addresses
-from accounts.roles import STAFF
+from accounts.roles import FIRM_REPRESENTATIVE, STAFF
 from accounts.words import EXPIRED
 from council.services.agents import appoint_agent
 from filing.models import StateChange
@@ -219,7 +219,7 @@ def edit(administrator, user, **typed):
     desk.force_login(administrator)
     kept = {"full_name": user.full_name, "email": user.email or "", "mobile": user.mobile or "", "language": "fa"}
     flags = {"is_active": "on"}
-    groups = {"groups": [group.pk for group in user.groups.all()]}
+    groups = {"groups": [group.pk for group in user.groups.exclude(name=FIRM_REPRESENTATIVE)]}
     response = desk.post(
         reverse("admin:accounts_user_change", args=[user.pk]),
         {key: value for key, value in (kept | flags | groups | typed).items() if value is not None},

@@ -99,7 +99,7 @@ def test_an_old_decision_is_found_by_typing(visit, root, monkeypatch):
     page.locator(".select2-results__option", has_text=old.text).click()
     page.check(f"[name=criteria][value='{criterion.pk}']", force=True)
     with page.expect_navigation():
-        page.locator("form.card button[type=submit]").click()
+        page.locator("#content-main button.primary").click()
 
     criterion.refresh_from_db()
     assert criterion.confirmed_by == old

@@ -41,7 +41,7 @@ def confirm(page, criterion, decision):
     page.goto("/admin/handover/criterion/confirm/")
     page.select_option("#id_decision", str(decision.pk))
     page.check(f"[name=criteria][value='{criterion.pk}']", force=True)
-    press_first(page, "form.card button[type=submit]")
+    press_first(page, "#content-main button.primary")
 
 
 def adopt(page, decision):
@@ -106,7 +106,7 @@ def test_the_pages_pass_axe_and_stay_within_the_screen(look_over, cast):
     pages = {
         "anonymous": [SCORECARD],
         "firm_a": ["/handover/desk/"],
-        "supervisor": ["/admin/handover/criterion/assess/", f"/admin/handover/criterion/{row.pk}/assess/"],
+        "supervisor": ["/admin/handover/criterion/assess/", f"/admin/handover/criterion/{row.pk}/change/"],
         "facilitator": [
             f"/admin/handover/handoverclosing/propose/{build.decision().pk}/",
         ],

@@ -57,9 +57,14 @@ def test_all_criteria_are_scored_on_an_accessible_page(look_over, person_in):
     build_handover.criterion(must_have=False)
 
     def score(page):
-        page.locator("article input[value='3']").first.check(force=True)
-        page.locator("article textarea").first.fill("دو شبکه فعال")
-        page.locator(".sticky-end .primary").click()
+        reason, three = page.locator(".scores textarea").first, page.locator(".scores input[value='3']").first
+        assert reason.is_hidden()
+        three.check(force=True)
+        reason.fill("دو شبکه فعال")
+        page.locator(".scores .clear").first.click()
+        assert reason.is_visible()
+        three.check(force=True)
+        page.locator(".send .primary").click()
         page.wait_for_selector("[value=confirm]")
 
     look_over("/admin/handover/criterion/assess/", user=person_in("supervisor"), height=TALL, steps=[score])

@@ -41,6 +41,6 @@ def test_payments_are_imported_in_the_chosen_unit_and_undone(
     page.goto(address)
     check_and_press("a[href^='?undo=']")
     page.locator("[name=reason]").fill("فایل اشتباه بود")
-    check_and_press("[value=undo]")
+    check_and_press("#content-main button.primary")
 
     assert stored("payments") == []

@@ -24,6 +24,7 @@ from trainings.models import Course, Enrolment
 
 __all__ = ["desk"]  # a fixture
 pytestmark = pytest.mark.django_db
+UNDO_FORM = "//form[.//*[@name='reason']]"
 DAY, REASON = "1403/10/05", "واحد اشتباه بود"
 FIRM_HEADS = ["نام شرکت", "شناسه ملی", "تعداد کارکنان", "شهر"]
 # By importer: the headings, the cells that stay, and the last cell in the wrong and in the corrected file.
@@ -55,8 +56,14 @@ def undo_page(wizard):
     return wizard
 
 
+def confirm(wizard, reason=REASON):
+    [form] = wizard.document.xpath(UNDO_FORM)
+    wizard.post(dict(form.form_values()) | {"reason": reason})
+    return wizard
+
+
 def undo(wizard):
-    undo_page(wizard).press("undo", {"reason": REASON})
+    confirm(undo_page(wizard))
     assert wizard.page.status_code == (200 if wizard.importer == "firms" else 302), wizard.text()
     wizard.address = wizard.address.partition("?")[0]
 
@@ -84,7 +91,7 @@ def test_the_message_after_an_import_leads_to_its_undoing(desk, case):
             wizard.show(desk.get(wizard.page.url))
             [wizard.address] = wizard.document.xpath("//a[contains(@href, '?undo=')]/@href")
             wizard.show(desk.get(wizard.address))
-            wizard.press("undo", {"reason": REASON})
+            confirm(wizard)
             assert stored(importer) == []
 
 
@@ -118,7 +125,7 @@ def test_changed_firms_get_their_values_back_and_the_later_import_goes_first(des
     first = imported(desk, "firms")
     second = Wizard(desk, "firms", [[*FIRM_HEADS, "بخش"], ["نام دیگر", "10007100014", 7, "آبادان", "نرم‌افزار"]])
     second.accept()
-    assert undo_page(first).form("undo") is None
+    assert not undo_page(first).document.xpath(UNDO_FORM)
 
     undo(second)
 
@@ -157,17 +164,17 @@ def test_an_import_on_which_something_rests_names_it_and_stays(desk, case):
             happen()
             before = stored(importer)
 
-            wizard.press("undo", {"reason": REASON})
+            confirm(wizard)
 
-            assert (wizard.page.status_code, wizard.form("undo"), stored(importer)) == (422, None, before)
-            assert cause in " ".join(wizard.page.context["obstacles"])
+            assert (wizard.page.status_code, stored(importer)) == (422, before)
+            assert cause in " ".join(text for text, _url in wizard.page.context["refusals"])
             assert REASON in wizard.page.text
             assert ImportBatch.objects.get().undone_at is None
 
 
 def test_undoing_needs_a_reason_and_happens_once(desk):
     wizard = undo_page(imported(desk, "payments"))
-    assert (wizard.press("undo", {"reason": " "}).page.status_code, len(stored("payments"))) == (422, 1)
+    assert (confirm(wizard, " ").page.status_code, len(stored("payments"))) == (422, 1)
 
     answers = [desk.post(wizard.address, {"act": "undo", "reason": REASON}).status_code for _time in range(2)]
 
@@ -200,6 +207,7 @@ def test_a_buyer_undoes_their_own_tenders_only(desk):
     desk.force_login(own)
     go_on(desk, send(desk, address, xlsx([heads, [*cells, day]])))
     address += f"?undo={ImportBatch.objects.get().pk}"
+    assert "admin/base.html" not in [template.name for template in desk.get(address).templates]
 
     for user, status in ((other, 404), (own, 302)):
         desk.force_login(user)

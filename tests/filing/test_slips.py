@@ -121,7 +121,7 @@ def test_what_was_typed_comes_back_with_the_refusal(client, facilitator):
 
     answer = client.post(page(meeting), typed)
 
-    assert (answer.status_code, list(answer.context["form"].errors)) == (200, ["held_on"])
+    assert (answer.status_code, list(answer.context["form"].errors)) == (422, ["held_on"])
     assert "تالار" in answer.content.decode()
 
 

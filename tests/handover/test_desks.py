@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.contrib.contenttypes.models import ContentType
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
@@ -100,8 +101,9 @@ def test_the_list_and_the_page_of_one_criterion_have_a_fixed_cost(client, superv
 
     with django_assert_num_queries(6):  # session, user, two of permissions, one of rows, the frame's one
         client.get(reverse("admin:handover_assess_list"))
-    with django_assert_num_queries(8):
-        client.get(reverse("admin:handover_assess", args=[made.pk]))
+    ContentType.objects.get_for_model(Criterion)  # cached from now on
+    with django_assert_num_queries(13):
+        client.get(reverse("admin:handover_criterion_change", args=[made.pk]))
 
 
 def step(client, duty, act):

@@ -89,7 +89,7 @@ def test_criteria_are_locked_during_the_ballot(client, staff):
             reverse(f"admin:handover_criterion_{act}", args=[criterion.pk]) for act in ("change", "delete")
         )
 
-    refused = client.post(change, form_with(client.get(change), "threshold") | {"threshold": "1"})
+    refused = client.post(change, form_with(client.get(f"{change}?edit"), "threshold") | {"threshold": "1"})
     client.post(delete, {"post": "yes"})
 
     assert "The council is voting on this by correspondence" in refused.text
@@ -142,11 +142,15 @@ def test_a_reason_for_a_duty_that_has_moved_on_is_shown_back(client):
 
 def test_no_page_offers_to_link_more_during_the_ballot(client, staff):
     decision = by_mail()
-    pages = {"handover_closing": "is_proposed", "editions_propose": "is_proposed", "ideas_propose": "is_open"}
     client.force_login(staff)
 
     def offered():
-        return [client.get(reverse(f"admin:{page}", args=[decision.pk])).context[flag] for page, flag in pages.items()]
+        names = ("handover_closing", "editions_propose", "ideas_propose")
+        *pages, ideas = (client.get(reverse(f"admin:{name}", args=[decision.pk])) for name in names)
+        closed = translation.gettext(
+            "This decision has already been made. Ideas can only be linked to proposed decisions."
+        )
+        return [*(page.context["is_proposed"] for page in pages), closed not in ideas.text]
 
     assert offered() == [True] * 3
     send(decision, staff)

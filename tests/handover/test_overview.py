@@ -113,7 +113,7 @@ def test_task_steps_ask_first(desk):
 def test_step_taken_meanwhile_has_no_button(desk):
     page = desk.get(reverse("admin:handover_step", args=[task("shadowing").pk, "begin"]))
 
-    assert "<form" not in content(page)
+    assert "<button" not in content(page)
 
 
 def test_overdue_and_returned_tasks(desk):

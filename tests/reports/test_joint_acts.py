@@ -73,7 +73,7 @@ def test_the_hand_over_counts_networks_that_did_something_in_half_a_year(network
     assert "کار مشترکی کرده‌اند: ۳" in client.get(reverse("handover:scorecard")).text
     client.force_login(supervisor)
     for page in (reverse("admin:handover_assess_list"), reverse("admin:handover_assess", args=[row.pk])):
-        assert "کار مشترکی کرده‌اند" in client.get(page).text
+        assert "کار مشترکی کرده‌اند" in client.get(page, follow=True).text
     Criterion.objects.update(counted="")
     assert Criterion.objects.with_counts(today()).get().count is None
 
@@ -92,7 +92,7 @@ def test_a_plan_counts_orders_won_and_purchases_made_together(networks):
 
 def test_staff_choose_what_is_counted(client, staff):
     client.force_login(staff)
-    page = client.get(reverse("admin:handover_criterion_change", args=[criterion().pk])).text
+    page = client.get(reverse("admin:handover_criterion_change", args=[criterion().pk]) + "?edit").text
     assert '<option value="active-networks" selected>' in page
 
 
