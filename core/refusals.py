@@ -16,9 +16,9 @@ class BlockedError(ValidationError):
         self.url = url
 
 
-def require_reason(text: str, message: Any = "", *, field: str = "why") -> str:
+def require_reason(why: str, message: Any = "", *, field: str = "why") -> str:
     """Return the normalised reason. A blank one raises ValidationError for ``field``."""
-    reason: str = normalise(text)
+    reason: str = normalise(why)
     if not reason:
         raise ValidationError({field: ValidationError(message or _("Enter a reason."), code="reason")})
     return reason

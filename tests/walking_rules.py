@@ -73,6 +73,7 @@ OTHER_DOOR = {"account_login", "account_request_login_code", "account_reset_pass
 WHEN_NEEDED = {"admin:council_agendaitem_move", "admin:data_review"}
 # Linked from the dashboard until the setup is done; from a course that has a fee.
 WHEN_NEEDED |= {"admin:accounts_user_invitation", "admin:post_message_restore"}
+WHEN_NEEDED |= {"admin:members_firm_account"}
 WHEN_NEEDED |= {"admin:setup", "admin:dues_course", "admin:dues_enrolment"}
 # Linked from a decided receipt, a former member's dues, a late withdrawal, a revoked certificate or a vacancy.
 WHEN_NEEDED |= {"admin:dues_receipt_reopen", "admin:dues_charge_mistake", "admin:trainings_course_fee"}

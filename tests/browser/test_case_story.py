@@ -83,13 +83,9 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
     public = desk.page
     desk.context.clear_cookies()
     public.goto("/market/cases/")
-    rows = [row.split("\t") for row in public.locator("#reasons tbody tr").all_inner_texts()]
     # one-maker is of two firms; of the next smallest, of three, the first in the list hides it; 9 of 28 billion rials
-    assert [(row[0], row[1], row[-1].strip()) for row in rows] == [
-        ("هزینه‌های مازاد سامانه یا مناقصه", "محرمانه", "محرمانه"),
-        ("مشخصات فنی فقط با یک سازنده جور است", "محرمانه", "محرمانه"),
-        ("ضمانت‌نامه", "۳", "۳۲٫۱ درصد"),
-        ("قیمت", "۷", "۱۰۰٫۰ درصد"),
-    ]
+    assert public.locator("#reasons li bdi").all_inner_texts() == ["قیمت", "ضمانت‌نامه"]
+    assert public.locator("#reasons li b").all_inner_texts() == ["۲۸ میلیارد ریال", "۹ میلیارد ریال"]
+    assert "هزینه‌های مازاد سامانه یا مناقصه؛ مشخصات فنی فقط با یک سازنده جور است" in public.inner_text("#reasons p")
     text = public.locator("main").inner_text()
     assert [name for name in ("سازمان آب", "اتحادیه رایانه", "اداره ۰") if name in text] == []
