@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any
 
 from django.utils import translation
@@ -15,7 +16,8 @@ from actionplans.change_lines import ROW_NAMES, Describer
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from actionplans.proposal_changes import as_row
-from actionplans.snapshots import BUDGET, PLAN, REDUCTIONS, Change, amended, diff
+from actionplans.shares import scaled, sum_of
+from actionplans.snapshots import ACTIVITIES, BUDGET, PLAN, REDUCTIONS, REMOVED, Change, amended, diff, keys_of
 from council.models import Decision
 from council.services import lock
 from council.subjects import ShownDifference
@@ -25,6 +27,7 @@ from persian.pairs import in_language
 from persian.text import normalise
 
 NAMED_CHANGES = 6  # for each plan; the linked items show all
+ROUNDING = Decimal("0.01")  # of a weight
 QUOTED_TITLE_LENGTH = 200  # so that the title of an agenda item can hold it
 TEXTS: dict[str, Any] = {
     PlanProposal.Act.AMEND: (
@@ -85,11 +88,24 @@ def budget_changes(proposal: PlanProposal) -> list[Change]:
     return changes
 
 
+def requested_changes(proposal: PlanProposal) -> list[Change]:
+    """When an activity comes or goes, the others' weights are named last, and only if their proportions change."""
+    before, after = proposal.before, amended(proposal.before, proposal.payload)
+    changes = diff(before, after) + budget_changes(proposal)
+    if all(change.field for change in changes if change.kind == ACTIVITIES):
+        return changes
+    staying = [key for key in keys_of(before, ACTIVITIES) if not after[key].get(REMOVED)]
+    old, new = ([Decimal(rows[key]["weight"]) for key in staying] for rows in (before, after))
+    only_made_room = all(abs(one - other) <= ROUNDING for one, other in zip(scaled(old, sum_of(new)), new, strict=True))
+    weights = [change for change in changes if change.kind == ACTIVITIES and change.field == "weight"]
+    return [change for change in changes if change not in weights] + ([] if only_made_room else weights)
+
+
 def amendment_texts(decision: Decision) -> dict[str, str]:
     """Made from what the proposals store, so that a later edit of a plan does not make it look reworded."""
     rows = decision.plan_proposals.filter(act=PlanProposal.Act.AMEND).select_related("plan__year")
     amendments = [
-        (row.plan, row.before[PLAN], diff(row.before, amended(row.before, row.payload)) + budget_changes(row))
+        (row.plan, row.before[PLAN], requested_changes(row))
         for row in sorted(rows, key=lambda row: not row.reason)
         if row.before
     ]

@@ -4,6 +4,8 @@ import datetime as dt
 
 import pytest
 
+from actionplans.amendment_texts import requested_changes
+from actionplans.models import PlanProposal
 from council.models import Decision
 from tests import build
 from tests.actionplans import editing
@@ -45,3 +47,19 @@ def test_withdrawn_is_proposed_again(plan, staff_client):
     assert again in staff_client.get(editing.url(plan, "actionplan_history")).text
     editing.amend(staff_client, plan, query=again)
     assert PROPOSED.get().text_en == text
+
+
+def test_added_activity_is_named_alone(plan, staff_client):
+    editing.amend(staff_client, plan, activities__1__title="Fair")
+    assert "New activity: Fair" in PROPOSED.get().text_en
+    assert "Weight (" not in PROPOSED.get().text_en
+
+
+@pytest.mark.parametrize(
+    ("weights", "fields"), [(["33.34", "33.33"], [""]), (["40", "26.67"], ["", "weight", "weight"])]
+)
+def test_chosen_weights_follow_the_new_activity(weights, fields):
+    before = {"plan": {}, "activities:1": {"weight": "50"}, "activities:2": {"weight": "50"}}
+    rows = [{"number": number, "weight": weight} for number, weight in enumerate(weights, 1)]
+    proposal = PlanProposal(before=before, payload={"activities": [*rows, {"title": "Fair", "weight": "33.33"}]})
+    assert [change.field for change in requested_changes(proposal)] == fields
