@@ -1,6 +1,6 @@
-"""An indicator's verified value, whether its target is met, and a plan's headline indicator.
+"""An indicator's verified value, whether and how far its target is met, and a plan's headline indicator.
 
-Every page, document and export takes these three from here.
+Every page, document and export takes these from here.
 """
 
 import datetime as dt
@@ -46,6 +46,21 @@ def meets_target(value: Decimal | None, target: Decimal | None, direction: str) 
     if value is None or target is None:
         return False
     return value <= target if direction == Indicator.Direction.DOWN else value >= target
+
+
+def share_of_target(value: Decimal | None, indicator: Indicator) -> Decimal | None:
+    """In percent: of the target, or where lower is better, of the way down to it from the starting value.
+
+    Where there was no way to go, a met target is 100 and a missed one has no share.
+    """
+    if value is None:
+        return None
+    gained, needed = value, indicator.target
+    if indicator.direction == Indicator.Direction.DOWN:
+        gained, needed = indicator.baseline_value - value, indicator.baseline_value - indicator.target
+    if needed <= 0:
+        return Decimal(100) if meets_target(value, indicator.target, indicator.direction) else None
+    return max(100 * gained / needed, Decimal(0))
 
 
 def target_is_met() -> Q:

@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import User
 from actionplans.desks.forms import FigureField, ManyFiles, Refusable, figure_box, row_text
 from actionplans.desks.sent import refuse_answered
-from actionplans.detail.selectors import share_of_target
+from actionplans.indicator_results import share_of_target
 from actionplans.models import ActionPlan, Indicator, IndicatorReading, LeadReport, Verification
 from actionplans.services import record_reading, take_over
 from core.db.related import attach
@@ -51,9 +51,7 @@ class IndicatorLine:
 
     @property
     def fill(self) -> Decimal | None:
-        row: Any = self.indicator
-        row.verified = self.value
-        return share_of_target(row)
+        return share_of_target(self.value, self.indicator)
 
 
 def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadReport] = ()) -> list[IndicatorLine]:

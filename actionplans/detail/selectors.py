@@ -15,7 +15,7 @@ from actionplans.change_lines import share
 from actionplans.facts import DisplayStatus
 from actionplans.figures import PlanProgress
 from actionplans.headline import LOOKS, activity_headline, headline_of, shown_percent
-from actionplans.indicator_results import with_verified
+from actionplans.indicator_results import share_of_target, with_verified
 from actionplans.models import ActionPlan, Activity, Funding, ProgressEntry, Verification
 from council.models import ProgramYear
 from persian.jalali import today
@@ -117,7 +117,7 @@ def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
     """Each indicator with its newest verified reading. One query."""
     rows = []
     for row in with_verified(plan.indicators.current()).order_by("number"):
-        reached = share_of_target(row)
+        reached = share_of_target(row.verified, row)
         rows.append(
             {
                 "indicator": row,
@@ -128,14 +128,6 @@ def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
             }
         )
     return rows
-
-
-def share_of_target(indicator: Any) -> Decimal | None:
-    """Where lower is better: how much of the way from the starting value down to the target is done."""
-    start = indicator.baseline_value if indicator.direction == indicator.Direction.DOWN else 0
-    if indicator.verified is None or indicator.target == start:
-        return None
-    return max(Decimal(100 * (indicator.verified - start) / (indicator.target - start)), Decimal(0))
 
 
 def obstacles(plan: ActionPlan, user: User) -> list[dict[str, Any]]:

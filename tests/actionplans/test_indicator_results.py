@@ -7,7 +7,7 @@ import pytest
 from actionplans.desks.queue import Queue
 from actionplans.detail.selectors import indicator_rows
 from actionplans.figures import plan_progress
-from actionplans.indicator_results import meets_target, target_is_met, with_verified
+from actionplans.indicator_results import meets_target, share_of_target, target_is_met, with_verified
 from actionplans.models import Indicator, Verification
 from actionplans.next_indicators import next_start
 from editions.interim.reading import state_document
@@ -46,3 +46,19 @@ def test_target_follows_direction(direction, met):
         build.reading(build.indicator(plan, target=10, direction=direction), 5, verified=value)
     assert {value for value in values if meets_target(value, Decimal(10), direction)} == met
     assert {row.verified for row in with_verified(Indicator.objects.all()).filter(target_is_met())} == met
+
+
+@pytest.mark.parametrize(
+    ("direction", "start", "target", "value", "share"),
+    [
+        ("down", 0, 7, 8, None),
+        ("down", 0, 7, 6, 100),
+        ("down", 11, 7, 8, 75),
+        ("down", 11, 7, 12, 0),
+        ("up", 2, 10, 12, 120),
+        ("up", -9, -5, -6, None),
+    ],
+)
+def test_share_of_target(direction, start, target, value, share):
+    indicator = Indicator(direction=direction, baseline_value=Decimal(start), target=Decimal(target))
+    assert share_of_target(Decimal(value), indicator) == share
