@@ -10,6 +10,7 @@ from django.utils.http import urlencode
 from django.utils.timezone import localdate
 
 from accounts.waiting import Kind, WaitingItem
+from actionplans.desks.progress_groups import count_due
 from actionplans.figures import default_day
 from actionplans.models import Activity, IndicatorReading, LeadReport, ProgressEntry
 from actionplans.working_years import Backlog, by_year
@@ -52,7 +53,7 @@ def oldest_waiting():
 def waiting_items(user):
     """The queues of this room, in a fixed order, each once for every year in which something waits.
 
-    Eight queries at most, and one more for each further running year.
+    The number of queries depends only on the number of running years.
     """
     is_recorder, is_verifier = (
         user.has_perm("actionplans.record_progress"),
@@ -60,9 +61,9 @@ def waiting_items(user):
     )
     if not (is_recorder or is_verifier):
         return []
-    backlog = Backlog()
+    backlog = Backlog(verifier=user if is_verifier else None)
     items = verification_items(backlog) if is_verifier else []
-    items += recording_items(backlog) if is_recorder else []
+    items += recording_items(backlog, user) if is_recorder else []
     return items + (unclosed_items(backlog.years) if user.has_perm("council.close_year") else [])
 
 
@@ -101,24 +102,34 @@ def verification_items(backlog):
     )
 
 
-def recording_items(backlog):
-    years, queues = backlog.years, activity_counts(backlog)
-    words = [
-        (
-            RETURNED,
-            Kind.PERSON,
-            _("Progress reports returned by the supervisor"),
-            _("The reason is shown with each report."),
-        ),
-        (OVERDUE, Kind.LATE, _("Overdue activities"), _("Not reported as complete.")),
-        (SILENT, Kind.REST, _("Activities with no report for 60 days"), _("They have started but are not complete.")),
-    ]
-    items = []
-    for name, kind, title, hint in words:
-        url, counts = partial(address, ACTIVITIES, waits=name), queues[name]
-        if name == RETURNED:
-            url = returned_address
-        items += items_by_year(years, counts, title=title, hint=hint, url=url, urgent=name != SILENT, kind=kind)
+def recording_items(backlog, user):
+    years = backlog.years
+    running = [year for year in years if not year.was_closed and year.start <= today()]
+    items = items_by_year(
+        years,
+        backlog.returned,
+        title=_("Progress reports returned by the supervisor"),
+        hint=_("The reason is shown with each report."),
+        url=returned_address,
+        urgent=True,
+        kind=Kind.PERSON,
+    )
+    items += items_by_year(
+        years,
+        Counter({year.pk: activities_that_wait(OVERDUE, year).count() for year in running}),
+        title=_("Overdue activities"),
+        hint=_("Not reported as complete."),
+        url=partial(address, ACTIVITIES, waits=OVERDUE),
+        urgent=True,
+        kind=Kind.LATE,
+    )
+    items += items_by_year(
+        years,
+        Counter({year.pk: count_due(year, user) for year in running}),
+        title=_("Plans that need their monthly report"),
+        url=partial(address, "admin:actionplans_progress_desk"),
+        kind=Kind.PERSON,
+    )
     return items + sent_items(years) + after_the_year(backlog)
 
 
@@ -136,15 +147,6 @@ def sent_items(years):
         url=partial(address, "admin:actionplans_progress_desk", show="sent"),
         kind=Kind.PERSON,
     )
-
-
-def activity_counts(backlog):
-    counts = {RETURNED: backlog.returned, OVERDUE: Counter(), SILENT: Counter()}
-    for year in backlog.years:
-        if not year.was_closed:
-            activities = Activity.objects.filter(plan__year=year)
-            counts[OVERDUE][year.pk], counts[SILENT][year.pk] = activities.count_late(as_of=default_day(year))
-    return counts
 
 
 def unclosed_items(years):

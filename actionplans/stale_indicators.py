@@ -3,7 +3,7 @@
 import datetime as dt
 
 from django.db.models import F, OuterRef, QuerySet, Subquery
-from django.db.models.functions import Coalesce, Greatest
+from django.db.models.functions import Coalesce, Greatest, TruncDate
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -21,13 +21,18 @@ STALE_AFTER = dt.timedelta(days=120)  # a quarter, and a month to report it
 
 
 def stale_indicators() -> QuerySet[Indicator]:
-    """Counted from the last reading that was not returned, or from the approval, to today or the year's end."""
+    """Counted from the last reading that was not returned, or from the approval, to today or the year's end.
+
+    The time before the approval was entered in the portal does not count.
+    """
     readings = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of")
     approvals = BaselineTarget.objects.filter(indicator=OuterRef("pk")).order_by("baseline__version")
     approved_on = Coalesce(Subquery(approvals.values("baseline__in_force_on")[:1]), "plan__year__start")
+    entered = approvals.values(day=TruncDate("baseline__decision__recorded_at"))
+    entered_on = Coalesce(Subquery(entered[:1]), "plan__year__start")
     rows = Indicator.objects.current().filter(running(today(), "plan__"), plan__year__reopened_at=None)
     dated = rows.annotate(read_on=Subquery(readings.values("as_of")[:1])).alias(
-        since=Coalesce("read_on", Greatest(approved_on, "plan__year__start"))
+        since=Greatest(Coalesce("read_on", approved_on), entered_on, "plan__year__start")
     )
     return dated.filter(since__lt=today() - STALE_AFTER).filter(since__lt=F("plan__year__end") - STALE_AFTER)
 

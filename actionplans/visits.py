@@ -8,11 +8,12 @@ from urllib.parse import urljoin
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
-from django.db.models import Max
+from django.db.models import Max, Min
 from django.urls import reverse
-from django.utils import translation
+from django.utils import timezone, translation
 from django.utils.http import urlencode
 
+from accounts import roles
 from accounts.waiting import Kind, WaitingItem
 from actionplans.message_kinds import REMINDED, VISIT_DUE
 from actionplans.models import SupervisionVisit
@@ -44,28 +45,32 @@ def first_day(year):
     return max(year.start, year.approved_on or year.start)
 
 
+def counted_from(year):
+    """The last visit or ``first_day``, but not before the plans' approval was entered in the portal. Two queries."""
+    last = last_visit(year)
+    day = last.visited_on if last else first_day(year)
+    entered_at = year.plans.aggregate(first=Min("approved_by__recorded_at"))["first"]
+    return max(day, timezone.localdate(entered_at)) if entered_at else day
+
+
 def next_due(year):
-    """The day on which two months have passed since the last visit, or since ``first_day``. One query."""
-    return due_after(last_visit(year), year)
-
-
-def due_after(last, year):
-    return months_after(last.visited_on if last else first_day(year), EVERY)
+    return months_after(counted_from(year), EVERY)
 
 
 def overdue_since(year):
-    """The newest day on which another two months had passed without a visit; None while none have. One query."""
-    return next(reversed(missed_since(year)), None)
+    """The newest day on which another two months had passed without a visit; None also without a supervisor."""
+    missed = missed_since(year)
+    supervisors = get_user_model().objects.filter(is_active=True, groups__name=roles.SUPERVISOR)
+    return missed[-1] if missed and supervisors.exists() else None
 
 
 def missed_since(year):
-    """Every day since the last visit on which another two months had passed without one. One query.
+    """Every day since the last visit on which another two months had passed without one. Two queries.
 
     After the year's last day nothing more falls due: visits belong to the implementation. What was due then stays due
     until somebody makes the visit or closes the year.
     """
-    last = last_visit(year)
-    since, now = (last.visited_on if last else first_day(year)), min(today(), year.end)
+    since, now = counted_from(year), min(today(), year.end)
     missed = []
     while (due := months_after(since, EVERY * (len(missed) + 1))) <= now:
         missed.append(due)
@@ -74,11 +79,8 @@ def missed_since(year):
 
 
 def waiting_items(user):
-    """The reminder on the first page of the desk, for each running year in which a visit is due. Two queries, and one
-    for each further year.
-    """
-    may_record = user.has_perm("actionplans.record_visit")
-    if not (may_record or user.has_perm("actionplans.record_progress")) or governance.handed_over_on():
+    """The dashboard's task for whoever records visits, for each running year in which one is due."""
+    if not user.has_perm("actionplans.record_visit") or governance.handed_over_on():
         return []
     years = running_years()
     due = [year for year in reversed(years) if overdue_since(year)]
@@ -86,7 +88,7 @@ def waiting_items(user):
         WaitingItem(
             int(year in due),
             _("Supervision visit due"),
-            visits_url(year, may_record),
+            visits_url(year, may_record=True),
             hint(year, last_visit(year) if year else None),
             kind=Kind.LATE,
         )

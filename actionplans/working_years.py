@@ -5,8 +5,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count, Q, QuerySet
 
+from accounts.models import User
 from actionplans.models import Activity, Funding, IndicatorReading, ProgressEntry
 from council.models import ProgramYear
 
@@ -23,18 +24,22 @@ def by_year(rows: QuerySet[Any], path: str) -> Counter[int]:
     return Counter(dict(rows.order_by().values_list(path).annotate(Count("pk", distinct=True))))
 
 
-def waiting_by_year() -> Counter[int]:
-    """Reports and readings that await verification: the menu's badge and the page both count these."""
-    entries = by_year(ProgressEntry.objects.waiting(), "activity__plan__year")
-    return entries + by_year(IndicatorReading.objects.waiting(), "indicator__plan__year")
+def waiting_by_year(verifier: User | None = None) -> Counter[int]:
+    """Reports and readings that await verification. With a ``verifier``, not their own, which they may not verify."""
+    by_others = ~Q(recorded_by=verifier) if verifier else Q()
+    entries = by_year(ProgressEntry.objects.waiting().filter(by_others), "activity__plan__year")
+    return entries + by_year(IndicatorReading.objects.waiting().filter(by_others), "indicator__plan__year")
 
 
+@dataclass
 class Backlog:
     """What awaits verification, correction, carry-over or payment, by year. Each is counted when first needed."""
 
+    verifier: User | None = None
+
     @cached_property
     def unverified(self) -> Counter[int]:
-        return waiting_by_year()
+        return waiting_by_year(self.verifier)
 
     @cached_property
     def returned(self) -> Counter[int]:

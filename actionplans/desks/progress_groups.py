@@ -11,11 +11,13 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
+from accounts.models import User
 from actionplans.desks.indicators import indicator_lines
-from actionplans.desks.sheet import Block, Line, Sheet
+from actionplans.desks.sheet import Block, Line, Sheet, default_day, open_days
 from actionplans.headline import Headline, headline_of
 from actionplans.models import ActionPlan
 from core.templatetags.admin_ui import short_day
+from council.models import ProgramYear
 from persian.jalali import format_day
 from persian.numbers import number
 from persian.pairs import in_language
@@ -99,6 +101,13 @@ def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRo
             row.url += f"?as_of={format_day(day, 'iso')}"
     listed = [row for row in rows.values() if not sheet.is_closed or row.returned or row.sent]
     return sorted(listed, key=lambda row: (list(GROUPS).index(row.group), row.plan.number))
+
+
+def count_due(year: ProgramYear, user: User) -> int:
+    """How many plans “Record progress” lists as due when it is opened."""
+    spans = open_days(year)
+    sheet = Sheet(year, default_day(year, spans), user=user)
+    return sum(row.group == "due" for row in plan_rows(sheet, spans))
 
 
 def returned_entries(sheet: Sheet) -> dict[int, list[Any]]:

@@ -24,7 +24,7 @@ def year_cards(_subject: None, user: User) -> dict[str, Any] | None:
 
 
 def own_actions(_subject: None, user: User) -> dict[str, Any] | None:
-    """A member with a second role has this list on the admin dashboard."""
+    """Not for a member with a second role, whose entries are mostly office work."""
     recent = recent_actions(user) if is_member_only(user) else []
     return {"template": "council/dashboard/recent.html", "context": {"recent": recent}} if recent else None
 

@@ -15,7 +15,6 @@ from accounts.current_user import signed_in_user
 from accounts.waiting import Kind
 from actionplans.models import ActionPlan
 from cluster_portal.dashboard.meetings import meeting_card
-from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.start import Start
 from cluster_portal.dashboard.years import budget_of, year_summaries
 from cluster_portal.menu.items import view
@@ -60,7 +59,6 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "late": pending[Kind.LATE],
         "for_meetings": [item for item in pending[Kind.MEETING] if item.is_task],
         "rest": pending[Kind.REST],
-        "recent": recent_actions(user),
     }
 
 

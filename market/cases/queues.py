@@ -7,14 +7,16 @@ from django.utils.translation import gettext as _
 from accounts.waiting import Kind, WaitingItem
 from market.cases.counts import running_year
 from market.models import ProcurementCase
+from market.services.cases import may_handle
 
 State = ProcurementCase.State
+PERMISSIONS = {State.SUBMITTED: "market.check_case", State.CHECKED: "market.decide_case"}
 
 
 def waiting_items(user):
-    """The queues of this room, for who checks and who decides. A query each."""
+    """The queues of this room, for who checks and who decides."""
     items = []
-    if user.has_perm("market.check_case"):
+    if user.has_perm(PERMISSIONS[State.SUBMITTED]):
         items.append(
             item(
                 user,
@@ -23,7 +25,7 @@ def waiting_items(user):
                 _("Reports from firms and unions appear here."),
             )
         )
-    if user.has_perm("market.decide_case"):
+    if user.has_perm(PERMISSIONS[State.CHECKED]):
         items.append(
             item(
                 user,
@@ -36,7 +38,10 @@ def waiting_items(user):
 
 
 def item(user, state, title, hint):
-    count = ProcurementCase.objects.visible_to(user).in_state(state).count()
+    """No task while every case is the user's own, and so left to a colleague."""
+    cases = ProcurementCase.objects.visible_to(user).in_state(state)
+    can_act = any(may_handle(case, user, PERMISSIONS[state]) for case in cases.select_related("firm").iterator(20))
+    count = cases.count() if can_act else 0
     return WaitingItem(count, title, cases_in(state), hint, kind=Kind.PERSON)
 
 

@@ -46,9 +46,10 @@ def test_each_queue_counts_what_its_list_shows(client, facilitator, plan):
     client.force_login(facilitator)
     with time_machine.travel(AZAR, tick=False):
         items = queues.waiting_items(facilitator)
-        lists = [listed(client.get(item.url).context) for item in items]
+        lists = [listed(client.get(item.url).context) for item in items[:2]]
+        lists.append(listed(client.get(queues.address(queues.ACTIVITIES, plan.year, waits=queues.SILENT)).context))
 
-    assert [item.count for item in items] == [1, 1, 1]
+    assert [item.count for item in items] == [1, 1, 0]  # the plan is listed as returned, not as due
     assert lists == [[4], [1], [3]]
 
 

@@ -20,7 +20,8 @@ DUE = to_gregorian(1403, 3, 1)  # two months after the first day of the year
 
 @pytest.fixture
 def plan():
-    return approved_plan(year=build.year(approved_on=to_gregorian(1402, 12, 20)))[0]
+    with on(to_gregorian(1402, 12, 20)):
+        return approved_plan(year=build.year(approved_on=to_gregorian(1402, 12, 20)))[0]
 
 
 def on(day):
@@ -55,14 +56,16 @@ def test_the_desk_reminds_from_the_day_on_which_two_months_have_passed(superviso
     seen = {}
     for day in (DUE - dt.timedelta(days=1), DUE):
         with on(day):
-            seen[day] = [visits.waiting_items(person)[0].count for person in (supervisor, facilitator)]
+            seen[day] = visits.waiting_items(supervisor)[0].count
+            assert visits.waiting_items(facilitator) == []  # who may not record a visit
 
-    assert list(seen.values()) == [[0, 0], [1, 1]]
+    assert list(seen.values()) == [0, 1]
 
 
 @pytest.mark.usefixtures("english")
 def test_first_visit_counts_from_a_late_approval(supervisor):
-    year = approved_plan(year=build.year(approved_on=to_gregorian(1403, 7, 10)))[0].year
+    with on(to_gregorian(1403, 7, 10)):
+        year = approved_plan(year=build.year(approved_on=to_gregorian(1403, 7, 10)))[0].year
     assert visits.next_due(year) == to_gregorian(1403, 9, 10)
     with on(to_gregorian(1403, 9, 9)):
         assert visits.waiting_items(supervisor)[0].count == 0
@@ -101,7 +104,8 @@ def test_a_visit_that_was_due_on_the_last_day_of_the_year_waits_until_it_is_made
 
 
 def test_two_running_years_each_have_their_own_visit(supervisor, plan):
-    second = approved_plan(year=build.year(1404))[0]
+    with on(plan.year.end):
+        second = approved_plan(year=build.year(1404))[0]
     build.visit([plan], visited_on=plan.year.end)
 
     with on(to_gregorian(1404, 3, 1)):
@@ -127,11 +131,11 @@ def test_others_and_years_that_do_not_run_are_not_reminded(supervisor, council_m
 
 def test_the_number_on_the_first_page_leads_to_the_form_or_to_the_list(client, supervisor, facilitator, plan):
     with on(DUE):
-        urls = [visits.waiting_items(person)[0].url for person in (supervisor, facilitator)]
+        urls = [visits.waiting_items(supervisor)[0].url, visits.visits_url(plan.year, may_record=False)]
         for person, url in zip((supervisor, facilitator), urls, strict=True):
             client.force_login(person)
             assert client.get(url).status_code == 200
-            assert url in client.get("/admin/").content.decode()
+            assert (url in client.get("/admin/").text) == (person == supervisor)
 
     assert urls == ["/admin/actionplans/visits/record/?year=1403", "/admin/actionplans/supervisionvisit/?year=1403"]
 

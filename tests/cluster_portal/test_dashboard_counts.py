@@ -28,6 +28,8 @@ ROLES = ["staff", "facilitator", "supervisor", "administrator"]
 
 def progress_rows(page, url):
     rows = [row for _tone, _label, found in page["groups"] for row in found]
+    if "show=" not in url.query:
+        return sum(row.group == "due" for row in rows)
     return sum(row.sent if "show=sent" in url.query else len(row.returned) for row in rows)
 
 
@@ -37,7 +39,7 @@ LENGTHS = {
     "admin:actionplans_propose": lambda page, url: len(page["form"].fields["fundings"].queryset),
     "admin:actionplans_stale_indicators": lambda page, url: len(page["indicators"]),
     "admin:handover_next_steps": lambda page, url: sum(not row["is_done"] for row in page["rows"] if row["url"]),
-    "admin:actionplans_verify_desk": lambda page, url: len(page["items"]),
+    "admin:actionplans_verify_desk": lambda page, url: sum(not item.is_own for item in page["items"]),
     "admin:data_review": lambda page, url: sum(len(findings) for _check, findings in page["groups"]),
     "admin:reports_overview": lambda page, url: len(page["rows"]),
     "admin:handover_assess_list": lambda page, url: len(page["rows"]),
@@ -51,7 +53,6 @@ LENGTHS = {
 # One thing to do, on the page where it is done: these are not lists.
 SINGLE_TASKS = {
     "admin:actionplans_planning",
-    "admin:actionplans_supervisionvisit_changelist",
     "admin:actionplans_visit_record",
     "admin:actionplans_year",
     "admin:actionplans_year_close",

@@ -15,8 +15,6 @@ from persian.jalali import format_day, today
 from persian.sample_english import translate_sample_page
 from tests import build
 from tests.ideas import build_ideas
-from tests.members import build_firms
-from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db
 NOTE = "کار آغاز شد و زمان‌بندی آن با نهاد مسئول هماهنگ شد."
@@ -43,14 +41,6 @@ def test_the_last_meeting_is_the_last_one_that_took_place(english):
     assert no_meeting_card(calls=True).is_held
 
 
-def test_a_recent_action_names_its_record_to_those_who_may_view_it(facilitator):
-    firm, former = build_firms.firm(state="active"), build.user(is_staff=True)
-    for user in (facilitator, former):
-        record_change(firm, by=user, old="", new="active")
-
-    assert [recent_actions(user)[0].record == str(firm) for user in (facilitator, former)] == [True, False]
-
-
 def test_a_recent_action_does_not_name_a_row_that_is_hidden_from_the_user():
     idea, named = build_ideas.idea(), []
     for codenames in (["view_idea"], ["view_idea", "screen_idea"]):
@@ -63,10 +53,10 @@ def test_a_recent_action_does_not_name_a_row_that_is_hidden_from_the_user():
 
 
 def test_the_columns_that_name_records_are_their_audit_keys():
-    for label, (column, *related) in KEYED_BY.items():
+    for label, column in KEYED_BY.items():
         model = apps.get_model(label)
         assert model(**{column: "86"}).key == "86"
-        assert not model.objects.select_related(*related).filter(**{column: "0"})
+        assert not model.objects.filter(**{column: "0"})
 
 
 def test_the_plan_form_marks_its_required_fields(client, facilitator):
@@ -117,10 +107,3 @@ def test_past_reviews_say_who_verifies(client, facilitator, supervisor):
         client.force_login(user)
         page = client.get("/en/admin/actionplans/verification/").text
         assert ("Only the supervisor can verify" in page, "Switch to" in page) == (user == facilitator, False)
-
-
-def test_a_recent_enrolment_names_its_learner_to_those_who_may_view_it(facilitator):
-    enrolment = build_trainings.enrolment(build_trainings.course())
-    for user in (facilitator, build.user(is_staff=True)):
-        record_change(enrolment, by=user, old="confirmed", new="withdrawn")
-        assert (str(enrolment.learner) in recent_actions(user)[0].record) == (user == facilitator)

@@ -1,4 +1,4 @@
-"""The dashboard: key figures, the next meeting, plans, pending work and recent actions; and the search box."""
+"""The dashboard: key figures, the next meeting, plans and pending work; and the search box."""
 
 import datetime as dt
 import re
@@ -11,6 +11,7 @@ from django.utils import timezone
 from accounts import waiting
 from accounts.demo_sign_in import DEMO_CREATED
 from accounts.waiting import Kind, WaitingItem
+from cluster_portal.dashboard.recent import recent_actions
 from council import services
 from filing.services import record_change
 from persian.jalali import today
@@ -104,7 +105,7 @@ def test_minutes_that_wait_are_a_task_beside_the_meeting_to_come(client, facilit
 
 def test_the_figures_and_plans_are_those_of_the_running_year(client, facilitator, supervisor):
     plan = build.plan(title_en="Skills")
-    activity = build.activity(plan)
+    activity = build.activity(plan, finish=dt.date(2025, 3, 19))
     decision = build.approve(plan).decision
     build.entry(activity, Decimal(60), verified=Decimal(40))
     funding = build.funding(plan, pledged=2 * 10**9, approved=2 * 10**9, decision=decision)
@@ -125,27 +126,23 @@ def test_the_figures_and_plans_are_those_of_the_running_year(client, facilitator
     assert first_page(client, supervisor).context["daily_work"].view == "admin:actionplans_verify_desk"
 
 
-def test_recent_actions_of_others_show_only_to_readers_of_the_audit_log(client, facilitator, staff, supervisor):
+def test_recent_actions_are_only_ones_own(facilitator, staff):
     build.rule()
     meeting = build.meeting(state="draft", held_on=today() + dt.timedelta(days=2))
     services.move_meeting(meeting=meeting, state="cancelled", by=facilitator, why="تعطیلی")
 
-    def recent(user):
-        return [(action.by, bool(action.url)) for action in first_page(client, user).context["recent"]]
-
-    assert recent(staff) == [(facilitator, True)]
-    assert recent(facilitator) == [(facilitator, False)]
-    assert recent(supervisor) == []
+    assert len(recent_actions(facilitator)) == 1
+    assert recent_actions(staff) == []
 
 
-def test_the_demo_does_not_list_the_loading_of_its_past_years_as_recent_actions(client, facilitator, settings):
+def test_the_demo_does_not_list_the_loading_of_its_past_years_as_recent_actions(facilitator, settings):
     settings.DEMO, cluster, now = True, build.cluster(), timezone.now()
     record_change(cluster, by=facilitator, old="", new="dated by the sample", at=now - dt.timedelta(days=2))
     record_change(cluster, by=facilitator, old="", new="dated by the loading")
     record_change(cluster, by=None, old="", new=DEMO_CREATED)
     record_change(cluster, by=facilitator, old="", new="done since")
 
-    shown = [action.state for action in first_page(client, facilitator).context["recent"]]
+    shown = [action.state for action in recent_actions(facilitator)]
 
     assert shown == ["done since", "dated by the sample"]
 

@@ -4,7 +4,6 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from cluster_portal.dashboard.recent import recent_actions
 from filing.uploads import store_file
 from market.models import ProcurementCase
 from members.models import FirmReview
@@ -24,7 +23,6 @@ def test_audit_log_and_files_follow_the_case(client, staff, administrator):
     }
     for user in (staff, administrator):
         client.force_login(user)
-        assert bool(recent_actions(user)) == (user == staff)
         for name, text in pages.items():
             assert (text in client.get(reverse(f"admin:{name}")).text) == (user == staff)
 

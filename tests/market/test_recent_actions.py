@@ -1,4 +1,4 @@
-"""The dashboard's recent actions do not reveal who bid."""
+"""Recent actions do not reveal who bid."""
 
 import pytest
 
@@ -15,13 +15,13 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.parametrize(("act", "is_scoped"), [(file_answer, True), (ask_question, True), (file_answer, False)])
-def test_older_entries_replace_sealed_ones(staff, firm_a, monkeypatch, act, is_scoped):
+def test_older_entries_replace_sealed_ones(firm_a, monkeypatch, act, is_scoped):
     if not is_scoped:
         monkeypatch.setattr(hidden_rows, "_subjects", dict(hidden_rows._subjects))
         hidden_rows.register("filing.StateChange", "bids", audit_entries)
     build.cluster()
     need = build_needs.need()
     for _entry in range(SHOWN):
-        record_change(need, by=staff, old="", new="open")
+        record_change(need, by=firm_a, old="", new="earlier")
     act(need=need, firm=build_needs.firm_of(firm_a), text="Sealed", by=firm_a)
-    assert [action.by for action in recent_actions(staff)] == [staff] * SHOWN
+    assert [action.state for action in recent_actions(firm_a)] == ["earlier"] * SHOWN
