@@ -157,8 +157,17 @@ def plan_cutoff(plan, day, timing):
     return None if is_over else timing.cutoff(day)
 
 
+def expected_of(plan, row, day, compared_on, share):
+    """In percent. Undated work is never short before the year's last day: what is verified is what is expected."""
+    if compared_on >= row.finish or not plan.is_undated(row.activity, day):
+        return Fraction(FULL * share)
+    entry = newest(plan.verified, row.activity, last_day_that_counts(plan, day))
+    return Fraction(entry.verified_percent if entry else 0)
+
+
 def expected_percent(plan, baseline, day, cutoff):
-    return Fraction(sum(row.hundredths * comparison(plan, row, day, cutoff)[1] for row in baseline.activities), FULL)
+    rows = baseline.activities
+    return roll_up((row.weight, expected_of(plan, row, day, *comparison(plan, row, day, cutoff))) for row in rows)
 
 
 def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
@@ -166,7 +175,7 @@ def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
     until = last_day_that_counts(plan, day)
     reported, verified = newest(plan.reported, row.activity, until), newest(plan.verified, row.activity, until)
     compared_on, share = comparison(plan, row, day, cutoff)
-    planned, expected = Fraction(FULL * planned_share(row, day)), Fraction(FULL * share)
+    planned, expected = Fraction(FULL * planned_share(row, day)), expected_of(plan, row, day, compared_on, share)
     done, verified_on = (Fraction(verified.verified_percent), verified.as_of) if verified else (Fraction(0), None)
     work = status_rules.Work(
         planned=planned,
@@ -176,9 +185,10 @@ def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
         verified_on=verified_on,
         finish=row.finish,
         cutoff=cutoff,
-        is_overdue=bool(cutoff and expected and done != FULL and verified_on != compared_on),
+        is_overdue=bool(cutoff and share and done != FULL and verified_on != compared_on),
         is_final=is_final,
         is_stopped=done != FULL and has_ended(day, plan.stopped_on, end_included=False),
+        has_schedule=not plan.is_undated(row.activity, day),
     )
     return ActivityFigures(
         facts=row,
@@ -191,6 +201,7 @@ def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
         compared_on=compared_on,
         display_status=status_rules.display_status(work),
         is_overdue=work.is_overdue,
+        has_schedule=work.has_schedule,
     )
 
 
@@ -227,6 +238,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         is_overdue=is_silent and any(row.is_overdue for row in rows),
         is_final=timing.is_final(day),
         is_stopped=has_ended(day, plan.stopped_on, end_included=False),
+        has_schedule=status_rules.has_schedule([(FULL, rows)]),
     )
     shown, is_stale = status_rules.display_status(work), reported != FULL and not work.has_current_report
     then = expected_percent(plan, baseline, day, latest - timing.allowance) if latest and is_silent else work.expected
@@ -241,11 +253,12 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         activities=rows,
         expected=work.expected,
         update_overdue=is_stale if shown == Unrated.UNVERIFIED else work.is_overdue,
-        left_out=count_left_out(rows, latest) if latest and shown not in (Status.STOPPED, Status.DONE) else 0,
+        left_out=count_left_out(rows, latest) if latest and cutoff and shown != Status.DONE else 0,
         is_final=work.is_final,
         display_status=shown,
         is_amended=any(one.terms != first.terms for one in plan.versions[1:] if one.version <= baseline.version),
         first_approved=by_first_version(plan, baseline, day, verified),
+        has_schedule=work.has_schedule,
     )
 
 
@@ -278,6 +291,7 @@ def year_figures(facts, day):
         plans=plans,
         expected=roll_up((plan.weight, plan.expected) for plan in plans),
         is_final=facts.timing.is_final(day),
+        has_schedule=status_rules.has_schedule((plan.weight, plan.activities) for plan in plans),
     )
     status = status_rules.year_status(year)
     return replace(year, display_status=status, update_overdue=status_rules.is_year_overdue(year, status))

@@ -13,7 +13,7 @@ from fractions import Fraction
 from functools import cached_property
 from typing import NamedTuple
 
-from persian.jalali import to_jalali
+from persian.jalali import to_jalali, year_bounds, year_of
 
 VERIFIED = "verified"
 RETURNED = "returned"
@@ -32,13 +32,14 @@ class Status(StrEnum):
 
 
 class Unrated(StrEnum):
-    """What pages show instead of a status that would rest on old figures, or on none."""
+    """What pages show instead of a status that would rest on old figures, on none, or on default dates."""
 
     UPDATE_OVERDUE = "update_overdue"
     UNVERIFIED = "unverified"
     AWAITING = "awaiting"
     NO_REPORT = "no_report"
     NO_FINAL_REPORT = "no_final_report"
+    IN_PROGRESS = "in_progress"  # annual reports store it as ``on_track`` with no expected figure
 
 
 class Outcome(StrEnum):
@@ -94,6 +95,11 @@ class ActivityFacts:
     def hundredths(self):
         """The weight in hundredths of a percent: whole numbers add up fast and exactly."""
         return int(self.weight * 100)
+
+    def has_dates(self, approved_on: dt.date) -> bool:
+        """False if it runs from its approval or earlier to the year's last day, as it does when no date is entered."""
+        first, last = year_bounds(year_of(self.finish))
+        return bool(self.is_milestone or self.finish < last or self.start > max(approved_on, first))
 
 
 @dataclass(frozen=True)
@@ -158,6 +164,22 @@ class PlanFacts:
         return min(baseline.in_force_on for baseline in self.versions)
 
     @cached_property
+    def dated_from(self) -> dict[Hashable, dt.date]:
+        """By activity, the effective date of the first version that gave it dates."""
+        approved: dict[Hashable, dt.date] = {}
+        dated: dict[Hashable, dt.date] = {}
+        for version in self.versions:
+            for row in version.activities:
+                approved.setdefault(row.activity, version.in_force_on)
+                if row.activity not in dated and row.has_dates(approved[row.activity]):
+                    dated[row.activity] = version.in_force_on
+        return dated
+
+    def is_undated(self, activity: Hashable, day: dt.date) -> bool:
+        """In every version up to the day, so that moving a deadline to the year's end erases no verdict."""
+        return max(day, self.approved_on) < self.dated_from.get(activity, dt.date.max)
+
+    @cached_property
     def reported(self):
         """Per activity the entries that count as reported, oldest first."""
         return timelines(entry for entry in self.entries if entry.verdict != RETURNED)
@@ -199,6 +221,7 @@ class ActivityFigures:
     compared_on: dt.date = dt.date.min
     display_status: DisplayStatus = Status.NOT_STARTED
     is_overdue: bool = False  # unfinished work was expected, and it has no current verified report
+    has_schedule: bool = True  # False for undated work
 
     @property
     def missed_deadline(self) -> bool:
@@ -240,6 +263,7 @@ class PlanFigures(ReportDates):
     display_status: DisplayStatus = Status.NOT_STARTED
     is_amended: bool = False  # in its weight, its activities, their weights or their dates
     first_approved: Fraction | None = None  # verified progress by the first version, where that is clearly lower
+    has_schedule: bool = True  # undated activities hold at most a quarter of its weight
 
     @property
     def lacks_final_report(self) -> bool:
@@ -283,6 +307,7 @@ class YearFigures(ReportDates):
     is_final: bool = False
     display_status: DisplayStatus = Status.NOT_STARTED
     update_overdue: bool = False
+    has_schedule: bool = True  # undated activities hold at most a quarter of its weight
 
     @property
     def activities(self):

@@ -31,6 +31,7 @@ class Look(NamedTuple):
 LOOKS: dict[DisplayStatus, Look] = {
     Status.DONE: Look(pgettext_lazy("status of a plan", "Completed"), "done", "done", "done"),
     Status.ON_TRACK: Look(gettext_lazy("On track"), "ok", "ok", "ok"),
+    Unrated.IN_PROGRESS: Look(pgettext_lazy("status of a plan", "In progress"), "part", "half", "run"),
     Status.AT_RISK: Look(gettext_lazy("At risk"), "risk", "risk", "risk"),
     Status.BEHIND: Look(gettext_lazy("Behind schedule"), "late", "late", "late"),
     Outcome.ALMOST_COMPLETE: Look(gettext_lazy("Almost complete"), "part", "ok", "stop"),
@@ -46,7 +47,6 @@ LOOKS: dict[DisplayStatus, Look] = {
     Status.STOPPED: Look(gettext_lazy("Stopped"), "stop", "stop", "stop"),
 }
 LATE = (Status.BEHIND, Status.AT_RISK)
-COMPARED = (*LATE, Status.ON_TRACK, Status.NOT_STARTED)
 WITH_REPORTED = (Unrated.UNVERIFIED, Unrated.AWAITING, Unrated.NO_FINAL_REPORT)
 
 
@@ -95,7 +95,8 @@ class Headline:
 
     @property
     def leads_with_figure(self) -> bool:
-        return self.is_reported_only or (self.is_year and self.is_final and self.done is not None)
+        has_no_verdict = self.is_final or self.status == Unrated.IN_PROGRESS
+        return self.is_reported_only or (self.is_year and has_no_verdict and self.done is not None)
 
     @property
     def title(self) -> str:
@@ -156,6 +157,8 @@ class Headline:
 
     @property
     def bar(self) -> SafeString | str:
+        if self.is_reported_only:
+            return meter(None, pending=self.reported)
         return "" if self.done is None else meter(self.done, target=self.expected)
 
     @property
@@ -179,7 +182,8 @@ class Headline:
     @property
     def row_caveats(self) -> list[str]:
         """For a row in a list, which has a date only where its figure is old or unverified."""
-        found = [f"{self.date_line}."] if self.day and isinstance(self.status, Unrated) else []
+        needs_date = isinstance(self.status, Unrated) and self.status != Unrated.IN_PROGRESS
+        found = [f"{self.date_line}."] if self.day and needs_date else []
         if self.day is None and self.status in (Unrated.UPDATE_OVERDUE, Unrated.NO_FINAL_REPORT):
             found.append(f"{self.done_text}.")
         if self.last_known:
@@ -195,8 +199,13 @@ class Headline:
         return _("The work done is %(share)s of the plan as first approved.") % {"share": share}
 
     @property
+    def names_amendment(self) -> bool:
+        """Only where it changed the figure. The year's page marks every amended plan by itself."""
+        return self.first_approved is not None
+
+    @property
     def amendment(self) -> list[str]:
-        if not self.is_amended:
+        if not self.names_amendment:
             return []
         return [f"{pgettext('a plan', 'Amended')}.", *filter(None, [self.first_approved_text])]
 
@@ -215,9 +224,9 @@ def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) 
     status, is_verified = figures.display_status, figures.has_verification
     is_waiting = any(row.reported_entry != row.verified_entry for row in figures.activities)
     return Headline(
-        status=status,
+        status=Unrated.AWAITING if status == Unrated.UNVERIFIED and is_verified else status,  # a partly verified year
         done=figures.verified if is_verified else None,
-        expected=figures.expected if is_verified and status in COMPARED else None,
+        expected=figures.expected if is_verified and _is_compared(figures) else None,
         reported=figures.reported if is_waiting and (status in WITH_REPORTED or not is_verified) else None,
         day=figures.verified_up_to or figures.reported_up_to,
         is_stale=status == Unrated.UNVERIFIED and figures.update_overdue,
@@ -225,6 +234,12 @@ def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) 
         with_year=with_year,
         **(_of_year(figures) if isinstance(figures, YearFigures) else _of_plan(figures)),
     )
+
+
+def _is_compared(figures: ActivityFigures | PlanFigures | YearFigures) -> bool:
+    """Whether the status comes with an expected figure. A late one always does."""
+    status = figures.display_status
+    return status in LATE or (figures.has_schedule and status in (Status.ON_TRACK, Status.NOT_STARTED))
 
 
 def _of_plan(plan: PlanFigures) -> dict[str, Any]:
@@ -237,12 +252,20 @@ def _of_plan(plan: PlanFigures) -> dict[str, Any]:
     }
 
 
+def _plans_left_out(year: YearFigures) -> int:
+    """How many plans have begun, but have no report of the kind that the year's leading figure adds up."""
+    begun = [plan for plan in year.plans if plan.planned or plan.has_report]
+    if year.has_verification:
+        return 0 if year.is_final else sum(not plan.has_verification for plan in begun)
+    silent = [plan.display_status for plan in begun if not plan.has_report]
+    return len(silent) if year.has_report and Unrated.NO_REPORT in silent else 0
+
+
 def _of_year(year: YearFigures) -> dict[str, Any]:
-    total = len(year.plans)
-    silent = [plan.display_status for plan in year.plans if plan.planned and not plan.has_report]
+    total, left_out = len(year.plans), _plans_left_out(year)
     return {
         "is_year": True,
-        "covers": (total - len(silent), total) if year.has_report and Unrated.NO_REPORT in silent else None,
+        "covers": (total - left_out, total) if left_out else None,
         "without_final_report": sum(plan.lacks_final_report for plan in year.plans) if year.is_final else 0,
     }
 
@@ -253,7 +276,7 @@ def activity_headline(row: ActivityFigures) -> Headline:
     return Headline(
         status=status,
         done=row.verified,
-        expected=row.expected if row.verified_entry and status in COMPARED else None,
+        expected=row.expected if row.verified_entry and _is_compared(row) else None,
         reported=row.reported if is_waiting and (status in WITH_REPORTED or not row.verified_entry) else None,
         day=entry.as_of if entry else None,
     )

@@ -10,13 +10,13 @@ from persian.numbers import number
 def legend(interval: int, *, is_final: bool) -> list[tuple[str, str]]:
     """Pairs of term and meaning. ``interval``: the months between the year's verifications."""
     done = _(
-        "The work that the technical supervisor has verified. Each activity and plan counts by the weight that the "
-        "council approved."
+        "The work that the technical supervisor has verified. Each activity and plan counts by its weight. Those "
+        "that were given none share equally."
     )
     return [
         (pgettext("progress", "Done"), done),
         (_("Reported"), _("The secretariat’s own figure, before verification.")),
-        (_("Planned"), _("What the approved schedule asks by a given date.")),
+        (_("Planned"), _("What the schedule asks by a given date.")),
         *(closed_terms() if is_final else running_terms(interval)),
         (pgettext("headline", "Last verified"), _("The date of the newest verified report.")),
     ]
@@ -24,7 +24,7 @@ def legend(interval: int, *, is_final: bool) -> list[tuple[str, str]]:
 
 def running_terms(interval: int) -> list[tuple[str, str]]:
     expected = _(
-        "What the approved schedule asked of each activity on the date of its last verified report. A report stays "
+        "What the schedule asked of each activity on the date of its last verified report. A report stays "
         "current for %(days)s days; without one, the schedule of %(days)s days ago applies."
     )
     on_track = _(
@@ -36,9 +36,14 @@ def running_terms(interval: int) -> list[tuple[str, str]]:
         "A report is due and none is current. If one is waiting, the status is “Awaiting verification”. A year is not "
         "rated while plans that are overdue or not verified hold over a quarter of its weight."
     )
+    undated = _(
+        "Work without dates runs to the end of the year, and is not late before then. Where it holds over a quarter of "
+        "the weight, this replaces “On track” and no expected figure is given."
+    )
     return [
         (pgettext("progress", "Expected"), expected % {"days": number(Timing(interval).allowance.days)}),
         (_("On track"), on_track),
+        (pgettext("status of a plan", "In progress"), undated),
         (_("Update overdue"), overdue),
     ]
 

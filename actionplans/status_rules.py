@@ -1,11 +1,12 @@
 """The status of an activity, a plan and a year, from unrounded figures. ``docs/guide/progress.md`` has the table."""
 
 import datetime as dt
+from collections.abc import Iterable
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-from actionplans.facts import DisplayStatus, Outcome, Status, Unrated, YearFigures, reaches_month
+from actionplans.facts import ActivityFigures, DisplayStatus, Outcome, Status, Unrated, YearFigures, reaches_month
 
 FULL = 100
 ON_TRACK_POINTS, AT_RISK_POINTS = 10, 20
@@ -24,6 +25,18 @@ def rating(expected: Fraction, verified: Fraction) -> Status:
     """For an unfinished plan or activity, which is not on track once all of it is due."""
     status = by_points(expected, verified)
     return Status.AT_RISK if expected == FULL and status == Status.ON_TRACK else status
+
+
+def has_schedule(plans: Iterable[tuple[Decimal | int, Iterable[ActivityFigures]]]) -> bool:
+    """Whether undated activities hold at most a quarter of the weight. ``plans``: each one's weight and activities."""
+    weights = [(weight * row.facts.weight, row.has_schedule) for weight, rows in plans for row in rows]
+    undated = sum(weight for weight, is_dated in weights if not is_dated)
+    return 4 * undated <= sum(weight for weight, _is_dated in weights)
+
+
+def as_shown(status: Status, *, has_schedule: bool) -> DisplayStatus:
+    """Without a schedule there is no track to be on."""
+    return Unrated.IN_PROGRESS if status == Status.ON_TRACK and not has_schedule else status
 
 
 def outcome(verified: Fraction) -> Outcome:
@@ -46,6 +59,7 @@ class Work:
     is_overdue: bool
     is_final: bool
     is_stopped: bool
+    has_schedule: bool = True
 
     @property
     def has_current_report(self) -> bool:
@@ -64,7 +78,7 @@ def display_status(work: Work) -> DisplayStatus:
         return Unrated.AWAITING if work.has_current_report else Unrated.UPDATE_OVERDUE
     if not work.reported_on:
         return Unrated.NO_REPORT if work.planned else Status.NOT_STARTED
-    return rating(work.expected, work.verified)
+    return as_shown(rating(work.expected, work.verified), has_schedule=work.has_schedule)
 
 
 def api_status(work: Work, last_expected: Fraction) -> Status:
@@ -72,6 +86,8 @@ def api_status(work: Work, last_expected: Fraction) -> Status:
     shown = display_status(work)
     if isinstance(shown, Status):
         return shown
+    if shown == Unrated.IN_PROGRESS:
+        return Status.ON_TRACK
     if work.is_final:
         return by_points(Fraction(FULL), work.verified)
     return rating(last_expected, work.verified) if work.verified_on else Status.NOT_STARTED
@@ -100,7 +116,9 @@ def open_year_status(year: YearFigures) -> DisplayStatus:
     if not year.has_verification:
         return Unrated.UNVERIFIED
     status = by_points(Fraction(year.expected or 0), Fraction(year.verified or 0))
-    return Status.AT_RISK if status != Status.BEHIND and weight(Status.BEHIND) > quarter else status
+    if status != Status.BEHIND and weight(Status.BEHIND) > quarter:
+        return Status.AT_RISK
+    return as_shown(status, has_schedule=year.has_schedule)
 
 
 def is_year_overdue(year: YearFigures, status: DisplayStatus) -> bool:

@@ -4,26 +4,46 @@ import json
 from decimal import Decimal
 from fractions import Fraction
 
+from django.db.models import JSONField, OuterRef, Subquery
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
-from editions.headlines import year_headline
+from council.models import Decision
+from editions.headlines import has_schedule, year_headline
 from editions.models import YearEdition
 from editions.progress import series, status_counts, totals
 from members.withdrawn import JOBS, withdrawn_of
+from persian.digits import localised
+from persian.jalali import year_name
+from reports.json_lists import JSONList
 from reports.reading import round_of
 
 
 def frozen_figures(years):
     """{key of the year: fields of ``reports.comparing.Compared``} of the editions that are valid now. One query."""
     rows = YearEdition.objects.filter(year__in=years, state=YearEdition.State.PUBLISHED).select_related("year")
+    rows = rows.annotate(correction_numbers=correction_numbers())
     withdrawn = {year.pk: {"staff": None} for year in years if JOBS in withdrawn_of(round_of(year))}
-    return {row.year_id: figures_of(row, json.loads(row.document)) | withdrawn.get(row.year_id, {}) for row in rows}
+    return {
+        row.year_id: figures_of(row, json.loads(row.document), row.correction_numbers or ())
+        | withdrawn.get(row.year_id, {})
+        for row in rows
+    }
 
 
-def figures_of(edition, document):
+def correction_numbers():
+    """The year's paper corrections, as a subquery. A report lists them among its decisions and does not mark them."""
+    rows = Decision.objects.filter(agenda_item__meeting__year=OuterRef("year")).order_by()
+    rows = rows.exclude(pk__in=Decision.objects.without_corrections())
+    listed = rows.values("agenda_item__meeting__year").annotate(numbers=JSONList("number"))
+    return Subquery(listed.values("numbers"), output_field=JSONField())
+
+
+def figures_of(edition, document, corrections=()):
     progress, money, trainings = document["progress"], document["money"], document["trainings"]
     firms = (document["firms"] or {}).get("total")
     gaps, handover = document["findings"], document["handover"]
+    names = {"year": year_name(edition.year.year), "number": localised(edition.number)}
     return {
         "day": edition.as_of,
         "planned": exact(progress["planned"]),
@@ -31,7 +51,7 @@ def figures_of(edition, document):
         "verified": exact(progress["verified"]),
         "plans": len(document["plans"]) or document["year"]["reported_plan_count"],
         "statuses": status_counts(document),
-        "decisions": len(document["decisions"]) or None,
+        "decisions": sum(row["number"] not in corrections for row in document["decisions"]) or None,
         "courses": trainings["sums"]["courses"] or None,
         "trained": trainings["sums"]["trained"] if trainings["sums"]["courses"] else None,
         "firms": firms and firms["firms"],
@@ -44,9 +64,10 @@ def figures_of(edition, document):
         "readiness": handover and Decimal(handover["share"]),
         "series": series(document),
         "headline": year_headline(document),
+        "has_schedule": has_schedule(document),
         "totals": totals(document),
         "is_sample": edition.is_sample,
-        "edition": str(edition),
+        "edition": _("Annual report %(year)s, version %(number)s") % names,
         "url": reverse("editions:edition_detail", args=[edition.year.year, edition.number]),
     }
 

@@ -7,7 +7,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from actionplans.facts import Status, Unrated
+from actionplans.facts import DisplayStatus, Status, Unrated
 from actionplans.headline import LOOKS, Headline, count_text, status_counts
 from actionplans.indicator_results import Result
 from actionplans.measures import response_text
@@ -18,6 +18,38 @@ from reports.pages.words import sentence
 Row = dict[str, Any]
 STATUSES = {status.value: status for status in LOOKS}
 SHARES = ("done", "expected", "reported", "first_approved")
+
+
+class StoredHeadline(Headline):
+    """A report names every amendment, and draws only verified work."""
+
+    @property
+    def names_amendment(self) -> bool:
+        return self.is_amended
+
+    @property
+    def bar(self) -> str:
+        return "" if self.done is None else super().bar
+
+
+def stored_status(status: DisplayStatus) -> str:
+    return Status.ON_TRACK.value if status == Unrated.IN_PROGRESS else status.value
+
+
+def is_in_progress(stored: Row | None) -> bool:
+    """The schema has no such status: it is a headline that is on track with no expected figure."""
+    return stored is not None and stored["status"] == Status.ON_TRACK and stored["expected"] is None
+
+
+def has_schedule(document: Row) -> bool:
+    """As in the API, an approved year has no expected figure if it has no schedule."""
+    progress = document["progress"]
+    return not progress.get("headline") or progress["expected"] is not None
+
+
+def is_undated(plan: Row, document: Row) -> bool:
+    """Whether to leave out the expected figures that the schema requires of a plan and its activities."""
+    return is_in_progress(plan.get("headline")) if has_schedule(document) else plan["headline"]["expected"] is None
 
 
 def has_headlines(document: Row) -> bool:
@@ -38,12 +70,12 @@ def year_headline(document: Row) -> Headline | None:
 def _headline(stored: Row, **more: bool) -> Headline:
     values: Row = {name: _decimal(stored[name]) for name in SHARES} | more
     values |= {
-        "status": STATUSES.get(stored["status"], Unrated.UNVERIFIED),
+        "status": Unrated.IN_PROGRESS if is_in_progress(stored) else STATUSES.get(stored["status"], Unrated.UNVERIFIED),
         "last_known": stored["last_known"] and Status(stored["last_known"]),
         "day": stored["day"] and dt.date.fromisoformat(stored["day"]),
         "covers": stored["covers"] and tuple(stored["covers"]),
     }
-    return Headline(**(stored | values), with_year=True)
+    return StoredHeadline(**(stored | values), with_year=True)
 
 
 def full_text(headline: Headline) -> str:

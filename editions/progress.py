@@ -6,8 +6,8 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
-from actionplans.facts import Point
-from editions.headlines import STATUSES, has_headlines, plan_headline, row_note
+from actionplans.facts import Point, Unrated
+from editions.headlines import STATUSES, has_headlines, is_in_progress, plan_headline, row_note
 from editions.labels import label
 from editions.released.chart import Totals
 from editions.released.words import DISPLAY_ORDER, date_range, status_note
@@ -17,6 +17,8 @@ Row = dict[str, Any]
 
 
 def display_status(plan: Row) -> str:
+    if is_in_progress(plan.get("headline")):
+        return Unrated.IN_PROGRESS.value
     return str(plan.get("display_status", plan["status"]))
 
 
@@ -24,7 +26,7 @@ def status_counts(*documents: Row) -> dict[str, int]:
     """How many plans show each status. One that this release does not know is left out."""
     found: Counter[str] = Counter()
     for document in documents:
-        shown = [plan["display_status"] for plan in document["plans"] if "display_status" in plan]
+        shown = [display_status(plan) for plan in document["plans"] if "display_status" in plan]
         found.update(shown or document["progress"]["plans_by_status"])
     order = STATUSES if any(map(has_headlines, documents)) else DISPLAY_ORDER
     return {status: found[status] for status in order if found[status]}

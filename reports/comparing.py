@@ -54,6 +54,7 @@ class Compared:
     totals: Any = None  # has ``expected`` and ``is_final``; None for an annual report before schema 6
     asked: int | None = None  # firms that the survey went to
     headline: Headline | None = None  # None for an annual report before schema 7
+    has_schedule: bool = True
 
 
 def register_frozen(reader):
@@ -82,7 +83,7 @@ def read_comparison(user):
 
 def count_decisions(user):
     """Adopted decisions by year. One query."""
-    adopted = Decision.objects.visible_to(user).adopted().order_by()
+    adopted = Decision.objects.visible_to(user).adopted().without_corrections().order_by()
     return dict(adopted.values_list("agenda_item__meeting__year").annotate(Count("pk")))
 
 
@@ -110,6 +111,7 @@ def compared(progress, decisions, money):
         plans=len(figures.plans) or year.reported_plan_count,
         statuses=dict(status_counts(plan.display_status for plan in figures.plans)),
         totals=figures,
+        has_schedule=figures.has_schedule,
         headline=headline_of(figures) if has_figures else None,
         decisions=decisions or None,
         courses=year.courses or None,

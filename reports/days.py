@@ -3,7 +3,6 @@
 from django.utils.translation import gettext as _
 
 from persian import jalali
-from persian.digits import localised
 
 LONGEST = 40
 
@@ -30,7 +29,7 @@ def asked_day(year, text):
         raise DayRefusedError(str(error), asked) from error
     if not year.start <= day <= year.end:
         message = _("%(day)s is not in programme year %(year)s.")
-        raise DayRefusedError(message % {"day": jalali.format_day(day), "year": localised(year.year)}, asked)
+        raise DayRefusedError(message % {"day": jalali.format_day(day), "year": jalali.year_name(year.year)}, asked)
     if day > jalali.today():
         message = _("%(day)s is in the future. Figures are only available up to today.")
         raise DayRefusedError(message % {"day": jalali.format_day(day)}, asked)

@@ -57,7 +57,7 @@ def plan_lines(row, words):
     reported = figures.reported if figures.has_report else None
     verified = figures.verified if figures.has_verification else None
     status = export_label(STATUS_WORDS[figures.status])
-    added = [plain(figures.expected), iso_day(figures.verified_up_to, words), yes_or_no(figures.update_overdue)]
+    added = [expected(figures), iso_day(figures.verified_up_to, words), yes_or_no(figures.update_overdue)]
     yield [
         number,
         "",
@@ -82,11 +82,15 @@ def plan_lines(row, words):
             *shares,
             "",
             day,
-            plain(activity.expected),
+            expected(activity),
             verified_on,
             "",
             "",
         ]
+
+
+def expected(figures):
+    return plain(figures.expected if figures.has_schedule else None)
 
 
 def iso_day(day, words):

@@ -184,8 +184,7 @@ def newest_decisions(user, year, until=dt.date.max):
     The reported one is there however old it is, because the year's reported facts rest on its source.
     """
     adopted = Decision.objects.adopted().filter(agenda_item__meeting__year=year).order_by("-adopted_on", "-number")
-    by_council = adopted.filter(snapshot__paper__corrects__isnull=True)  # not the office's corrections of a paper entry
-    newest = by_council.filter(adopted_on__lte=until).values("pk")[:DECISIONS_SHOWN]
+    newest = adopted.without_corrections().filter(adopted_on__lte=until).values("pk")[:DECISIONS_SHOWN]
     rows = (
         adopted.visible_to(user)
         .filter(Q(pk__in=newest) | Q(source__isnull=False))

@@ -5,14 +5,14 @@ They are subqueries of the question that reads the years; what rests on every en
 
 from functools import cache
 
-from django.db.models import Case, JSONField, OuterRef, Subquery, Value, When
+from django.db.models import Case, Exists, JSONField, OuterRef, Subquery, Value, When
 from django.db.models.functions import JSONObject
 
 from actionplans.indicator_results import verified_value
-from actionplans.models import Indicator, IndicatorReading, Verification
+from actionplans.models import ActionPlan, Indicator, IndicatorReading, Verification
 from compat.aliases import moved_names
 from core.db.pagination import how_many
-from council.models import ProgramYear
+from council.models import Decision, ProgramYear
 from handover.models import Criterion
 from market.findings.standing import gaps_addressed_in, gaps_closed_in
 from reports.json_lists import JSONList
@@ -43,6 +43,8 @@ def summarised_years():
     samples_first = measured_indicators().order_by("-plan__is_sample").values("plan__is_sample")
     return with_registered_counts(ProgramYear.objects.all()).annotate(
         counted_is_sample=Subquery(samples_first[:1]),
+        has_plans=Exists(ActionPlan.objects.approved().filter(year=OuterRef("pk"))),
+        has_decisions=Exists(Decision.objects.adopted().filter(agenda_item__meeting__year=OuterRef("pk"))),
         gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))), different="pk"),
         gaps_closed=how_many(gaps_closed_in(OuterRef("pk")), different="pk"),
         sample_gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))).filter(is_sample=True), different="pk"),

@@ -8,6 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as _
 
+from core.forms.errors import add_refusal
 from filing.file_types import ACCEPTED
 from filing.idempotency import digest
 from persian.amounts import read_percent
@@ -88,20 +89,13 @@ class Refusable(forms.Form):
     ``is_checked``: what was typed and not looked at yet shows no refusal.
     """
 
-    boxes = {}
     is_checked = True
 
     @property
     def errors(self):
         return super().errors if self.is_checked else {}
 
-    def take(self, refusal):
-        if not hasattr(refusal, "error_dict"):
-            self.add_error(None, refusal)
-            return
-        for name, errors in refusal.error_dict.items():
-            box = self.boxes.get(name, name)
-            self.add_error(box if box in self.fields else None, errors)
+    take = add_refusal  # a released name
 
 
 class RowForm(Refusable):
@@ -254,7 +248,7 @@ class DecisionForm(Refusable):
         "date": _("The evidence is dated outside the period."),
     }
 
-    boxes = {"percent": "figure", "value": "figure"}
+    error_fields = {"percent": "figure", "value": "figure"}
 
     decision = forms.ChoiceField(required=False, choices=[("", ""), (VERIFY, ""), (OTHER, ""), (RETURN, "")])
     figure = PercentField(label=_("Verified value (percent)"), required=False, widget=figure_box(20))

@@ -22,6 +22,7 @@ from actionplans.models import (
     SupervisionVisit,
     Verification,
 )
+from core.forms.errors import add_refusal
 from council.models.cluster import in_language
 from persian.jalali import today
 from persian.numbers import number
@@ -68,6 +69,7 @@ class EntryItem(Item):
     kind = "e"
     is_percent = True
     is_imported = False
+    even_pace = None  # like ``planned``, but for undated work too: it tells which jumps deserve a look
     earlier_lead = 0  # points by which the last verified report was ahead of plan
 
     def __init__(self, row, plan, user, figures):
@@ -77,11 +79,12 @@ class EntryItem(Item):
         self.done_when = in_language(row.activity.done_when, row.activity.done_when_en)
         if figures is not None:
             self.title = in_language(figures.facts.title, figures.facts.title_en)
-            self.planned, self.before = figures.planned, figures.verified
+            self.planned = figures.planned if figures.has_schedule else None
+            self.even_pace, self.before = figures.planned, figures.verified
 
     @property
     def outruns_plan(self):
-        return self.planned is None or Fraction(self.figure) - self.planned - self.earlier_lead > GAIN
+        return self.even_pace is None or Fraction(self.figure) - self.even_pace - self.earlier_lead > GAIN
 
     @property
     def flags(self):
@@ -89,7 +92,8 @@ class EntryItem(Item):
         if not self.has_evidence:
             found.append(_("No evidence"))
         if self.jump > JUMP and self.outruns_plan:
-            found.append(_("Up %(points)s points, ahead of plan") % {"points": number(self.jump)})
+            text = _("Up %(points)s points") if self.planned is None else _("Up %(points)s points, ahead of plan")
+            found.append(text % {"points": number(self.jump)})
         if self.jump < 0:
             found.append(_("Lower than verified"))
         if (
@@ -216,7 +220,7 @@ class Queue:
             try:
                 Verification(visit=self.visit, **row).check_visit()
             except ValidationError as refusal:
-                item.form.take(refusal)
+                add_refusal(item.form, refusal)
         return not any(item.form.errors for item in items)
 
     def bind(self, data):

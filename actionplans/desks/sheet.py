@@ -60,7 +60,8 @@ class Line:
 
     @property
     def planned(self):
-        return self.figures.planned
+        """None for undated work, which is compared with nothing."""
+        return self.figures.planned if self.figures.has_schedule else None
 
     @property
     def reported(self):
@@ -86,13 +87,13 @@ class Line:
     @property
     def points_behind(self):
         """Points between plan and report, when they are more than ten; else None."""
-        behind = self.planned - Fraction(self.reported or 0)
+        behind = (self.planned or 0) - Fraction(self.reported or 0)
         return behind if behind > BEHIND else None
 
     @property
     def must_explain_delay(self):
-        """Obstacles and corrective actions are optional once the year has ended."""
-        return today() <= self.plan.year.end
+        """Obstacles and corrective actions are optional for undated work, and once the year has ended."""
+        return self.figures.has_schedule and today() <= self.plan.year.end
 
     @property
     def is_done(self):
@@ -106,7 +107,7 @@ class Line:
     @property
     def needs_value(self):
         """Started and unfinished, with no report for the month of the page's day."""
-        return bool(self.planned or self.reported) and not (
+        return bool(self.figures.planned or self.reported) and not (
             self.is_done or self.is_finished or self.has_entry_this_month
         )
 
@@ -124,7 +125,7 @@ class Line:
     @property
     def planned_ascii(self):
         """For the script, which compares what is typed with the plan."""
-        return f"{float(self.planned):.2f}"
+        return f"{float(self.planned or 0):.2f}"
 
     @property
     def typed(self):

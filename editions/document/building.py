@@ -122,7 +122,7 @@ def progress_facts(progress):
         "planned": share(figures.planned),
         "reported": share(figures.reported),
         "verified": share(figures.verified),
-        "expected": share(figures.expected),
+        "expected": share(figures.expected) if figures.has_schedule else None,
         "verified_up_to": day(figures.verified_up_to),
         "headline": headline_facts(figures) if figures.has_roll_up and figures.plans else None,
         "update_overdue": figures.update_overdue,

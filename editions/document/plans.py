@@ -6,7 +6,7 @@ from actionplans.indicator_results import with_verified
 from actionplans.measures import response_of
 from actionplans.models import ActionPlan, Baseline, BaselineTarget, Indicator
 from editions.document.values import amount, day, difference, share, texts
-from editions.headlines import SHARES
+from editions.headlines import SHARES, stored_status
 
 MOST_BEHIND = 10  # points: above it an edition needs a reason and a corrective action
 
@@ -106,7 +106,7 @@ def plan_row(row, plan, versions, records):
         "verified": share(figures.verified) if figures.has_verification else None,
         "variance": difference(figures.verified, figures.planned),
         "status": figures.status.value,
-        "display_status": figures.display_status.value,
+        "display_status": stored_status(figures.display_status),
         "expected": share(figures.expected),
         "verified_up_to": day(figures.verified_up_to),
         "headline": headline_facts(figures),
@@ -171,7 +171,7 @@ def headline_facts(figures):
     """What the public pages lead with; ``editions.headlines`` reads it back."""
     headline = headline_of(figures)
     return {name: share(getattr(headline, name)) for name in SHARES} | {
-        "status": headline.status.value,
+        "status": stored_status(headline.status),
         "day": day(headline.day),
         "is_stale": bool(headline.is_stale),
         "last_known": headline.last_known and headline.last_known.value,

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext
 from editions.differences import differences
 from editions.headlines import has_headlines
 from editions.labels import label, status_label
-from editions.progress import gap
+from editions.progress import display_status, gap
 from editions.public.labels import BY_VALUE, FIELDS, SECTIONS, SUMMARY, UNITS, Unit
 from editions.public.records import who
 from editions.public.values import date, name
@@ -44,9 +44,16 @@ KINDS = {
 }
 
 
+def with_shown_statuses(document):
+    """“In progress” is stored as ``on_track``."""
+    if not has_headlines(document):
+        return document
+    return document | {"plans": [plan | {"display_status": display_status(plan)} for plan in document["plans"]]}
+
+
 def change_rows(old, new, words):
     """One dict per difference of two documents, in the order of the page; figures of one row stand together."""
-    titles, found = Titles(old, new, words), differences(old, new)
+    titles, found = Titles(old, new, words), differences(with_shown_statuses(old), with_shown_statuses(new))
     if has_headlines(new):  # its pages show ``display_status``, never the API's values
         found = [change for change in found if {"status", "plans_by_status"}.isdisjoint(change.path)]
     places = {}

@@ -202,6 +202,6 @@ def context_of(found=None, name="", problem=""):
 
 def edition_words(edition, words):
     return _("Year %(year)s, version %(number)s") % {
-        "year": words.digits(edition.year.year),
+        "year": words.year_name(edition.year.year),
         "number": words.digits(edition.number),
     }

@@ -7,7 +7,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from core.charts.bars import meter
-from editions.headlines import has_headlines, indicator_note, plan_headline, plans_sentence, year_headline
+from editions.headlines import (
+    has_headlines,
+    has_schedule,
+    indicator_note,
+    is_undated,
+    plan_headline,
+    plans_sentence,
+    year_headline,
+)
 from editions.labels import covers_whole_year, label, no_reason, status_label
 from editions.progress import comparable, display_status, gap, note, series, status_counts, totals, verified_up_to
 from editions.public.facts import facts
@@ -39,7 +47,8 @@ def content(document, words):
     context = {
         "sample": document["edition"]["is_sample"],
         "plans": [
-            plan_row(comparable(plan), reports, words) | {"status_word": status_label(document, display_status(plan))}
+            plan_row(comparable(plan), reports, words)
+            | {"status_word": status_label(document, display_status(plan)), "is_undated": is_undated(plan, document)}
             for plan in document["plans"]
         ],
         "plans_title": plans_title(len(document["plans"]), words),
@@ -50,7 +59,7 @@ def content(document, words):
         **facts(document, words),
     }
     if headline := year_headline(document):
-        curve = month_chart(span_of(document), series(document), words)
+        curve = month_chart(span_of(document), series(document), words, has_schedule=has_schedule(document))
         context |= {"curve": curve, "headline": headline, "plan_counts": plans_sentence(document["plans"])}
     elif document["progress"]["planned"] is not None and not has_headlines(document):
         context |= roll_up(document, words)

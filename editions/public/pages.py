@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
+from editions.document.results import report_results
 from editions.labels import is_before_schema_5
 from editions.models import YearEdition
 from editions.public.changes import change_rows, first_figures
@@ -13,7 +14,8 @@ from editions.public.content import content
 from editions.public.reading import document_of
 from editions.public.values import decision, hash_groups, plain
 from editions.sums import sha256_of
-from persian.jalali import format_moment, titled_year
+from members.withdrawn import MEASURES_OF, notice
+from persian.jalali import format_moment
 from reports.pages.evidence import size as size_words
 from reports.pages.words import Words, sentence
 
@@ -62,9 +64,21 @@ def edition_context(rows):
         "corrected": corrected(rows, words),
         "corrects": corrects(rows, words),
         "erratum": erratum(rows, words),
+        "withdrawals": later_withdrawals(rows),
         "is_before_schema_5": is_before_schema_5(rows.document),
         "frozen": content(rows.document, words),
     }
+
+
+def later_withdrawals(rows):
+    """Notices of survey figures that the report states, for its own or an earlier year, and that are now withdrawn."""
+    dates = {row["year"]: row for row in rows.edition.surveys or ()}
+    return [
+        notice(topic, year)
+        for year, survey in report_results(rows.document).surveyed
+        for topic in MEASURES_OF
+        if dates.get(year, {}).get(topic) and topic not in survey.withdrawn
+    ]
 
 
 def address(page, edition):
@@ -87,17 +101,17 @@ def crumbs(edition, words):
 
 
 def head(edition, words):
-    numbers = {"year": words.digits(edition.year.year), "number": words.digits(edition.number)}
+    numbers = {"year": words.year_name(edition.year.year), "number": words.digits(edition.number)}
     return {
-        "title": _("Final annual report %(year)s, version %(number)s")
-        % (numbers | {"year": titled_year(edition.year.year)}),
+        "title": _("Final annual report %(year)s, version %(number)s") % numbers,
         "chip": sentence(edition.get_state_display()),
         "as_of": words.day(edition.as_of) if edition.as_of else "",
         "frozen_at": format_moment(edition.frozen_at) if edition.frozen_at else "",
         "published_at": format_moment(edition.published_at) if edition.published_at else "",
         "decision": decision(edition.decision.number, words) if edition.published_at else "",
         "superseded_by": decision(edition.superseded_by, words) if edition.published_at else "",
-        **numbers,
+        "year": edition.year.year,
+        "number": numbers["number"],
     }
 
 
@@ -135,7 +149,7 @@ def chain_row(row, here, words):
     return {
         "url": "" if row.pk == here.pk else address("edition_detail", row),
         "word": _("Year %(year)s, version %(number)s")
-        % {"year": words.digits(row.year.year), "number": words.digits(row.number)},
+        % {"year": words.year_name(row.year.year), "number": words.digits(row.number)},
         "day": words.day(timezone.localdate(day)),
         "state": row.get_state_display(),
         "sha256": row.sha256[:16],

@@ -1,4 +1,4 @@
-"""Reading an edition for a page: two queries, of which neither touches a live table of the portal.
+"""Reading an edition for a page: two queries, which read no live figure.
 
 The first reads the edition with its year and its publishing decision, the second the editions around it with their
 files. Everything else on the page comes out of the document.
@@ -12,6 +12,7 @@ from django.db.models.functions import JSONObject
 
 from council.models import Cluster, Decision
 from editions.models import EditionFile, YearEdition
+from members.models import ReturnRound
 from reports.json_lists import JSONList
 
 State = YearEdition.State
@@ -71,10 +72,17 @@ def find_edition(year, number, user):
         return None
     later = Decision.objects.adopted().filter(supersedes=OuterRef("decision")).order_by("pk").values("number")[:1]
     rows = YearEdition.objects.visible_to(user).select_related("year", "decision")
-    rows = rows.annotate(superseded_by=Subquery(later))
+    rows = rows.annotate(superseded_by=Subquery(later), surveys=Subquery(withdrawal_dates(), output_field=JSONField()))
     site = {f"site_{name}": Subquery(Cluster.objects.values(name)[:1]) for name in ("modules", "accent")}
     site["site_logo_id"] = Subquery(Cluster.objects.values("logo_id")[:1], output_field=UUIDField())
     return rows.filter(year__year=year, number=number).annotate(**site).first()
+
+
+def withdrawal_dates():
+    """Each annual survey as JSON: its year, and by topic the date on which those figures were withdrawn, if any."""
+    fields = JSONObject(year="year__year", jobs="jobs_withdrawn_on", sales="sales_withdrawn_on")
+    surveys = ReturnRound.objects.order_by().annotate(all=Value(1))
+    return surveys.values("all").annotate(rows=JSONList(fields)).values("rows")
 
 
 def read_edition(year, number, user):

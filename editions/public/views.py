@@ -90,12 +90,13 @@ def edition_changes(request, year, number):
     words, old = Words(), document_of(before)
     with names_of(rows.document):
         changes = change_rows(old, rows.document, words)
+    *steps, (version, _here) = crumbs(rows.edition, words)
     erratum = rows.document["edition"]["erratum"]
     context = {
         "room": "progress",
         "sample": rows.edition.is_sample,
-        "crumbs": [*crumbs(rows.edition, words)[:-1], (rows.edition, address("edition_detail", rows.edition))],
-        "year": words.digits(year),
+        "crumbs": [*steps, (version, address("edition_detail", rows.edition))],
+        "year": words.year_name(year),
         "old": words.digits(before.number),
         "new": words.digits(number),
         "old_url": address("edition_detail", before),
@@ -133,7 +134,7 @@ def edition_list(request, year):
     context = {
         "room": "progress",
         "sample": any(row.is_sample for row in rows),
-        "year": words.digits(year),
+        "year": words.year_name(year),
         "year_url": year_url(rows[0]),
         "editions": [list_row(row, words) for row in rows],
     }

@@ -79,7 +79,8 @@ def rows_of_year(progress):
 
 
 def status_facts(figures):
-    return {name: getattr(figures, name) for name in ("expected", "verified_up_to", "update_overdue", "is_final")}
+    facts = {name: getattr(figures, name) for name in ("verified_up_to", "update_overdue", "is_final", "has_schedule")}
+    return facts | {"expected": figures.expected if figures.has_schedule else None}
 
 
 def progress_of(year, row):
@@ -137,6 +138,9 @@ PROGRESS = Table(
             gettext_noop("The number of started, unfinished activities that the latest verified update leaves out."),
             0),
         flag("is_final", gettext_noop("Whether these are the figures for the last day of a closed year.")),
+        flag("has_schedule", gettext_noop(
+            "False if activities without dates hold over a quarter of the weight. Expected progress is then null, and "
+            "pages say “In progress” instead of “On track”.")),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403),

@@ -86,6 +86,6 @@ def year_embedding(year):
 
 
 def plan_embedding(plan, words):
-    facts = {"number": words.digits(plan.number), "year": words.digits(plan.year.year)}
+    facts = {"number": words.digits(plan.number), "year": words.year_name(plan.year.year)}
     alt = _("Progress of action plan %(number)s of %(year)s") % facts
     return embedding("reports:plan_detail", "reports:plan_badge", plan.year.year, plan.number, words=alt)

@@ -30,6 +30,7 @@ def comparison_context(rows):
         "years": [column(row, words) for row in rows],
         "look": f"tbl {'' if len(rows) > FIT else 'keep '}compare",
         "groups": with_years(groups(rows, words), rows, words),
+        "has_schedule": any(row.series and row.has_schedule for row in rows),
         "panels": panels,
         "chart_text": "; ".join(f"{one['title']}: {one.get('heading', one['text'])}".rstrip(".") for one in panels)
         + ".",
@@ -50,7 +51,7 @@ def figures_date(row):
 
 def expected(row):
     """What the verified figure is compared with; all of the plan in a closed year."""
-    if row.headline and not row.headline.is_final:
+    if row.headline and not (row.headline.is_final and row.has_schedule):
         return row.headline.expected
     return row.totals.expected if row.totals and row.verified is not None else row.planned
 
@@ -62,6 +63,7 @@ def column(row, words):
         "state": sentence(year_state(row.year)),
         "day": words.day(figures_date(row)) if row.planned is not None else "",
         "is_sample": row.is_sample,
+        "has_schedule": row.has_schedule,
         "edition": row.edition,
         "edition_url": row.url,
     }
@@ -198,7 +200,7 @@ def panel(row, words):
     found = {"title": words.year_name(row.year.year), "url": Addresses(row.year, None).path}
     if not row.series:
         return found | {"text": no_curve(row)}
-    found["svg"] = small_chart(row.year, row.series, words)
+    found["svg"] = small_chart(row.year, row.series, words, has_schedule=row.has_schedule)
     if row.headline:
         return found | {"heading": row.headline.sentence, "text": row.headline.date_line}
     done = pgettext("headline", "%(share)s done") % {"share": shown_percent(row.verified)}
@@ -223,7 +225,8 @@ def months(rows, words):
         for row in rows:
             end = month_ends(row.year.year)[number - 1]
             point = next((point for point in row.series if point.day == end), None)
-            cells += [words.percent(point.planned if point else None), words.percent(point.verified if point else None)]
+            kinds = ("planned", "verified") if row.has_schedule else ("verified",)
+            cells += [words.percent(getattr(point, kind, None)) for kind in kinds]
         found.append({"month": words.month(number), "cells": cells})
     return found
 

@@ -73,7 +73,6 @@ def year_cards(years, words):
     return [
         {
             "year": words.year_name(year.year),
-            "jalali": words.digits(year.year),
             "url": Addresses(year, None).path,
             "ordinal": _("The network’s year") if year.is_network_year else words.nth_year(year.ordinal),
             "state": sentence(year_state(year)),
@@ -113,7 +112,7 @@ def refusal_context(year, refusal, plan):
     return {
         "room": "progress",
         "sample": False,
-        "year": words.digits(year.year),
+        "year": words.year_name(year.year),
         "year_url": addresses.path,
         "message": refusal.message,
         "asked_for": words.digits(refusal.asked),

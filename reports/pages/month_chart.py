@@ -8,7 +8,6 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from actionplans.facts import Point
-from actionplans.headline import shown_percent
 from core.charts import plot
 from persian.jalali import month_ends
 from persian.numbers import with_percent_sign
@@ -19,17 +18,24 @@ STYLES = {"verified": "main", "reported": "second", "planned": "context"}
 Lines = dict[str, list[plot.Point]]
 
 
-def month_chart(year: Any, series: Sequence[Point], words: Words) -> dict[str, Any] | None:
+def month_chart(
+    year: Any, series: Sequence[Point], words: Words, *, has_schedule: bool = True
+) -> dict[str, Any] | None:
     """For ``reports/curve.html``; None until two months have a report. ``year`` has a year, a start and an end."""
-    lines = drawn_lines(year, series)
+    lines = drawn_lines(year, series, has_schedule=has_schedule)
     if not any(len(points) > 1 for kind, points in lines.items() if kind != "planned"):
         return None
-    return {"labels": labels(lines), "svg": draw(year, lines, words), "rows": table(year, series, words)}
+    return {
+        "labels": labels(lines),
+        "svg": draw(year, lines, words),
+        "rows": table(year, series, words),
+        "has_schedule": has_schedule,
+    }
 
 
-def small_chart(year: Any, series: Sequence[Point], words: Words) -> SafeString:
+def small_chart(year: Any, series: Sequence[Point], words: Words, *, has_schedule: bool = True) -> SafeString:
     """Planned and verified only, for years side by side."""
-    lines = drawn_lines(year, series)
+    lines = drawn_lines(year, series, has_schedule=has_schedule)
     lines.pop("reported", None)
     return draw(year, lines, words, small=True)
 
@@ -38,23 +44,22 @@ def position(year: Any, day: dt.date) -> float:
     return float(100 * Axis(year).share(day))
 
 
-def drawn_lines(year: Any, series: Sequence[Point]) -> Lines:
+def drawn_lines(year: Any, series: Sequence[Point], *, has_schedule: bool = True) -> Lines:
     """Reported and verified progress run from their first report to their last; reported only if it differs."""
     lines: Lines = {}
     for kind in STYLES:
         values = ((getattr(point, f"{kind}_up_to", None) or point.day, getattr(point, kind)) for point in series)
         lines[kind] = list({position(year, day): value for day, value in values if value is not None}.items())
-    lines["planned"].insert(0, (0, 0))
+    lines["planned"] = [(0, 0), *lines["planned"]] if has_schedule else []
     if lines["reported"] == lines["verified"]:
         del lines["reported"]
     return {kind: points for kind, points in lines.items() if points}
 
 
 def labels(lines: dict[str, Any]) -> list[tuple[str, str]]:
-    """The style and name of each line. A figure is its line's last point."""
-    names = {"verified": _("Done and verified"), "reported": _("Reported")}
-    found = [(STYLES[kind], f"{names[kind]} {shown_percent(lines[kind][-1][1])}") for kind in names if kind in lines]
-    return [*found, (STYLES["planned"], _("Planned"))]
+    """The style and name of each line. No figure: after an amendment, a line's last point is not the headline's."""
+    names = {"verified": _("Done and verified"), "reported": _("Reported"), "planned": _("Planned")}
+    return [(STYLES[kind], name) for kind, name in names.items() if kind in lines]
 
 
 def draw(year: Any, lines: Lines, words: Words, *, small: bool = False) -> SafeString:
@@ -71,8 +76,8 @@ def draw(year: Any, lines: Lines, words: Words, *, small: bool = False) -> SafeS
             chart.line(points)
             if kind != "planned":
                 chart.dot(*points[-1])
-    figures = [name for _style, name in labels(lines)[:-1]]
-    return chart.render(". ".join([*figures, _("All figures are in the table below the chart.")]), small=small)
+    names = [name for _style, name in labels(lines)]
+    return chart.render(". ".join([*names, _("All figures are in the table below the chart.")]), small=small)
 
 
 def table(year: Any, series: Sequence[Point], words: Words) -> list[dict[str, Any]]:

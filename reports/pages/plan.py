@@ -47,6 +47,7 @@ def plan_context(rows: PlanSummary) -> Block:
     context = plan_frame(progress, addresses, words) | {
         "topic": f"plan-{plan.year.year}-{plan.number}" if plan.is_in_progress and not plan.year.was_closed else "",
         "objective": words.name(plan.objective, plan.objective_en) if plan.objective else "",
+        "plain_objective": words.plain(plan.objective, plan.objective_en),
         "printed_on": words.day(today()),
         "facts": facts(progress, words),
         "is_corrected": rows.is_corrected,

@@ -32,7 +32,9 @@ def history_context(rows: PlanRows) -> Block:
     people = People(rows.seats, rows.groups, words, rows.past_names)
     entries = entry_rows(rows, people, words)
     return plan_frame(progress, addresses, words) | {
-        "curve": month_chart(plan.year, progress.series, words),
+        "curve": month_chart(
+            plan.year, progress.series, words, has_schedule=bool(progress.figures and progress.figures.has_schedule)
+        ),
         "activities": activity_histories(rows, entries, words),
         **across_years(rows, indicator_rows(rows, people, words), words),
         "left_out": left_out(rows, words),

@@ -69,9 +69,10 @@ def plan_rows(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]
 
 
 def columns(rows: Sequence[Block]) -> dict[str, bool]:
-    """Which columns any of these rows fills."""
+    """Which columns any of these rows fills. ``reported``: no figure is verified, so no row needs to say so."""
     headlines = [row["headline"] for row in rows if "headline" in row]
-    return {name: any(getattr(one, name) is not None for one in headlines) for name in ("done", "expected")}
+    filled = {name: any(getattr(one, name) is not None for one in headlines) for name in ("done", "expected")}
+    return filled | {"reported": not filled["done"] and any(one.is_reported_only for one in headlines)}
 
 
 def tally(rows: YearRows, words: Words) -> list[Block]:

@@ -47,7 +47,6 @@ def year_card(year: PlanYear, figures: PlanFigures, words: Words) -> Block:
     if year.paid:
         facts.append(_("%(amount)s paid") % {"amount": rial_in_words(year.paid)})
     return year_link(year, words) | {
-        "jalali": str(year.plan.year.year) if words.is_english else "",
         "is_sample": year.plan.is_sample,
         "headline": headline_of(figures),
         "facts": (" · " if words.is_english else "؛ ").join(facts),  # beside Persian digits, a dot reads as a zero

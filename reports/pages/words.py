@@ -3,13 +3,14 @@
 from fractions import Fraction
 from pkgutil import resolve_name
 
+from django.template.defaultfilters import linebreaksbr
 from django.utils.html import format_html
 from django.utils.safestring import mark_safe
 from django.utils.translation import get_language
 
 from actionplans.facts import Status, Unrated
 from persian.digits import localised
-from persian.jalali import day_and_month, format_day, month_end_name, titled_year, to_jalali, year_name, year_of
+from persian.jalali import day_and_month, format_day, month_end_name, to_jalali, year_name, year_of
 from persian.numbers import number, percent, points_between, with_percent_sign
 from persian.pairs import persian_mark
 from persian.sample_english import sample_english
@@ -50,13 +51,18 @@ YEAR_WORDS = [
 
 
 def year_title(year):
-    """«پیشرفت سال ۱۴۰۳», “Year 1403 (March 2024 – March 2025)”: a year's page, feed, badge and picture."""
-    return pgettext("title of its page", "Year %(year)s") % {"year": titled_year(year)}
+    """«پیشرفت سال ۱۴۰۳», “Year 2024/25”: a year's page, feed, badge and picture."""
+    return pgettext("title of its page", "Year %(year)s") % {"year": year_name(year)}
 
 
 def geometry(value):
     """A length for SVG: percent with one decimal in ASCII."""
     return f"{float(value):.1f}"
+
+
+def with_breaks(text):
+    """HTML that keeps the line breaks of a typed text. A single line is returned as it is."""
+    return linebreaksbr(text) if isinstance(text, str) and "\n" in text else text
 
 
 class Words:
@@ -132,6 +138,7 @@ class Words:
 
     def name(self, persian, english=""):
         """A title or a name on the page, isolated; a Persian one on an English page says so."""
+        persian, english = with_breaks(persian), with_breaks(english)
         if not self.is_english:
             return format_html('<bdi class="long">{}</bdi>', persian)
         if english:
@@ -147,14 +154,14 @@ class Words:
     def persian(self, text):
         """A text that exists in Persian only; an English page says so."""
         if not self.is_english or not text:
-            return text
+            return with_breaks(text)
         if english := sample_english(text):
             return format_html('<bdi class="long">{}</bdi>', english)
-        return format_html('<bdi class="long" lang="fa">{}</bdi> {}', text, persian_mark(text))
+        return format_html('<bdi class="long" lang="fa">{}</bdi> {}', with_breaks(text), persian_mark(text))
 
     def text(self, persian, english=""):
         """A sentence of two languages; nothing where there is none."""
-        return english if english and persian and self.is_english else self.persian(persian)
+        return with_breaks(english) if english and persian and self.is_english else self.persian(persian)
 
     def count(self, amount):
         """«nine» up to ten, then digits."""

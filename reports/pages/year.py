@@ -54,14 +54,11 @@ def head(rows, words):
 
 
 def subtitle(rows, words):
-    """«Iranian year 1403. Ended, not yet closed.» Persian readers know the year, and learn its place instead."""
+    """“Third year of the programme. Ended, not yet closed.”"""
     year = rows.year
-    first = _("Iranian year %(year)s.") % {"year": year.year}
+    first = _("%(nth_year)s of the programme.") % {"nth_year": words.nth_year(year.ordinal)}
     if year.is_network_year:
-        own = _("One of the network’s own years.")
-        first = f"{first} {own}" if words.is_english else own
-    elif not words.is_english:
-        first = _("%(nth_year)s of the programme.") % {"nth_year": words.nth_year(year.ordinal)}
+        first = _("One of the network’s own years.")
     if rows.day != default_day(year):
         return f"{first} " + _("Figures as of %(day)s.") % {"day": words.day(rows.day)}
     return f"{first} {sentence(year_state(year))}."

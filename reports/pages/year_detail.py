@@ -10,12 +10,12 @@ from django.utils.translation import ngettext, pgettext
 from actionplans.figures import default_day
 from core import modules
 from market.cases.counts import PurchaseCounts
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from persian.numbers import with_percent_sign
 from reports.pages.achievements import achievements, targets_met
 from reports.pages.addresses import Addresses, as_of_form
 from reports.pages.badge import year_embedding
-from reports.pages.firms import year_firms
+from reports.pages.firms import has_sums, year_firms
 from reports.pages.month_chart import month_chart
 from reports.pages.plan_list import MOST_ROWS, columns, finished, plan_rows, tally
 from reports.pages.remedied import year_remedied
@@ -79,12 +79,18 @@ def tabs(rows: YearRows, words: Words) -> list[Block]:
     return [
         {"name": words.year_name(year.year), "url": Addresses(year, None).path, "is_current": year.pk == rows.year.pk}
         for year in reversed(rows.years)
+        if year.pk == rows.year.pk or year.end >= today() or has_content(year)
     ]
+
+
+def has_content(year: Any) -> bool:
+    return bool(year.has_plans or year.reported_plan_count or year.has_decisions or year.courses or has_sums(year))
 
 
 def linked_chart(rows: YearRows, addresses: Addresses, words: Words) -> Block | None:
     """The year's chart; each past date of its table links to the page for that date."""
-    chart, last = month_chart(rows.year, rows.progress.series, words), default_day(rows.year)
+    chart = month_chart(rows.year, rows.progress.series, words, has_schedule=rows.progress.figures.has_schedule)
+    last = default_day(rows.year)
     for row in chart["rows"] if chart else ():
         if row["date"] <= last:
             row["url"] = f"{addresses.path}?as_of={format_day(row['date'], 'iso')}"
@@ -111,7 +117,7 @@ def purchases_fact(counts: PurchaseCounts, words: Words) -> Block:
         "weight": words.figure(counts.total),
     }
     title, url = _("recorded purchases went outside the province"), reverse("market:case_figures")
-    return fact("purchases", figure, title, counts.note, url, sample=counts.is_sample)
+    return fact("purchases", figure, title, "", url, sample=counts.is_sample)
 
 
 def firm_facts(firms: Block | None) -> Iterator[Block]:

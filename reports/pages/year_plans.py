@@ -34,6 +34,7 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
         "here": addresses.plans(),
         "year_url": addresses.progress(),
         "asked": as_of_form(rows.year, rows.day, words),
+        "as_of": words.day(rows.day) if addresses.query else "",
         "known": known_note(progress, words),
         "cards": cards,
         "columns": columns(cards),
@@ -57,8 +58,9 @@ def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any
     progress, figures = rows.progress, rows.progress.figures
     totals = {"planned": figures.planned, "reported": figures.reported, "verified": figures.verified}
     return {
-        "curve": month_chart(rows.year, progress.series, words),
+        "curve": month_chart(rows.year, progress.series, words, has_schedule=figures.has_schedule),
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
+        "has_schedule": figures.has_schedule,
     }
 
 

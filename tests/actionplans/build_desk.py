@@ -24,6 +24,14 @@ def approved_plan(*weights, **fields):
     return plan, activities
 
 
+def dated_plan(*weights, **fields):
+    """The same with a schedule, which ends a day before the year: 186 of 365 days, 50.96%, by 31 Shahrivar."""
+    plan = build.plan(**fields)
+    activities = [build.activity(plan, Decimal(weight), finish=dt.date(2025, 3, 19)) for weight in weights]
+    build.approve(plan)
+    return plan, activities
+
+
 def row(activity, percent="", seen=0, **boxes):
     """One row of the progress desk as a browser sends it; what is not named is empty, as on the page."""
     values = {"narrative": "", "fall_reason": "", "obstacle": "", "corrective_action": ""}

@@ -24,7 +24,9 @@ def cells(page, name):
 
 @time_machine.travel(dt.datetime(2024, 9, 25, 8, tzinfo=dt.UTC))
 def test_progress_and_status_are_the_public_ones(supervisor):
-    verified, reported = (build.activity(build.plan(weight=Decimal(50))) for _plan in range(2))
+    verified, reported = (
+        build.activity(build.plan(weight=Decimal(50)), finish=dt.date(2025, 3, 1)) for _plan in range(2)
+    )
     for activity in (verified, reported):
         build.approve(activity.plan)
     build.entry(verified, Decimal(90), verified=Decimal(12))

@@ -17,6 +17,7 @@ from tests.actionplans.build_desk import (
     SHAHRIVAR_31,
     address,
     approved_plan,
+    dated_plan,
     entries,
     line_of,
     plan_url,
@@ -46,7 +47,7 @@ def test_a_whole_month_is_recorded_with_one_save(client, facilitator):
 
 
 def test_the_page_shows_plan_last_verified_and_last_reported_beside_the_new_value(client, facilitator):
-    plan, (activity,) = approved_plan("100", title="برنامه یک")
+    plan, (activity,) = dated_plan("100", title="برنامه یک")
     build.entry(activity, Decimal("20"), as_of=build.APPROVAL_DAY, verified=Decimal("18"))
     build.entry(activity, Decimal("35"), as_of=SHAHRIVAR_31)
     client.force_login(facilitator)
@@ -54,9 +55,9 @@ def test_the_page_shows_plan_last_verified_and_last_reported_beside_the_new_valu
     response = client.get(plan_url(), {"as_of": "1403-06-31"})
 
     line = line_of(response, activity)
-    assert (round(float(line.planned), 2), line.reported, line.verified) == (50.82, Decimal("35"), Decimal("18"))
+    assert (round(float(line.planned), 2), line.reported, line.verified) == (50.96, Decimal("35"), Decimal("18"))
     text = response.content.decode()
-    assert "۵۰٫۸" in text
+    assert "۵۱٫۰" in text
     assert "۳۵\u200f٪" in text
     assert str(plan.number) in "1"
 

@@ -17,6 +17,7 @@ from tests.actionplans.build_desk import (
     PROGRESS,
     SHAHRIVAR_31,
     approved_plan,
+    dated_plan,
     entries,
     line_of,
     plan_url,
@@ -69,7 +70,7 @@ def test_a_text_without_a_value_asks_for_the_value(client, facilitator):
 
 def test_who_is_behind_may_give_the_reasons_in_english_too(client, facilitator):
     """The English text stays with the next reports as long as the Persian one is the same."""
-    _plan, (first, done) = approved_plan("50", "50")
+    _plan, (first, done) = dated_plan("50", "50")
     build.entry(done, 100, as_of=build.APPROVAL_DAY)
     client.force_login(facilitator)
     shown = client.get(f"{plan_url()}?as_of=1403-06-31")
@@ -86,15 +87,15 @@ def test_who_is_behind_may_give_the_reasons_in_english_too(client, facilitator):
 
 @time_machine.travel("2025-03-20T12:00+03:30")  # the year's last day
 def test_more_than_ten_points_behind_the_plan_needs_obstacle_and_action(client, facilitator):
-    _plan, (first, second) = approved_plan("50", "50")  # planned on 31 Shahrivar: 186 of 366 days, 50.82
+    _plan, (first, second) = dated_plan("50", "50")
     client.force_login(facilitator)
 
-    response = save(client, row(first, "40.81"), row(second, "40.83"))
+    response = save(client, row(first, "40.95"), row(second, "40.97"))
 
     assert problems(response) == {1: [BOTH_BOXES]}
     assert list(line_of(response, first).errors) == ["obstacle", "corrective_action"]
-    assert entries(second) == [Decimal("40.83")]
-    save(client, row(first, "40.81", obstacle="بودجه نرسید", corrective_action="نامه به استانداری"), key="two")
+    assert entries(second) == [Decimal("40.97")]
+    save(client, row(first, "40.95", obstacle="بودجه نرسید", corrective_action="نامه به استانداری"), key="two")
     assert list(first.entries.values_list("obstacle", "corrective_action")) == [("بودجه نرسید", "نامه به استانداری")]
 
 

@@ -5,82 +5,32 @@ import random
 from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
-from itertools import pairwise
 
 import pytest
 
-from actionplans.arithmetic import plan_figures, series, year_figures
-from actionplans.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing, YearFacts
+from actionplans.arithmetic import series, year_figures
+from actionplans.facts import BaselineFacts, PlanFacts, Timing, YearFacts
 from actionplans.headline import headline_of
 from persian import jalali
+from tests.support.plan_facts import (
+    END,
+    START,
+    activity,
+    amended,
+    day,
+    due,
+    every_day,
+    on,
+    plan_of,
+    random_plan,
+    report,
+    waiting,
+)
 
-START, END = jalali.year_bounds(1403)
 ALLOWANCES = {1: 66, 2: 97, 3: 128}
 RANKS = {"update_overdue": 0, "behind": 1, "at_risk": 2, "not_started": 3, "no_report": 3, "on_track": 4, "done": 5}
 SEEDS = range(12)
 each_interval = pytest.mark.parametrize("interval", ALLOWANCES)
-
-
-def day(number):
-    return START + dt.timedelta(days=number - 1)
-
-
-def activity(name="a", weight=100, first=1, last=200, **more):
-    return ActivityFacts(name, Decimal(weight), day(first), day(last), **more)
-
-
-def report(number, percent, name="a"):
-    return EntryFacts(number, name, day(number), Decimal(percent), "verified", Decimal(percent))
-
-
-def plan_of(*entries, activities=None, approved=1):
-    return PlanFacts(1, (BaselineFacts(1, day(approved), Decimal(100), tuple(activities or [activity()])),), entries)
-
-
-def amended(plan, number, *activities):
-    return replace(plan, baselines=(*plan.baselines, BaselineFacts(2, day(number), Decimal(100), activities)))
-
-
-def on(plan, number, **timing):
-    return plan_figures(plan, day(number), plan.approved_on, Timing(end=END, **timing))
-
-
-def due(row, date):
-    """The planned percentage, calculated apart from the code under test."""
-    if row.is_milestone:
-        return Decimal(100 * (date >= row.finish))
-    days = (row.finish - row.start).days + 1
-    return Decimal(100 * max(0, min(days, (date - row.start).days + 1))) / days
-
-
-def random_plan(seed, interval, pace="1"):
-    """Reports come once an interval, at the end or in the middle of a month. Each is verified within 35 days."""
-    rng = random.Random(seed)  # noqa: S311  (test data)
-    edges = [0, *sorted(rng.sample(range(1, 100), rng.randint(0, 4))), 100]
-    rows = [
-        activity(low, high - low, *sorted(rng.sample(range(1, 367), 2)), is_milestone=rng.random() < 0.2)
-        for low, high in pairwise(edges)
-    ]
-    approved, entries = rng.choice([1, 57, 200]), []
-    for row in rows:
-        early = dt.timedelta(days=rng.randint(1, 25) if seed % 2 else 0)
-        for date in sorted({END, *(end - early for end in jalali.month_ends(1403)[interval - 1 :: interval])}):
-            if date >= day(approved) and due(row, date):
-                percent = round(due(row, date) * Decimal(pace), 2)
-                verified_on = date + dt.timedelta(days=rng.choice([0, 35, rng.randint(1, 34)]))
-                entries.append(
-                    EntryFacts(len(entries), row.activity, date, percent, "verified", percent, date, verified_on)
-                )
-                if percent == 100:
-                    break
-    return plan_of(*entries, activities=rows, approved=approved)
-
-
-def every_day(plan, interval):
-    """Each day of the year and of the months after it, with the figures from what had been verified by then."""
-    for number in range(1, 500):
-        known = replace(plan, entries=tuple(entry for entry in plan.entries if entry.verdict_on <= day(number)))
-        yield day(number), on(known, min(number, 366), interval=interval, today=day(number))
 
 
 @each_interval
@@ -108,7 +58,7 @@ def test_slow_plan_is_rated_by_points(interval):
 
 @pytest.mark.parametrize(("delay", "worst"), [(7, "on_track"), (60, "at_risk"), (90, "behind")])
 def test_delay_decides_the_worst_status(delay, worst):
-    row = activity(last=366)
+    row = activity(last=365)
     plan = plan_of(*(report(end, round(due(row, day(end - delay)), 2)) for end in range(30, 366, 30)), activities=[row])
     assert min((on(plan, number).status for number in range(120, 366)), key=RANKS.get) == worst
 
@@ -191,7 +141,7 @@ def test_stopped_plan_owes_no_update():
 
 
 def test_closing_asks_for_a_final_report():
-    plan = plan_of(report(305, "83.33"), activities=[activity(last=366)])
+    plan = plan_of(report(305, "83.33"), activities=[activity(first=2, last=366)])
     assert on(plan, 366, today=day(367)).display_status == "on_track"
     assert on(plan, 366, today=day(403)).display_status == "update_overdue"
     assert on(plan, 366, is_closed=True).display_status == "no_final_report"
@@ -208,10 +158,6 @@ def test_curve_has_only_months_with_reports():
     (point,) = (point for point in series(facts, END) if point.verified is not None)
     assert point.verified_up_to == day(45)
     assert point.expected == Fraction(45, 2)
-
-
-def waiting(number, percent, name="a"):
-    return EntryFacts(number, name, day(number), Decimal(percent))
 
 
 @pytest.mark.parametrize(
@@ -283,8 +229,8 @@ def test_row_notes(english, entries, note):
     [
         (20, [activity()], "Amended. The work done is 20% of the plan as first approved."),
         (95, [activity()], "Amended. The work done is 95% of the plan as first approved."),
-        (96, [activity()], "Amended."),
-        (20, [activity("a", 90), activity("c", 10, first=150)], "Amended."),
+        (96, [activity()], ""),
+        (20, [activity("a", 90), activity("c", 10, first=150)], ""),
         (20, [activity("a", 20, title="Renamed"), activity("b", 80, first=150)], ""),
     ],
 )
@@ -292,6 +238,7 @@ def test_amendment_is_named(english, weight, rows, note):
     first = [activity("a", weight), activity("b", 100 - weight, first=150)]
     plan = amended(plan_of(report(100, 100), activities=first), 110, *rows)
     assert headline_of(on(plan, 110)).note == note
+    assert on(plan, 110).is_amended == (rows[0].title != "Renamed")
     assert headline_of(on(plan, 109)).note == ""
 
 
@@ -331,7 +278,7 @@ PUNCTUAL, BEHIND, OVERDUE, UNVERIFIED = [report(180, 90)], [report(180, 69)], [r
         ([(100, BEHIND)], "behind"),
         ([(75, PUNCTUAL), (25, OVERDUE)], "on_track"),
         ([(74, PUNCTUAL), (14, OVERDUE), (12, UNVERIFIED)], "update_overdue"),
-        ([(74, PUNCTUAL), (12, OVERDUE), (14, UNVERIFIED)], "unverified"),
+        ([(74, PUNCTUAL), (12, OVERDUE), (14, UNVERIFIED)], "awaiting"),
         ([(74, PUNCTUAL), (12, OVERDUE), (14, OVERDUE + UNVERIFIED)], "awaiting"),
     ],
 )
@@ -358,3 +305,18 @@ def test_closed_year_leads_with_its_figure(english):
     headline = year_headline([(50, [report(200, 70)]), (50, PUNCTUAL)], 366, is_closed=True)
     assert headline.sentence == "80.0% of the work done"
     assert headline.note == "1 plan has no verified final report."
+
+
+def test_partly_verified_year(english):
+    headline = year_headline([(50, [report(180, 50)]), (25, UNVERIFIED), (25, UNVERIFIED)])
+    assert headline.sentence == "Awaiting verification: 25.0% done"
+    assert headline.note == "70.0% reported, not verified. Covers 1 of 3 plans."
+
+
+def test_closed_year_has_no_coverage():
+    assert year_headline([(50, PUNCTUAL), (50, UNVERIFIED)], 366, is_closed=True).covers is None
+
+
+def test_closed_plan_leaves_nothing_out():
+    plan = plan_of(report(20, 10, "b"), report(197, 90), activities=[activity("a", 50), activity("b", 50)])
+    assert on(plan, 366, is_closed=True).left_out == 0

@@ -12,7 +12,7 @@ from tests.actionplans.build_desk import (
     SHAHRIVAR_31,
     VERIFY,
     address,
-    approved_plan,
+    dated_plan,
     evidence,
     plan_url,
 )
@@ -24,7 +24,7 @@ AS_OF = "?as_of=1403-06-31"
 @pytest.fixture
 def month(person_in):
     """A plan with four activities: returned, waiting with evidence, waiting without, untouched; and a locked month."""
-    plan, activities = approved_plan("40", "30", "20", "10", title_en="Plan one")
+    plan, activities = dated_plan("40", "30", "20", "10", title_en="Plan one")
     facilitator = person_in("facilitator")
     build.entry(activities[0], Decimal("30"), as_of=build.APPROVAL_DAY, by=facilitator, verified=Decimal("28"))
     build.entry(activities[0], Decimal("60"), as_of=SHAHRIVAR_31, by=facilitator, returned="برگه حضور نیست.")

@@ -6,8 +6,7 @@ from accounts.models import User
 from council.models import Invitation
 from persian.jalali import today
 from tests.accounts.test_proof import link_sent_to
-from tests.browser.counting import Hand
-from tests.support.newcomer import REFUSALS, Newcomer
+from tests.support.newcomer import Newcomer
 
 MOST = 130
 SECTORS = ["Weaving", "Dyeing", "Sales"]
@@ -26,11 +25,7 @@ SEATS = [
     ("Zahra Bagheri", "cluster stakeholder", None),
 ]
 COLLEAGUES = [("Reza Ahmadi", "reza@example.org", "Facilitator"), ("Nasrin Jafari", "nasrin@example.org", "Technical")]
-PLANS = {
-    "Joint purchasing": ("50", ["List the suppliers", "Place a first order"]),
-    "Design training": ("30", ["Find a trainer", "Hold the course"]),
-    "Export fair": ("20", ["Book a stand", "Attend the fair"]),
-}
+PLANS = ["Joint purchasing", "Design training", "Export fair"]
 
 
 def describe_the_cluster(owner):
@@ -85,12 +80,8 @@ def accept_the_invitation(visit, email):
 
 def draft_the_plans(facilitator):
     facilitator.press("Add a plan")
-    for place, (title, (weight, activities)) in enumerate(PLANS.items(), 1):
+    for place, title in enumerate(PLANS, 1):
         facilitator.write("#plan-form [name$=title] >> nth=0", title)
-        facilitator.write("#plan-form [name$=weight] >> nth=0", weight)
-        facilitator.tick("[name=add][value=activities]")
-        for row, activity in enumerate(activities):
-            facilitator.write(f"[name=activities-{row}-title]", activity)
         facilitator.save(is_last=place == len(PLANS))
     facilitator.press("Propose to the council")
     facilitator.write("#id_held_on", today().isoformat())
@@ -118,12 +109,7 @@ def start_the_year_and_report(facilitator):
     facilitator.press("Start recording")
     facilitator.write("[name$=-percent] >> nth=0", "40")
     facilitator.write("[name$=-narrative] >> nth=0", "Twelve suppliers have been listed.")
-    if facilitator.page.get_by_text("Both are required").first.is_visible():  # late in the year, 40% is behind plan
-        facilitator.write("[name$=-obstacle] >> nth=0", "The plan was approved late.")
-        facilitator.write("[name$=-corrective_action] >> nth=0", "A second buyer joins next month.")
-    Hand.press(facilitator, "Send", ".send")
-    (reminder,) = facilitator.page.locator(REFUSALS).all_inner_texts()
-    assert reminder.startswith("Not yet reported for this month: Place a first order.")
+    facilitator.press("Send", ".send")
 
 
 def verify(supervisor):
@@ -153,7 +139,11 @@ def test_a_new_cluster_reaches_its_first_verified_figure(visit, record_property)
 
     count = owner.count + facilitator.count + supervisor.count
     record_property("interactions", count)
-    home = " ".join(visitor.locator("main").inner_text().split())
-    assert "10.0% done" in home  # 40% of half of a plan that weighs 50
+    headline = " ".join(visitor.locator("#headline").inner_text().split())
+    assert headline.startswith("13.3% of the work done")  # 40% of one of three equal plans
+    assert headline.endswith("Covers 1 of 3 plans.")
+    assert visitor.locator(".plan .st").all_inner_texts() == ["In progress", "No report yet", "No report yet"]
+    visitor.goto("/en/progress/compare/")
+    assert visitor.locator("tr:has-text('Decisions adopted') td").last.inner_text().strip() == "1"
     assert Invitation.objects.filter(message__channel="sms").count() == len(SEATS)
     assert count <= MOST

@@ -27,7 +27,7 @@ def old_year(person_in):
     plans = [build.plan(year=year, weight=Decimal(weight)) for weight in ("40", "30", "30")]
     for plan in plans:
         for _number in range(2):
-            build.activity(plan, weight=Decimal(50))
+            build.activity(plan, weight=Decimal(50), finish=plan.year.end.replace(day=1))
     decision = build_plans.decide(year, *[(plan, PlanProposal.Act.APPROVE, {}) for plan in plans], by=by)
     Meeting.objects.update(state="published")
     build_plans.services.approve_year(year=year, by=by)

@@ -205,7 +205,7 @@ def test_year_lists_furthest_behind(seat):
     year = build.year()
     for done in (100, 60, 10, 50, 20, 40, 30, 70):
         plan = build.plan(weight=Decimal("12.5"), title=f"At {done}")
-        activity = build.activity(plan)
+        activity = build.activity(plan, finish=year.end.replace(day=1))
         build.approve(plan)
         build.entry(activity, done, as_of=year.end, verified=done)
     ProgramYear.objects.update(state="running", approved_on=build.APPROVAL_DAY)

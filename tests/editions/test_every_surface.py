@@ -28,6 +28,7 @@ HALF, END = dt.date(2024, 9, 18), dt.date(2025, 3, 20)
 # The report's date and verified figure; what the year and the plan must say; the API's status.
 CASES = {
     "at risk": (HALF, 35, ["At risk", "35.0% done", "50.0% expected", "18 September"], None, "at_risk"),
+    "undated": (HALF, 35, ["35.0%", "of the work done", "18 September"], ["In progress", "35.0% done"], "on_track"),
     "unverified": (HALF, None, ["87.0%", "not verified", "18 September"], None, "not_started"),
     "closed": (END, 85, ["85.0%", "of the work done", "20 March"], ["Mostly done", "85.0% done"], "at_risk"),
 }
@@ -63,7 +64,8 @@ def test_every_surface_gives_one_headline(client, facilitator, time_machine, nam
     day, verified, of_year, of_plan, api_status = CASES[name]
     time_machine.move_to(dt.datetime.combine(day + dt.timedelta(days=20), dt.time(9), dt.UTC))
     plan, meeting = build.plan(), build.meeting(state=Meeting.State.PUBLISHED, source=build.source())
-    build.activity(plan, reported=87, verified=verified, as_of=day)
+    dates = {} if name == "undated" else {"start": dt.date(2024, 3, 21), "finish": dt.date(2025, 3, 19)}
+    build.activity(plan, reported=87, verified=verified, as_of=day, **dates)
     build.approve(plan, build.adopted_decision(build.agenda_item(meeting)))
     for model in (ProgramYear, ActionPlan):
         model.objects.update(state="closed" if day == END else "running")

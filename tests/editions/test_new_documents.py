@@ -23,6 +23,7 @@ from editions.todo import tasks_of
 from editions.verifying import faults
 from filing.withholding.services import restore, withhold
 from members.models import ReturnRound
+from members.withdrawn import notice
 from tests import build
 from tests.editions import build_editions
 from tests.editions.rows import published
@@ -175,7 +176,10 @@ def test_frozen_report_keeps_withdrawn_figures(client):
     made = build_editions.ready_year()
     survey(1403, members(10), staff=443)
     build_editions.publish(build_editions.frozen(made))
+    assert "were withdrawn" not in client.get(PAGE).text
     ReturnRound.objects.update(jobs_withdrawn_on=made.year.end)
+    assert client.get(PAGE).context["withdrawals"] == [notice("jobs", 1403)]
+    assert "were withdrawn" in client.get(PAGE).text
     assert "4,430" in client.get(PAGE).text
     assert "4,430" not in client.get("/en/progress/compare/").text
 

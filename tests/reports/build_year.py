@@ -77,9 +77,9 @@ def evidence(entry, by, *, caption="صورت‌جلسه", is_public=False, sha25
 
 
 def even_year(weights, verified):
-    """One activity per plan, over the whole year, verified to these percents on 31 Shahrivar."""
+    """One activity per plan, over all but the last day of the year, verified to these percents on 31 Shahrivar."""
     decision = build.adopted_decision()
     for number, (weight, percent) in enumerate(zip(weights, verified, strict=True), 1):
         plan = build.plan(number, Decimal(weight))
-        build.activity(plan, verified=Decimal(percent))
+        build.activity(plan, verified=Decimal(percent), finish=day(12, 29))
         build.approve(plan, decision)

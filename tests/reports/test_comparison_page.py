@@ -28,7 +28,7 @@ def years():
     earlier = build.year(1402, ProgramYear.State.CLOSED)
     plan = build.plan(year=earlier)
     end = earlier.end
-    build.activity(plan, start=earlier.start, finish=end, reported=Decimal(50), verified=Decimal(40), as_of=end)
+    build.activity(plan, finish=end.replace(day=1), reported=Decimal(50), verified=Decimal(40), as_of=end)
     build.approve(plan, in_force_on=earlier.start)
 
 
@@ -77,7 +77,7 @@ def test_the_chart_has_a_title_a_description_and_a_table_with_its_numbers(client
 
     card = section(response, "curves").all("li")[1]
     assert card.one("h3").text == "40.0% of the work done"
-    assert card.one("svg", role="img").attributes["aria-label"].startswith("Done and verified 40.0%")
+    assert card.one("svg", role="img").attributes["aria-label"].startswith("Done and verified. Planned.")
     last = response.context["months"][-1]
     assert (last["month"], last["cells"][:4]) == ("Esfand", ["—", "—", "100.0", "40.0"])
 

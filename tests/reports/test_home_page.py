@@ -158,6 +158,6 @@ def test_purchases_on_home_and_their_year(client):
     for url in ("/en/", "/en/progress/1403/"):
         text = section(client.get(url), "purchases").text
         assert "5 of 5 recorded purchases went outside the province" in text
-        assert "Not all purchases are recorded" in text
+        assert "Not all purchases are recorded" not in text
     for url in ("/en/progress/1404/", "/en/progress/1403/?as_of=1403-06-31"):
         assert "recorded purchases" not in client.get(url).text

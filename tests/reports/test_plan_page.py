@@ -59,8 +59,9 @@ def test_activity_shows_its_newest_verified_report(client):
         ("Minutes (PDF, 220 kB)", f"/en/files/{public.file_id}/"),
         ("2 reports, 1 awaiting verification", f"/en{HISTORY}#activity-1"),
     ]
-    assert "20.0% reported by the secretariat, not verified 22 August 2024: Begun" in milestone.text
-    assert milestone.all(class_="meter") == []
+    assert "Reported 20.0% Not verified 22 August 2024: Begun" in milestone.text
+    assert milestone.all(class_="fill") == []
+    assert milestone.one(class_="pending")
 
 
 def activities(part):
@@ -126,8 +127,9 @@ def test_reports_on_an_activity_that_was_dropped_stay(client):
     dropped = section(client.get("/en/progress/1403/plans/1/history/"), "activity-1")
     assert dropped.text.startswith("Not in this version of the plan")
     assert dropped.one(id=f"entry-{made.verified.pk}")
-    headline = section(client.get("/en/progress/1403/plans/1/"), "headline")
-    assert headline.links() == [("Amended", "/en/progress/1403/plans/1/history/#story")]
+    page = client.get("/en/progress/1403/plans/1/")
+    assert "Amended" not in section(page, "headline").text
+    assert "Amended" in section(page, "facts").text
 
 
 def test_evidence_shows_caption_and_hash_to_all_and_the_file_to_whom_it_is_released(client, facilitator):

@@ -58,7 +58,7 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
 
     assert (
         texts(section(response, "years"), "li")[0]
-        == "2024/25 1403 Completed 100% done 0 of 1 target met · 400,000 rials paid"
+        == "2024/25 Completed 100% done 0 of 1 target met · 400,000 rials paid"
     )
     assert texts(section(response, "years"), "li")[1].endswith("0 of 1 target met so far")
     assert [url for _text, url in section(response, "years").links()] == [
@@ -178,7 +178,8 @@ def test_english_timelines_label_months_by_their_last_day(client):
 
 @pytest.mark.engines
 def test_an_indicator_without_a_reading_for_four_months_is_a_task(desk, supervisor):
-    unread, read, returned = (plan_of(1403, value=value).indicators.get() for value in (None, 1, 1))
+    with time_machine.travel("2024-03-20T08:00Z"):
+        unread, read, returned = (plan_of(1403, value=value).indicators.get() for value in (None, 1, 1))
     plan_of(1403, is_removed=True)
     give_back(returned.readings.get())
     ActionPlan.objects.update(state="running")

@@ -47,9 +47,10 @@ def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
 
     assert english["Content-Type"] == "image/svg+xml; charset=utf-8"
     assert texts(english) == [
-        "Year 1403 (March 2024 – March 2025)",
+        "Year 2024/25",
         "Update overdue: 9.0% done",
         "Last verified 25 May 2024",
+        "Covers 1 of 2 plans.",
     ]
     assert texts(client.get(BADGE))[0] == "پیشرفت سال ۱۴۰۳"
 

@@ -27,12 +27,13 @@ from tests.support.paper import approve_on_paper, drafts
 pytestmark = pytest.mark.django_db
 YEAR, PLAN = "/en/progress/1403/", "/en/progress/1403/plans/1/"
 HALF_YEAR = dt.date(2024, 9, 18)  # day 183 of 366
+DATES = {"start": dt.date(2024, 3, 21), "finish": dt.date(2025, 3, 19)}  # half of this is planned by then too
 CURRENT, OVERDUE, NEW_YEAR = "2024-12-01", "2025-01-15", "2025-03-21"
 
 
 def approved(**activity):
     plan = build.plan(title_en="Network")
-    build.activity(plan, **{"as_of": HALF_YEAR} | activity)
+    build.activity(plan, **{"as_of": HALF_YEAR} | DATES | activity)
     build.approve(plan)
     return plan
 
@@ -58,7 +59,7 @@ def test_punctual_plan_is_on_track(client):
         assert "Last verified 18 September 2024" not in page
     assert verdict(client) == "On track"
     assert "On track: 50.0% done, 50.0% expected Last verified 18 September 2024" in text(client, f"{PLAN}badge.svg")
-    assert api_row(client)["planned"] == "70.22"
+    assert api_row(client)["planned"] == "70.33"
     assert api_row(client)["expected"] == "50.00"
 
 
@@ -200,7 +201,7 @@ def test_progress_page_asks_for_started_work(client, facilitator):
 def test_more_than_twelve_plans_are_counted(client):
     def add(weight, verified):
         plan = build.plan(weight=weight)
-        build.activity(plan, as_of=HALF_YEAR, verified=verified)
+        build.activity(plan, as_of=HALF_YEAR, verified=verified, **DATES)
         build.approve(plan)
 
     for _plan in range(12):

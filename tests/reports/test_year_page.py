@@ -94,8 +94,8 @@ def test_on_its_last_day_a_year_is_still_in_progress(client, monkeypatch):
     during = shown(client.get("/en/progress/1403/"))
 
     assert [(page.one(class_="lead").text, texts(page.one(id="slipped"), class_="st")) for page in (during, after)] == [
-        ("Iranian year 1403. In progress.", ["At risk", "At risk"]),
-        ("Iranian year 1403. Ended, not yet closed.", ["At risk", "At risk"]),
+        ("Third year of the programme. In progress.", ["At risk", "At risk"]),
+        ("Third year of the programme. Ended, not yet closed.", ["At risk", "At risk"]),
     ]
 
 
@@ -167,14 +167,14 @@ def test_a_plan_that_is_not_approved_is_hidden_from_the_public_and_marked_for_st
     assert draft.one("span", class_="chip").text == "پیش‌نویس"
     assert draft.all("svg", class_="meter") == []
     assert year.one("section", id="plans").all("li", class_="plan")[2].text == "۳. پیش‌نویس سوم پیش‌نویس"
-    assert len(page.one("section", id="made").rows()) == 4
+    assert len(page.one(id="made").rows()) == 4
 
 
 def test_blocks_of_rooms_to_come_are_left_out(client):
     small_year()
 
     assert sections(client.get(SHAHRIVAR)) == ["plans", "scurve", "decisions"]
-    assert sections(client.get(PLANS)) == ["made", "slipped", "gantt", "scurve", "plans"]
+    assert sections(client.get(PLANS)) == ["gantt", "slipped", "scurve", "plans"]
 
 
 def test_every_place_of_the_page_that_others_point_to_leads_on(client):
@@ -201,7 +201,7 @@ def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
     assert section(response, "plans").all("p")[0].text == (
         "برنامه کلی سال هنوز تصویب نشده است؛ بنابراین برنامه‌ها جداگانه و بدون جمع کل نمایش داده می‌شوند."
     )
-    assert sections(client.get(PLANS)) == ["slipped", "gantt", "plans"]
+    assert sections(client.get(PLANS)) == ["gantt", "slipped", "plans"]
 
 
 def test_a_year_known_from_a_source_alone_says_that_the_titles_are_not_in_it(client):

@@ -54,15 +54,15 @@ def test_the_curve_and_its_table_end_at_the_day(client):
     ]
     lines = curve.all("polyline")
     assert [len(line.attributes["points"].split()) for line in lines] == [13, 2, 1]
-    assert texts(curve, "li") == ["پیشرفت تأییدشده ۹٫۰٪", "گزارش‌شده ۲۴٫۰٪", "برنامه‌ای"]
-    assert "۹٫۰" in curve.one("svg", role="img").attributes["aria-label"]
+    assert texts(curve, "li") == ["پیشرفت تأییدشده", "گزارش‌شده", "برنامه‌ای"]
+    assert "پیشرفت تأییدشده" in curve.one("svg", role="img").attributes["aria-label"]
 
 
 def test_equal_reported_line_is_not_drawn(client):
     even_year(["100"], [50])
     build.entry(ActionPlan.objects.get().activities.get(), 20, day(3, 31), verified=20)
 
-    assert texts(section(client.get(f"/en{PLANS}"), "scurve"), "li") == ["Done and verified 50.0%", "Planned"]
+    assert texts(section(client.get(f"/en{PLANS}"), "scurve"), "li") == ["Done and verified", "Planned"]
 
 
 def test_a_day_inside_a_month_has_its_own_point(client):
@@ -176,5 +176,5 @@ def test_a_stopped_plan_says_by_which_decision_and_keeps_its_values(client):
     card = page.one("section", id="plans").all("li", class_="plan")[0]
     assert card.one("span", class_="st").text == "متوقف"
     assert card.links()[1] == ("مصوبه شورا", "/council/decisions/1403-02-01/")
-    assert page.one("section", id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
+    assert page.one(id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
     assert page.one("section", id="slipped").rows()[1][3] == "دو نشست دیگر متوقف‌شده طبق مصوبه ۱۴۰۳/۰۲-۰۱"

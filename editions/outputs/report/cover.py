@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from actionplans.status_legend import legend
 from core.governance import gettext as _
-from editions.headlines import full_text, indicator_results, plans_sentence, year_headline
+from editions.headlines import full_text, has_schedule, indicator_results, is_undated, plans_sentence, year_headline
 from editions.labels import covers_whole_year, is_before_schema_5, says_one_course
 from editions.outputs.checking import check_address, check_lines
 from editions.outputs.report import drawing
@@ -13,6 +13,7 @@ from editions.outputs.report.parts import heading, table, words
 from editions.outputs.report.pruning import is_blank
 from editions.progress import expected, planned_by, status_counts, verified_up_to
 from editions.released import words as released
+from editions.released.legend import as_released
 from editions.told import comparable_shares, not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
@@ -173,13 +174,14 @@ def timeline(reader):
 def monthly_table(reader):
     progress = reader.document["progress"]
     if progress["series"]:
+        titles = {"planned": _("Planned")} if has_schedule(reader.document) else {}
+        titles |= {"reported": _("Reported"), "verified": _("Verified")}
         yield heading(_("Progress by month"))
         yield table(
-            [_("Date"), _("Planned"), _("Reported"), _("Verified")],
-            [2, 1, 1, 1],
+            [_("Date"), *titles.values()],
+            [2, *[1] * len(titles)],
             [
-                [reader.day(row["day"])]
-                + [figure(reader.words.percent(row[kind])) for kind in ("planned", "reported", "verified")]
+                [reader.day(row["day"])] + [figure(reader.words.percent(row[kind])) for kind in titles]
                 for row in progress["series"]
             ],
         )
@@ -195,7 +197,12 @@ def method(reader):
         yield from released_method(reader)
         return
     interval = reader.document["year"]["verification_interval"]
-    for name, text in legend(interval, is_final=covers_whole_year(reader.document)):
+    terms = legend(interval, is_final=covers_whole_year(reader.document))
+    if has_schedule(reader.document) and not any(
+        is_undated(plan, reader.document) for plan in reader.document["plans"]
+    ):
+        terms = as_released(terms, interval)
+    for name, text in terms:
         yield {"kind": "rule", "name": name, "text": text}
     yield words(
         _(

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import date
 
+from editions.headlines import has_schedule
 from editions.outputs.report.parts import plan_name
 from editions.outputs.report.summary import shortened
 from editions.told import comparable_shares, date_of, year_shares
@@ -41,26 +42,28 @@ def months(axis, reader):
 
 
 def curve(reader):
-    """The S-curve as a block; None before the year is approved."""
+    """The S-curve as a block; None before the year is approved, or with no line to draw."""
     series = reader.document["progress"]["series"]
     if not series:
         return None
     axis = Axis(span_of(reader), inset=SIDE)
     last = comparable_shares(reader.document) if "expected" in series[-1] else series[-1]
-    left_out = set()
+    left_out, is_dated = set(), has_schedule(reader.document)
     if reader.has_headlines:
-        last = year_shares(reader.document) | {"planned": series[-1]["planned"]}
+        last = year_shares(reader.document) | {"planned": series[-1]["planned"] if is_dated else None}
         left_out = {kind for kind in last if last[kind] is None}
         if all(row["reported"] == row["verified"] for row in series):
             left_out.add("reported")
     shown = {kind: reader.words.percent(last[kind]) for kind in ("planned", "reported", "verified")}
+    if left_out == shown.keys():
+        return None
+    alt = _(
+        "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are under "
+        "“Progress by month”."
+    )
     return {
         "kind": "curve",
-        "alt": _(
-            "Planned %(planned)s%%, reported %(reported)s%%, verified %(verified)s%%. All figures are under "
-            "“Progress by month”."
-        )
-        % shown,
+        "alt": alt % shown if is_dated else _("Progress by month"),
         "months": [
             {"name": reader.words.month_end(end), "at": axis.end_of(end)}
             for end in month_ends(reader.document["year"]["year"])

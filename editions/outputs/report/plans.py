@@ -1,6 +1,6 @@
 """The plans in the report: their table, then each with its activities and the reports that make its figures."""
 
-from editions.headlines import full_text, indicator_note, plan_headline, year_headline
+from editions.headlines import full_text, indicator_note, is_undated, plan_headline, year_headline
 from editions.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.outputs.report.drawing import clipped
 from editions.outputs.report.parts import empty, heading, table, words
@@ -86,20 +86,18 @@ def plan_line(plan, reader):
     ]
 
 
-def share_titles(reader):
+def share_titles(reader, plan=None):
     """Since schema 7, activities are shown against what was expected; at a closed year's end that is all of each."""
     recorded = {"reported": _("Reported"), "verified": _("Verified")}
     if not reader.has_headlines:
         return {"planned": _("Planned")} | recorded
-    return (
-        recorded
-        if reader.document["progress"]["is_final"]
-        else recorded | {"expected": pgettext("progress", "Expected")}
-    )
+    if reader.document["progress"]["is_final"] or (plan and is_undated(plan, reader.document)):
+        return recorded
+    return recorded | {"expected": pgettext("progress", "Expected")}
 
 
-def percents(row, reader):
-    return [figure(reader.words.percent(comparable(row)[kind])) for kind in share_titles(reader)]
+def percents(row, reader, plan=None):
+    return [figure(reader.words.percent(comparable(row)[kind])) for kind in share_titles(reader, plan)]
 
 
 def plan_parts(reader, *, with_reports=False):
@@ -107,12 +105,12 @@ def plan_parts(reader, *, with_reports=False):
     for plan in reader.document["plans"]:
         yield {"kind": "plan", "number": reader.words.digits(plan["number"]), "text": reader.said(plan["title"])}
         yield {"kind": "facts", "rows": [fact for fact in plan_facts(plan, reader) if fact[1]]}
-        titles = share_titles(reader).values()
+        titles = share_titles(reader, plan).values()
         yield table(
             ["#", _("Activity"), _("Weight"), _("From – to"), *titles],
             [0, 1, 0, 0, *[0] * len(titles)],
-            [activity_line(row, reader) for row in plan["activities"]],
-            ["", _("Plan"), "", "", *percents(plan, reader)],
+            [activity_line(row, reader, plan) for row in plan["activities"]],
+            ["", _("Plan"), "", "", *percents(plan, reader, plan)],
         )
         if with_reports:
             yield words(["b", _("Reports behind these figures")])
@@ -141,14 +139,14 @@ def baseline_words(row, reader):
     }
 
 
-def activity_line(row, reader):
+def activity_line(row, reader, plan):
     span = [reader.day(row["start"], "numeric"), reader.day(row["finish"], "numeric")]
     return [
         figure(reader.words.digits(row["number"])),
         stacked(reader.said(row["title"]), quiet(_("Milestone") if row["is_milestone"] else "")),
         figure(reader.words.figure(row["weight"])),
         stacked(*(figure(day) for day in (span[1:] if row["is_milestone"] else span))),
-        *percents(row, reader),
+        *percents(row, reader, plan),
     ]
 
 

@@ -16,7 +16,7 @@ from council.models import Ballot, Decision, ProgramYear, Seat
 from filing import data_checks
 from tests.cluster_portal.test_dashboard_counts import ALARMS, LENGTHS, SINGLE_TASKS
 from tests.simulation.council.records import admin_url, are_close, baseline_on, counting, holds, progress_of, verdict_on
-from tests.simulation.council.status import allowed_statuses, cutoff_on, newest_date
+from tests.simulation.council.status import allowed_statuses, cutoff_on, newest_date, undated_weight
 from tests.simulation.machine import invariant
 
 
@@ -67,7 +67,9 @@ class FigureInvariants:
 
     def compare_status(self, plan, day, row, page):
         (line,) = page.xpath("//*[@id='plans']//li[p/span=$number]", number=f"{plan.number}.")
-        words = "".join(line.xpath("span/text() | p[@class='plan-unverified note']/text()")).strip()
+        words = "".join(line.xpath("span/text()")).strip()
+        if not words and "reported" in page.get_element_by_id("headline").text_content():
+            words = "Not verified"  # the headline says it for all rows
         allowed = allowed_statuses(plan, day, self.today, row)
         assert (words, row["status"]) in allowed, f"Plan {plan.key} on {day} says “{words}”, not {allowed}: {row}"
 
@@ -78,7 +80,9 @@ class FigureInvariants:
         newest = max((entry.as_of for entry, _verdict in reports.values() if entry), default=None)
         assert row["verified_up_to"] == (newest and str(newest))
         assert row["is_final"] == (year.was_closed and day == year.end)
-        assert Decimal(row["expected"]) <= Decimal(row["planned"])
+        undated = undated_weight(plan, day)
+        assert row["has_schedule"] == (undated <= 25) == (row["expected"] is not None)
+        assert Decimal(row["expected"] or 0) <= Decimal(row["planned"]) + undated
         cutoff = cutoff_on(year, day, self.today)
         is_owed = any(
             (one.finish if one.profile == "milestone" else one.start) <= cutoff

@@ -21,6 +21,20 @@ def newest_date(plan, day, *, verified):
     return max((report.as_of for report in reports if report), default=None)
 
 
+def undated_weight(plan, day):
+    current, year = baseline_on(plan, day), plan.year
+    versions = list(plan.baselines.filter(version__lte=current.version).order_by("version"))
+    while len(versions) > 1 and versions[1].decision.paper:
+        del versions[0]
+    weight = 0
+    for row in current.activities.all():
+        history = row.activity.baseline_rows.filter(baseline__in=versions).order_by("baseline__version")
+        approved_on = max(history[0].baseline.in_force_on, year.start)
+        if all(one.start <= approved_on and one.finish == year.end and one.profile != "milestone" for one in history):
+            weight += row.weight
+    return weight
+
+
 def rating(expected, verified):
     if expected - verified > 20:
         return "behind"
@@ -37,7 +51,7 @@ def allowed_statuses(plan, day, today, row):
     if is_stopped or verified == 100:
         return {("Stopped", "stopped") if is_stopped else ("Completed", "done")}
     if reported_on and not verified_on:
-        return {("reported by the secretariat, not verified", "behind" if row["is_final"] else "not_started")}
+        return {("Not verified", "behind" if row["is_final"] else "not_started")}
     if row["is_final"]:
         return {final_status(plan, verified, verified_on)}
     if row["update_overdue"]:
@@ -46,6 +60,16 @@ def allowed_statuses(plan, day, today, row):
         return {("Awaiting verification" if waits else "Update overdue", status) for status in last_known}
     if not reported_on:
         return {("No report yet" if planned else "Not started", "not_started")}
+    return rated_statuses(plan, day, today, row, verified, verified_on)
+
+
+def rated_statuses(plan, day, today, row, verified, verified_on):
+    if not row["has_schedule"]:
+        can_be_late = (
+            plan.year.end in (verified_on, cutoff_on(plan.year, day, today)) or undated_weight(plan, day) < 100
+        )
+        late = {(RATINGS[status], status) for status in ("at_risk", "behind") if can_be_late}
+        return late | {("In progress", "on_track") if verified else ("Not started", "not_started")}
     statuses = {rating(Fraction(row["expected"]) + error, verified) for error in (-ROUNDING, ROUNDING)}
     return {(RATINGS[status], status) for status in statuses}
 
