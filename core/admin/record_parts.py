@@ -24,6 +24,7 @@ from django.utils.translation import gettext as _
 
 from core.admin.cells import Link
 from core.forms.renderer import ENGLISH
+from persian.digits import localised
 from persian.numbers import DASH
 from persian.pairs import in_language
 
@@ -91,6 +92,8 @@ def read_value(admin: Any, request: HttpRequest, row: Model, name: str) -> str:
         return format_html('<a href="{}">{}</a>', url, value)
     if isinstance(value, bool):
         value = _("Yes") if value else _("No")
+    elif isinstance(value, dt.time):
+        value = localised(f"{value:%H:%M}")
     elif field and field.many_to_many:
         value = _(", ").join(map(str, value.all())) if value else ""
     elif field and field.choices:

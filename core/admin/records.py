@@ -87,7 +87,10 @@ class RecordAdmin(admin.ModelAdmin):
             raise PermissionDenied
         if obj is None:
             raise Http404
-        posted = Actions(request, self.record_actions(request, obj))
+        actions = self.record_actions(request, obj)
+        if not any(action.perform for action in actions):
+            return self.changeform_view(request, object_id)  # “act” belongs to a form
+        posted = Actions(request, actions)
         if response := posted.dispatch(self.with_list_filters(request, admin_url(obj))):
             return response
         obj = self.get_object(request, unquote(object_id)) or obj  # the refusal may be due to another user's change

@@ -47,7 +47,7 @@ def has_text(field: DrawnField) -> bool:
 
 def field_groups(form: Any, fieldsets: Iterable[Any], read_only: Mapping[str, Any]) -> list[FieldGroup]:
     """The groups that have something to show. ``read_only`` has a fact, or None, for each name that is no input."""
-    shown = {field.name: field for field in form.visible_fields() if not field.is_skipped} | dict(read_only)
+    shown = {field.name: field for field in form.visible_fields() if is_asked(field)} | dict(read_only)
     groups, english = [], []
     for title, options in fieldsets:
         lines = []
@@ -60,6 +60,11 @@ def field_groups(form: Any, fieldsets: Iterable[Any], read_only: Mapping[str, An
         groups.append(FieldGroup(title, lines, description, may_fold=bool(title and description)))
     groups.append(FieldGroup(_("In English"), english, may_fold=True))
     return [group for group in groups if group.lines]
+
+
+def is_asked(field: DrawnField) -> bool:
+    has_no_answers = field.widget_type == "radioselect" and getattr(field.field, "choices", None) == []
+    return not (field.is_skipped or has_no_answers)
 
 
 def is_translation(field: object) -> bool:

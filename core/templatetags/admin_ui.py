@@ -1,11 +1,9 @@
-"""Template tags of admin pages: icons, progress bars, badges and read-only fields."""
+"""Template tags of admin pages: icons, progress bars and badges."""
 
 import datetime as dt
 from decimal import Decimal
-from typing import Any
 
-from django.db.models import Model
-from django.template import Context, Library
+from django.template import Library
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
@@ -86,20 +84,6 @@ def badge(counts: dict[str, str] | str, key: str) -> SafeString:
     """A count in the sidebar. Without ``counts`` it is hidden until admin.js fills it in."""
     count = counts.get(key, "") if isinstance(counts, dict) else ""
     return format_html('<span class="count" data-badge="{}"{}>{}</span>', key, "" if count else " hidden", count)
-
-
-@register.simple_tag(takes_context=True)
-def readonly_contents(context: Context, field: Any) -> str:
-    """The value of a read-only field. Django links every related row; here only one that the user may open."""
-    row, site = field.form.instance, field.model_admin.admin_site
-    name = field.field["field"]
-    is_relation = any(one.name == name and one.is_relation for one in row._meta.concrete_fields)
-    related = getattr(row, name, None) if is_relation else None
-    if isinstance(related, Model) and site.is_registered(type(related)):
-        owner = site.get_model_admin(type(related))
-        if not owner.has_view_or_change_permission(context["request"], related):
-            return str(related)
-    return field.contents()
 
 
 @register.filter

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django import forms, template
-from django.contrib.admin.helpers import AdminField, Fieldset, InlineAdminFormSet
+from django.contrib.admin.helpers import InlineAdminFormSet
 from django.contrib.admin.utils import flatten_fieldsets
 from django.forms.boundfield import BoundWidget
 from django.forms.utils import flatatt
@@ -37,10 +37,11 @@ def box(choice: BoundWidget) -> SafeString:
     )
 
 
-@register.filter
-def is_hidden(fieldset: Fieldset) -> bool:
-    """Whether an admin fieldset has only hidden inputs, and so needs no heading."""
-    return all(isinstance(one, AdminField) and one.field.is_hidden for line in fieldset for one in line)
+@register.simple_tag(takes_context=True)
+def readonly_contents(context: template.Context, field: Any) -> str:
+    """A read-only cell of an inline, as a record page would show it."""
+    fact = read_only_fact(field.model_admin, context["request"], field.form.instance, field.field["field"])
+    return fact.value if fact else ""
 
 
 @register.inclusion_tag("admin/includes/form_fields.html", takes_context=True)

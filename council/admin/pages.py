@@ -1,6 +1,5 @@
 """Helpers for the council's admin pages."""
 
-from django.contrib import admin, messages
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.html import format_html
@@ -11,10 +10,6 @@ from council import services
 from council.models import Decision, Meeting
 from council.proposal_links import proposal_url
 from council.templatetags.council import meeting_name
-
-
-def frame(request, model, **context):
-    return admin.site.each_context(request) | {"opts": model._meta} | context
 
 
 def find_meeting(pk):
@@ -30,11 +25,6 @@ def meeting_link(request, meeting):
     if meeting.is_between or not request.user.has_perm("council.view_meeting"):
         return meeting_name(meeting)
     return format_html('<a href="{}">{}</a>', board_url(meeting), meeting_name(meeting))
-
-
-def show(request, refusal):
-    for message in refusal.messages:
-        messages.error(request, message)
 
 
 @for_who_may("council.adopt_decision")

@@ -2,7 +2,7 @@
 
 import re
 
-from django.contrib import admin, messages
+from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_POST
 
-from core.admin.pages import for_who_may
+from core.admin.pages import for_who_may, frame
 from core.forms.errors import refusal_told
 from council.calling.paper import unreached
 from council.calling.proposals import last_sent
@@ -298,7 +298,7 @@ def context_of(board, user):
 
 def show(request, board, *, refusals=(), status=200):
     meeting, user = board.meeting, request.user
-    context = admin.site.each_context(request) | context_of(board, user)
+    context = frame(request) | context_of(board, user)
     context |= {
         "opts": Meeting._meta,
         "base": base_of(board.cells),

@@ -29,7 +29,7 @@ def test_a_real_meeting_goes_from_new_to_published_in_sixty_interactions(desk_of
     desk.write("#id_starts_at", "۱۰:۰۰")
     desk.write("#id_place", "شرکت شهرک‌های صنعتی خوزستان")
     with desk.page.expect_navigation():
-        desk.tick("input[name=_save]")
+        desk.tick("[name=_save]")
     keys.press("Escape")
     for number in range(1, 8):
         keys.line(f"بند: موضوع {number}")

@@ -61,7 +61,7 @@ def new_meeting(page):
     page.fill("#id_held_on", format_day(today(), "numeric", "fa"))
     page.fill("#id_starts_at", "۱۰:۰۰")
     page.fill("#id_place", "شرکت شهرک‌های صنعتی خوزستان")
-    page.locator("input[name=_save]").click()
+    page.locator("[name=_save]").click()
     page.wait_for_selector(".messagelist .success")
     return Meeting.objects.latest("pk")
 

@@ -86,7 +86,7 @@ def test_a_page_of_the_more_menu_leads_back(facilitator):
 def test_a_record_keeps_only_the_highlight(facilitator):
     page = opened(facilitator, f"council/seat/{build.seat().pk}/change/")
     assert texts(page, CURRENT) == ["Seats and institutions"]
-    assert texts(page, f"{TABS} | {MORE}") == []
+    assert texts(page, f"{TABS} | {MORE}") == ["History"]
 
 
 def test_a_page_under_one_tab(staff):
@@ -94,7 +94,7 @@ def test_a_page_under_one_tab(staff):
     profile = opened(staff, "council/cluster/")
     assert texts(profile, "//h1") == ["Cluster profile"]
     assert texts(profile, TABS) == ["Cluster profile", "Modules", "Voting rules"]
-    assert texts(profile, MORE) == []
+    assert texts(profile, f"{MORE}//a") == ["Governing body and verifier", "History"]
     assert texts(opened(staff, "council/councilrule/"), f"{MORE}//a") == ["By correspondence"]
     assert texts(opened(staff, "council/mailrule/"), CRUMBS) == ["Dashboard", "Voting rules", "By correspondence"]
 

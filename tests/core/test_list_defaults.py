@@ -9,6 +9,7 @@ from lxml import html
 from persian.jalali import today, year_bounds, year_of
 from reports.models import NewsItem
 from tests import build
+from tests.council.build_council import proposal
 
 pytestmark = pytest.mark.django_db
 TASKS, NEWS = "/en/admin/council/actionitem/", "/en/admin/reports/newsitem/"
@@ -55,7 +56,7 @@ def test_every_list_has_a_default(rf):
         has_open_tab = listed.tab_spec and listed.tab_spec.default != "all"
         has_state = any(field.name == "state" for field in model._meta.fields)
         has_year = any(getattr(spec, "path", "") for spec in one.list_filter)
-        if not (has_open_tab or (has_year and not has_state) or hasattr(one, "list_screen")):
+        if not (one.opens_on_all or has_open_tab or (has_year and not has_state) or hasattr(one, "list_screen")):
             without.add(model._meta.label)
     assert without == TIMELESS
 
@@ -90,7 +91,26 @@ def test_bulk_action_names_the_default(page):
     assert page(TASKS).xpath("//form[@id='changelist-form']/@action") == [TASKS + "?state__exact=open"]
 
 
-def test_stateless_rows_open_on_current_year(count, page):
+def test_news_open_on_all_years(count):
+    add_news(0, 3)
+    add_news(1, 7)
+    assert count(NEWS) == 10
+
+
+def test_meetings_and_decisions_open_on_all_newest_first(staff_client):
+    days = [dt.date(2024, 5, 20 - index) for index in range(10)]
+    meetings = [build.meeting(held_on=day, state="held" if day.day % 2 else "published") for day in days]
+    decisions = [proposal(meeting, state="proposed" if meeting.is_open else "withdrawn") for meeting in meetings]
+    assert list(staff_client.get("/admin/council/meeting/").context["cl"].result_list) == meetings
+    assert list(staff_client.get("/admin/council/decision/").context["cl"].result_list) == decisions
+
+
+@pytest.fixture
+def yearly_news(monkeypatch):
+    monkeypatch.setattr(site.get_model_admin(NewsItem), "opens_on_all", False)
+
+
+def test_stateless_rows_open_on_current_year(count, page, yearly_news):
     add_news(0, 3)
     add_news(1, 7)
     (all_years,) = page(NEWS).xpath("//a[contains(@href, 'date_year=all')][normalize-space()='All']/@href")
@@ -98,7 +118,7 @@ def test_stateless_rows_open_on_current_year(count, page):
     assert count(NEWS + all_years) == 10
 
 
-def test_empty_year_gives_way_to_the_latest(count):
+def test_empty_year_gives_way_to_the_latest(count, yearly_news):
     add_news(1, 4)
     add_news(2, 6)
     assert count(NEWS) == 4
@@ -110,7 +130,7 @@ def test_nine_rows_have_no_filters(count, page):
     assert page(TASKS).xpath(TOOLS) == []
 
 
-def test_short_list_obeys_its_url(count, page):
+def test_short_list_obeys_its_url(count, page, yearly_news):
     add_news(0, 1)
     add_news(1, 2)
     last_year = f"{NEWS}?date_year={year_of(today()) - 1}"
