@@ -6,7 +6,6 @@ from django.contrib import admin
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from core import modules
 from core.admin.actions import Action
@@ -103,7 +102,7 @@ class NetworkAdmin(CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
     ]
     opens_on_record = True
     record_fieldsets = [
-        (pgettext_lazy("members", "purpose"), {"fields": ["purpose"]}),
+        (None, {"fields": ["purpose"]}),
         (None, {"fields": ["legal_form", "founded_on", "dissolved_on", "part_of"]}),
     ]
     inlines = [NetworkMemberInline]

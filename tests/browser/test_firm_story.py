@@ -107,6 +107,7 @@ def test_a_firm_is_asked_approved_found_renamed_and_counted(visit, as_person, of
     press(phone, "form.deskform button")
     assert found(visitor, "داده پردازي") == ["داده‌پردازی کارون ۲۴"]
     official.goto(reverse("admin:members_change_review", args=[firm.changes.get().pk]))
+    official.click("a[href='#accept']")
     press(official, "button[value=accept]")
     assert found(visitor, "داده پردازي") == ["داده‌پردازی خوزستان"]
 

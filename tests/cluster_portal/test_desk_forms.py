@@ -7,8 +7,9 @@ from django.urls import reverse
 
 from council.models import Agreement, Institution, Seat
 from filing.versions import VersionedAdmin
-from members.models import Capability, JointAction, Network, ReviewReason
+from members.models import Capability, Network, NetworkMember, ReviewReason
 from tests import build
+from tests.members import build_firms
 from tests.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
@@ -96,42 +97,43 @@ def test_only_the_field_that_both_changed_is_a_conflict_and_saving_again_keeps_t
 @pytest.fixture
 def network_page(desk, english):
     network = Network.objects.create(key="one", name="شبکه", kind="business", legal_form="consortium")
-    JointAction.objects.create(network=network, done_on=build.APPROVAL_DAY, title="Old")
-    address = reverse("admin:members_network_change", args=[network.pk])
+    network.members.create(firm=build_firms.firm(), joined_on=build.APPROVAL_DAY)
+    address = reverse("admin:members_network_change", args=[network.pk]) + "?edit"
     return address, form_with(desk.get(address), "name")
 
 
 def test_changes_to_an_inline_row_are_merged(desk, network_page):
     address, opened = network_page
 
-    desk.post(address, opened | {"actions-0-title": ["Theirs"]})
-    desk.post(address, opened | {"actions-0-result": ["Mine"]})
+    desk.post(address, opened | {"members-0-joined_on": ["2024-06-01"]})
+    desk.post(address, opened | {"members-0-left_on": ["2025-06-01"]})
 
-    assert list(JointAction.objects.values_list("title", "result")) == [("Theirs", "Mine")]
+    member = NetworkMember.objects.get()
+    assert (str(member.joined_on), str(member.left_on)) == ("2024-06-01", "2025-06-01")
 
 
 def test_deleting_a_row_that_somebody_changed_asks_first(desk, network_page):
     address, opened = network_page
-    desk.post(address, opened | {"actions-0-title": ["Theirs"]})
+    desk.post(address, opened | {"members-0-joined_on": ["2024-06-01"]})
 
-    refused = desk.post(address, opened | {"actions-0-DELETE": ["on"]})
+    refused = desk.post(address, opened | {"members-0-DELETE": ["on"]})
 
-    assert JointAction.objects.exists()
+    assert NetworkMember.objects.exists()
     desk.post(address, form_with(refused, "name"))
-    assert not JointAction.objects.exists()
+    assert not NetworkMember.objects.exists()
 
 
 def test_a_row_that_somebody_deleted_matters_only_if_it_was_edited(desk, network_page):
     address, opened = network_page
-    JointAction.objects.all().delete()
+    NetworkMember.objects.all().delete()
 
     assert desk.post(address, opened | {"name": ["Mine"]}).status_code == 302
-    refused = desk.post(address, opened | {"actions-0-result": ["Three contracts"]})
+    refused = desk.post(address, opened | {"members-0-left_on": ["2025-06-01"]})
 
     assert "has deleted a row that you changed" in refused.text
-    assert "Three contracts" in refused.text
+    assert "2025-06-01" in refused.text
     assert desk.post(address, form_with(refused, "name")).status_code == 302
-    assert (Network.objects.get().name, JointAction.objects.count()) == ("Mine", 0)
+    assert (Network.objects.get().name, NetworkMember.objects.count()) == ("Mine", 0)
 
 
 def test_a_form_sent_twice_adds_one_seat_and_leads_to_it(desk):

@@ -159,7 +159,7 @@ def test_choice_tabs_hide_empty_states(get):
     build.meeting(state="called")
     build.meeting(state="held")
     page = get("?state__exact=held", "/en/admin/council/meeting/")
-    assert texts(page, TABS) == ["Current 2", "Called 1", "Held 1", "All 2"]
+    assert texts(page, TABS) == ["All 2", "Current 2", "Called 1", "Held 1"]
     assert texts(page, TABS + "[@aria-current]") == ["Held 1"]
 
 

@@ -25,11 +25,13 @@ class RecordActions:
 
     @action(weight=0.4)
     def staff_add_member(self):
-        """It has no account and no address."""
+        """It has no account and no address, and every other one has no national ID or city."""
         name = self.unique("Firm")
-        values = {"name": name, "national_id": build_firms.entity_id(900_000 + self.serial), "channel": "paper"}
+        values = {"name": name, "size": "micro", "channel": "paper"}
+        if self.serial % 2:
+            values |= {"national_id": build_firms.entity_id(900_000 + self.serial), "city": "Ahvaz"}
         form = self.as_person(self.secretary).open(url("admin:members_firm_add")).form("contact_phone")
-        self.send(form, values | {"city": "Ahvaz", "size": "micro"})
+        self.send(form, values)
         self.firms.append(Member(name, Firm.objects.get(name=name), []))
         self.note(name)
 
