@@ -32,7 +32,7 @@ from members.models import (
     ReturnRound,
     ReviewReason,
 )
-from members.models.firm import NO_PRODUCERS, allows_producers
+from members.models.firm import allows_producers
 from members.services.directory import publish_firms
 from members.services.growth import grown_anew
 from members.services.returns import CLOSED, FILED, OPEN, names_of, summed_anew
@@ -223,7 +223,11 @@ def made_firm(place, row, loading):
     firm.file_key = row["key"]
     firm.set_match_keys()
     if firm.is_producer and not allows_producers():
-        raise place.refuse(NO_PRODUCERS)
+        raise place.refuse(
+            _(
+                "A national ID or a licence number is needed. Individual producers can be allowed in the cluster profile."
+            )
+        )
     if row["key"] in loading.firms:
         raise place.at("key").refuse(_("This key appears twice."))
     with place:

@@ -186,7 +186,7 @@ def test_firefox_asks_for_the_identifier_of_the_members_type(open_in_firefox, pe
 
 def test_firefox_hides_no_field_with_an_error(open_in_firefox, person_in):
     page = open_in_firefox(reverse("admin:members_firm_add"), person_in("staff"))
-    page.wait_until("Boolean(document.querySelector('#id_national_id').value = '123')")
+    page.run("document.querySelector('#id_national_id').value = '123'")
     page.click("[name=_save]")
     page.wait_until("document.readyState === 'complete' && document.querySelector('#errors')")
 
