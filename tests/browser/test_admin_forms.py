@@ -52,7 +52,7 @@ def test_rows_are_added_found_and_folded_below_a_form(visit, root):
     page.locator("#errors a").first.click()
     page.keyboard.press("Control+a")
     page.keyboard.type("1")
-    page.locator(".english summary").first.click()
+    page.locator(".fold summary").first.click()
     page.fill("#id_place_en", "Hall")
     page.locator("[name=_save]").click()
     page.wait_for_selector(".messagelist .success")
