@@ -16,6 +16,7 @@ from tests.actionplans.build_desk import (
     address,
     approved_plan,
     confirm,
+    dated_plan,
     decide,
     evidence,
     waiting,
@@ -51,7 +52,7 @@ def test_the_page_opens_on_the_oldest_year_that_waits_and_on_a_closed_one_last(c
 
 
 def test_the_oldest_entry_stands_first_with_plan_jump_and_evidence(client, supervisor):
-    _plan, (first, second) = approved_plan("60", "40")
+    _plan, (first, second) = dated_plan("60", "40")
     build.entry(second, Decimal("30"), as_of=build.APPROVAL_DAY, verified=Decimal("28"))
     newer, older = waiting(first, "55"), waiting(second, "40")
     file = evidence(older)
@@ -62,7 +63,7 @@ def test_the_oldest_entry_stands_first_with_plan_jump_and_evidence(client, super
     shown = items(response)
     assert list(shown) == [f"e{newer.pk}", f"e{older.pk}"]
     item = shown[f"e{older.pk}"]
-    assert (round(float(item.planned), 2), item.before, item.figure, item.jump) == (50.82, Decimal("28"), 40, 12)
+    assert (round(float(item.planned), 2), item.before, item.figure, item.jump) == (50.96, Decimal("28"), 40, 12)
     text = response.content.decode()
     assert f'href="/files/{file.file_id}/"' in text
     assert "۲۰۰ کیلوبایت" in text
@@ -206,7 +207,7 @@ PLAIN_OR_NOT = [  # percent, verified before, a file behind it, what keeps it fr
 
 def test_only_plain_rows_are_ticked_for_many(client, supervisor, case, time_machine):
     time_machine.move_to("2025-03-20T12:00+03:30")  # the year's last day
-    _plan, activities = approved_plan(*["10"] * len(PLAIN_OR_NOT))
+    _plan, activities = dated_plan(*["10"] * len(PLAIN_OR_NOT))
     entries = []
     for activity, (percent, before, has_file, _flags) in zip(activities, PLAIN_OR_NOT, strict=True):
         build.entry(activity, Decimal(before), as_of=build.APPROVAL_DAY, verified=Decimal(before))
