@@ -10,7 +10,7 @@ from django.utils.text import capfirst
 
 from accounts.replaced_forms import ReplacedFormAdmin, asked_row
 from core.admin.actions import Action
-from core.admin.admin import choice_filter, jalali_year_filter
+from core.admin.admin import choice_filter, column, jalali_year_filter
 from core.admin.cells import badge
 from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.tabs import ChoiceTabs
@@ -71,7 +71,7 @@ class DecisionAdmin(ReplacedFormAdmin):
 
     def get_record_fieldsets(self, request, obj):
         votes = ["by_consensus"] if obj.by_consensus else ["votes_for", "votes_against", "votes_abstain"]
-        result = [] if obj.is_open else ["adopted_on", *votes, "recorded_by", "recorded_at", "source"]
+        result = [] if obj.is_open else ["adopted_on", *votes, "shown_recorder", "recorded_at", "source"]
         return [(_("Details"), {"fields": self.fields}), (_("result"), {"fields": result})]
 
     def record_title(self, request, obj):
@@ -135,6 +135,8 @@ class DecisionAdmin(ReplacedFormAdmin):
         if not decision.number:
             return _("proposal")
         return format_html('{} <bdi dir="ltr">{}</bdi>', _("decision"), localised(decision.number))
+
+    shown_recorder = column(_("recorded by"), "recorded_by", order=None)
 
     @admin.display(description=_("meeting"))
     def meeting(self, decision):

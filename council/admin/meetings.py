@@ -211,6 +211,10 @@ class AgendaItemAdmin(ReplacedFormAdmin):
     def record_title(self, request, obj):
         return obj.shown_title
 
+    def record_badge(self, request, obj):
+        """An item that nobody ticked off may still have been discussed."""
+        return "" if obj.state == AgendaItem.State.OPEN else super().record_badge(request, obj)
+
     def record_summary(self, request, obj):
         return meeting_link(request, obj.meeting)
 

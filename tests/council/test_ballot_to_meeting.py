@@ -67,7 +67,7 @@ def test_the_meeting_approves_what_the_ballot_did_not(desk, decision, meeting, e
     assert move_page(decision.agenda_item) in desk.get(page(decision)).text
     assert PLEDGE_FA in desk.get(move_page(decision.agenda_item)).text
 
-    assert [move(desk, decision, meeting).status_code for _twice in range(2)] == [302, 200]
+    assert [move(desk, decision, meeting).status_code for _twice in range(2)] == [302, 422]
 
     new = Decision.objects.get(agenda_item__meeting=meeting)
     adopt(desk, new)
