@@ -225,7 +225,8 @@ def made_firm(place, row, loading):
     if firm.is_producer and not allows_producers():
         raise place.refuse(
             _(
-                "A national ID or a licence number is needed. Individual producers can be allowed in the cluster profile."
+                "A national ID or a licence number is needed. "
+                "Individual producers can be allowed in the cluster profile."
             )
         )
     if row["key"] in loading.firms:
