@@ -9,7 +9,6 @@ from django.utils.translation import gettext_lazy
 
 from actionplans.desks.forms import FigureField
 from actionplans.forms import FigureInput
-from core.forms.layouts import Group, laid_out
 from notices.models import Notice
 from notices.senders import Sender
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
@@ -50,11 +49,7 @@ class CallForm(forms.ModelForm):
             "Members can say how much they need until this date. After it, you can see who they are."
         ),
     )
-    helper = laid_out(
-        "asker",
-        Group("title", "text", title=gettext_lazy("Message to members")),
-        Group("unit", "amount", "last_day", title=gettext_lazy("Quantity and timing")),
-    )
+    field_order = ["asker", "title", "text", "unit", "amount"]
 
     class Meta:
         model = Notice

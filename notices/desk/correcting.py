@@ -16,7 +16,6 @@ from accounts.closed_forms import closed_form
 from accounts.current_user import signed_in_user
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import read_or_write
-from core.forms.layouts import English, Group, laid_out
 from filing.versions import VersionedModelForm
 from notices.buying.forms import AmountField, CallForm
 from notices.buying.services import correct_call
@@ -37,13 +36,7 @@ class NoticeCorrectionForm(VersionedModelForm):
     held_on, starts_at, ends_at, last_day = (
         NoticeForm.base_fields[name] for name in ("held_on", "starts_at", "ends_at", "last_day")
     )
-    helper = laid_out(
-        Group(
-            "title", "text", "website", "last_day", English("title_en", "text_en", "place_en"),
-            title=gettext_lazy("Message to members"),
-        ),
-        Group("held_on", "starts_at", "ends_at", "place", title=gettext_lazy("Gathering")),
-    )  # fmt: skip
+    field_order = ["title", "text", "website", "last_day", "held_on", "starts_at", "ends_at", "place"]
 
     class Meta(NoticeForm.Meta):
         fields = [*NoticeForm.Meta.fields, "held_on", "starts_at", "ends_at", "last_day"]
@@ -54,10 +47,7 @@ class CallCorrectionForm(VersionedModelForm):
 
     amount = AmountField(label=gettext_lazy("Quantity your firm needs"))
     unit, last_day = (CallForm.base_fields[name] for name in ("unit", "last_day"))
-    helper = laid_out(
-        Group("title", "text", title=gettext_lazy("Message to members")),
-        Group("unit", "amount", "last_day", title=gettext_lazy("Quantity and timing")),
-    )
+    field_order = CallForm.field_order
 
     class Meta(CallForm.Meta):
         pass

@@ -25,7 +25,7 @@ class NoticeList(ListedAdmin):
     list_display = ["title", "shown_audience", "shown_kind", "shown_firms", "shown_day", "is_sample"]
     list_details = ["shown_audience"]
     list_numbers = ["shown_firms"]
-    list_phone = ["shown_day"]
+    list_phone = ["shown_kind"]
     search_fields = ["title", "text"]
 
     shown_audience = column(_("To"), "audience", isolated, order=None)
