@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from core.governance import gettext as _
+from core.refusals import require_reason
 from council import ballot_messages, effects, subjects
 from council.electorate import people_of
 from council.models import (
@@ -34,7 +35,6 @@ from filing.models import StateChange
 from filing.services import record_change
 from persian.jalali import format_day, today
 from persian.numbers import number
-from persian.text import normalise
 from post.outcome import Outcome
 
 Choice = Vote.Choice
@@ -162,11 +162,10 @@ def withdraw_ballot(*, decision: Decision, why: str, by: User) -> Outcome:
     meeting, decision = lock(decision, while_asked=True)
     if not meeting.is_between:
         raise ValidationError(_("This proposal is on a meeting’s agenda, so the council will decide on it there."))
-    if not normalise(why):
-        raise ValidationError({"why": _("Give a reason for withdrawing it.")})
+    why = require_reason(why, _("Give a reason for withdrawing it."))
     decision = settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by, why=why)
     ballot = Ballot.objects.filter(decision=decision).first()
-    return ballot_messages.tell_withdrawn(ballot, voters_of(ballot), normalise(why)) if ballot else Outcome()
+    return ballot_messages.tell_withdrawn(ballot, voters_of(ballot), why) if ballot else Outcome()
 
 
 def successor_of(decision: Decision) -> Decision | None:

@@ -7,6 +7,7 @@ from django.db import transaction
 
 from core.db.validation import validate
 from core.governance import gettext as _
+from core.refusals import require_reason
 from council import effects, subjects
 from council.electorate import quorum_of
 from council.models import Decision, Meeting, Vote
@@ -328,8 +329,8 @@ def settle_decision(*, decision, state, by, why="", votes=None):
     if state == Decision.State.PROPOSED or decision.is_continued:
         decision.require_not_moved()
     ended = {Decision.State.REJECTED, Decision.State.WITHDRAWN}
-    if state == Decision.State.PROPOSED and decision.state in ended and not why.strip():
-        raise ValidationError(_("Give a reason for undoing this."), code="why")
+    if state == Decision.State.PROPOSED and decision.state in ended:
+        require_reason(why, _("Give a reason for undoing this."))
     old, decision.state = decision.state, state
     decision.reason = None if state == Decision.State.PROPOSED else normalise(why) or None
     if state == Decision.State.REJECTED:

@@ -5,6 +5,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from core.refusals import require_reason
 from council.models import Attendance, Decision, Invitation, Meeting, Seat
 from council.services.invitations import invite, require_callable, withdraw
 from council.services.locks import raise_version
@@ -100,8 +101,8 @@ def require_ready(meeting, state, why):
         require_callable(meeting)
     if state == Meeting.State.HELD and meeting.held_on > today():
         raise ValidationError(_("The meeting date is in the future."))
-    if state == Meeting.State.CANCELLED and not why.strip():
-        raise ValidationError(_("Give a reason for cancelling the meeting."))
+    if state == Meeting.State.CANCELLED:
+        require_reason(why, _("Give a reason for cancelling the meeting."))
     if state == Meeting.State.CONFIRMED:
         require_recorded(meeting)
     undecided = Decision.objects.filter(agenda_item__meeting=meeting, state=Decision.State.PROPOSED)
