@@ -5,6 +5,8 @@ from typing import Any
 from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils.html import strip_tags
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.admin import ListedAdmin, column, isolated
@@ -20,6 +22,10 @@ def listed_notices(user: Any) -> Any:
     return rows.annotate(firms=number_coming()).order_by("-sent_at", "-pk")
 
 
+def describe(notice: Notice) -> str:
+    return capfirst(strip_tags(render_to_string("notices/state.html", {"notice": notice})).strip())
+
+
 class NoticeList(ListedAdmin):
     never = ("add", "change", "delete")
     list_display = ["title", "shown_audience", "shown_kind", "shown_firms", "shown_day", "is_sample"]
@@ -29,7 +35,7 @@ class NoticeList(ListedAdmin):
     search_fields = ["title", "text"]
 
     shown_audience = column(_("To"), "audience", isolated, order=None)
-    shown_kind = column(_("Details"), "", lambda row: render_to_string("notices/state.html", {"notice": row}))
+    shown_kind = column(_("Details"), "", describe)
     shown_firms = column(_("Firms attending"), "", lambda row: number(row.firms) if row.held_on else DASH)
     shown_day = column(_("Date"), "sent_at", short_date)
 

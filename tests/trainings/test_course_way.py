@@ -164,7 +164,7 @@ def test_everybody_is_told_once_why_a_course_is_cancelled(by):
     course = make.course()
     kept = [Enrolment.State.CONFIRMED, Enrolment.State.OFFERED, Enrolment.State.WAITING, Enrolment.State.WITHDRAWN]
     rows = [make.enrolment(course, state=state) for state in kept]
-    assert refused(cancel_course, course=course, by=by, why="  ").code == "required"
+    assert refused(cancel_course, course=course, by=by, why="  ").error_dict["why"][0].code == "reason"
 
     cancel_course(course=course, by=by, why="استاد بیمار است")
 
