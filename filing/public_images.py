@@ -52,6 +52,8 @@ def store_image(
     try:
         content_type = true_type(content, name)
     except ValidationError as error:
+        if error.params == {"kind": "HEIC"}:  # the other advice names formats that are no images
+            raise
         raise refusal from error
     if content_type not in {PNG, JPEG}:
         raise refusal

@@ -12,6 +12,7 @@ from functools import lru_cache, wraps
 from persian.digits import ARABIC, PERSIAN, to_latin
 
 ZWNJ = "\u200c"
+WORD_BULLET = "\uf0b7"  # pasted from Word's lists; only its Symbol font can draw it
 # Arabic letters and digits that look like Persian ones but are others to a computer (NFKC does not map them), and ۀ,
 # which keyboards write in two ways.
 _LETTERS = str.maketrans(dict(zip("يىك" + ARABIC, "ییک" + PERSIAN, strict=True)) | {"\u06c0": "ه\u0654"})
@@ -60,7 +61,7 @@ def normalise(text, *, one_line=False):
         return text.strip()
     text = _REMOVED.sub("", _BREAKS.sub("\n", text))
     if not text.isascii():
-        text = _SHAPES.sub(lambda shapes: unicodedata.normalize("NFKC", shapes[0]), text)
+        text = _SHAPES.sub(lambda shapes: unicodedata.normalize("NFKC", shapes[0]), text).replace(WORD_BULLET, "•")
         text = unicodedata.normalize("NFC", text).translate(_LETTERS)  # letters first, which may part from their marks
         text = unicodedata.normalize("NFC", text).replace("ی\u0654", "ئ")
         if ZWNJ in text:

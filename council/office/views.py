@@ -18,7 +18,7 @@ from core.cache.caching import public_page
 from council.models import Cluster, SitePage
 from council.office.forms import WriteForm
 from council.office.letters import readers, tell_office
-from council.office.texts import as_html, text_of
+from council.office.texts import as_html, given_text
 from council.panels import fee_panels
 
 throttle = Throttle("office", {"begin": STRANGERS["begin"]})
@@ -28,9 +28,10 @@ throttle = Throttle("office", {"begin": STRANGERS["begin"]})
 @public_page
 def site_page(request: HttpRequest, name: str) -> HttpResponse:
     """Two queries, including the base template's."""
-    text = text_of(name, Cluster.objects.first())
+    written = SitePage.objects.filter(name=name).first()
+    text = (written and written.shown_text) or given_text(name, request.LANGUAGE_CODE, Cluster.objects.first())
     fees = fee_panels.of("", request.user) if name == SitePage.Key.JOINING else []
-    context = {"title": SitePage.Key(name).label, "text": as_html(text), "fees": fees}
+    context = {"title": SitePage.Key(name).label, "text": as_html(text), "written": written, "fees": fees}
     return render(request, "council/office/page.html", context)
 
 

@@ -17,7 +17,7 @@ from council.office.texts import as_plain_text
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link
 from persian.jalali import today
-from persian.pairs import in_language, shown
+from persian.pairs import shown
 
 
 class NewsItemQuerySet(models.QuerySet["NewsItem"]):
@@ -51,6 +51,7 @@ class NewsItem(models.Model):
 
     objects = NewsItemQuerySet.as_manager()
 
+    shown_title = shown("title")
     shown_text = shown("text")
     shown_photo_description = shown("photo_description")
 
@@ -63,7 +64,7 @@ class NewsItem(models.Model):
         ]
 
     def __str__(self) -> str:
-        return in_language(self.title, self.title_en)
+        return str(self.shown_title)
 
     def get_absolute_url(self) -> str:
         return reverse("reports:news_detail", args=[self.pk])
