@@ -48,8 +48,8 @@ class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
     list_select_related = ["learner", "course", "firm"]
     open_states = [*Enrolment.HOLDING, Enrolment.State.WAITING]
     search_fields = ["learner__full_name", "learner__email", "learner__mobile", "course__title", "course__title_en"]
-    fields = ["learner", "shown_course", "firm", "offered_until", "door", "enrolled_by", "enrolled_at"]
-    readonly_fields = ["shown_course"]
+    fields = ["learner", "shown_course", "firm", "offered_until", "door", "shown_by", "enrolled_at"]
+    readonly_fields = ["shown_course", "shown_by"]
 
     def record_badge(self, request, obj):
         state = obj.state_at(timezone.now())
@@ -66,6 +66,8 @@ class EnrolmentAdmin(SeenAdmin, ReadOnlyAdmin):
     def shown_course(self, row):
         address = reverse("admin:trainings_course_desk", args=[row.course_id])
         return format_html('<a href="{}"><bdi>{}</bdi></a>', address, row.course)
+
+    shown_by = column(gettext_lazy("enrolled by"), "enrolled_by", order=None)
 
     def record_history(self, request, obj):
         entries = StateChange.objects.filter(model="trainings.enrolment", object_key=obj.key).select_related("by")
