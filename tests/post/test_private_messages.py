@@ -93,7 +93,7 @@ def test_a_dropped_message_says_why(client, staff):
 
     page = client.get(f"/en{LIST}{row.pk}/change/").text
 
-    assert "cancelled before sending" in page
+    assert "Cancelled before sending" in page
     assert "The item this message is about was changed or cancelled before it was sent." in page
 
 
