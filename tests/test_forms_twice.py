@@ -3,6 +3,7 @@
 from urllib.parse import urljoin, urlsplit
 
 import pytest
+from django.contrib import admin
 from django.db import connection
 from django.test import Client
 
@@ -29,10 +30,14 @@ def row_counts():
 
 def pages_by_sender(world):
     table, pages = read_table(), {role: [] for role in SENDERS}
+    records = [one.opts for one in admin.site._registry.values() if one.opens_on_record]
+    with_edit = {f"admin:{opts.app_label}_{opts.model_name}_change" for opts in records}
     for name, parameters in addresses().items():
         readers = [role for role in SENDERS if name in table and table[name][0][ROLES.index(role)] == "o"]
         if readers and not name.startswith(("api", "opendata")) and not name.endswith(("_history", "_file")):
             pages[readers[0]].append(address(name, parameters, world))
+            if name in with_edit:
+                pages[readers[0]].append(f"{address(name, parameters, world)}?edit")
     return pages
 
 

@@ -11,6 +11,7 @@ WORD = re.compile("[a-z]{2}")  # «SHA-256» is no word
 def names_of(shown):
     """What a page of the desk, or the rows below another one, show by name."""
     fields = flatten_fieldsets(shown.fieldsets) if shown.fieldsets else flatten(shown.fields or [])
+    fields += flatten_fieldsets(getattr(shown, "record_fieldsets", None) or [])
     return {*getattr(shown, "list_display", []), *shown.readonly_fields, *fields} - {"__str__"}
 
 
