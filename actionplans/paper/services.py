@@ -175,7 +175,7 @@ def other_weights(correction: PaperCorrection) -> dict[ActionPlan, str]:
 def apply(correction: PaperCorrection) -> None:
     if correction.kind == Kind.DATE:
         move_date(correction)
-    plans = ActionPlan.objects.filter(pk=correction.plan_id)
+    plans = ActionPlan.objects.filter(pk__in=[correction.plan_id])
     titles = plans.values("title", "title_en").first()
     record_entry(correction)
     if titles:

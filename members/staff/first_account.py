@@ -19,7 +19,7 @@ from persian.forms import NormalisedCharField
 
 
 class AccountForm(forms.Form):
-    firm = forms.ModelChoiceField(
+    firm: "forms.ModelChoiceField[Firm]" = forms.ModelChoiceField(
         None,
         label=_("Member"),
         help_text=_("Only members without a representative are listed."),
