@@ -111,7 +111,7 @@ def read_only_fact(admin: Any, request: HttpRequest, row: Model, name: str) -> F
         value = read_value(admin, request, row, name)
     except (AttributeError, ValueError):  # like Django: a row that is being added lacks its relations
         return None
-    return Fact(name, capfirst(label_for_field(name, type(row), admin)), value) if value else None
+    return Fact(name, capfirst(str(label_for_field(name, type(row), admin))), value) if value else None
 
 
 def facts_of(admin: Any, request: HttpRequest, row: Model, names: Iterable[str]) -> list[Fact]:
@@ -123,7 +123,7 @@ def facts_of(admin: Any, request: HttpRequest, row: Model, names: Iterable[str])
             continue
         english = read_value(admin, request, row, name + ENGLISH) if name + ENGLISH in columns else ""
         if value := in_language(read_value(admin, request, row, name), english) or english:
-            facts.append(Fact(name, capfirst(label_for_field(name, type(row), admin)), value))
+            facts.append(Fact(name, capfirst(str(label_for_field(name, type(row), admin))), value))
     return facts
 
 

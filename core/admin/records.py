@@ -99,14 +99,15 @@ class RecordAdmin(admin.ModelAdmin):
         template = self.change_form_template or "admin/change_form.html"
         return TemplateResponse(request, template, context, status=posted.status)
 
-    def render_change_form(self, request: HttpRequest, context: Any, *args: Any, obj: Any = None, **kwargs: Any) -> Any:
+    def render_change_form(self, request: HttpRequest, context: Any, *args: Any, **kwargs: Any) -> Any:
+        obj = kwargs.get("obj")
         asks_for_form = request.method == "POST" or "edit" in request.GET or IS_POPUP_VAR in request.GET
         is_record = obj is not None and (
             (self.opens_on_record and not asks_for_form) or not self.has_change_permission(request, obj)
         )
         page = self.record_context(request, obj) if is_record else self.form_context(request, obj)
         context = context | {"form": context["adminform"].form} | page
-        return super().render_change_form(request, context, *args, obj=obj, **kwargs)
+        return super().render_change_form(request, context, *args, **kwargs)
 
     def response_post_save_change(self, request: HttpRequest, obj: Any) -> Any:
         if self.opens_on_record:
@@ -172,5 +173,5 @@ class RecordAdmin(admin.ModelAdmin):
 
     def with_list_filters(self, request: HttpRequest, url: str) -> str:
         """Carry along the filters of the list that the user came from."""
-        context = {"preserved_filters": self.get_preserved_filters(request), "opts": self.opts}
+        context: dict[str, Any] = {"preserved_filters": self.get_preserved_filters(request), "opts": self.opts}
         return str(add_preserved_filters(context, url))

@@ -118,7 +118,6 @@ def needs_colleague(case: ProcurementCase, user: Any) -> bool:
 def actions(request: Any, case: ProcurementCase) -> list[Action]:
     user = request.user
     may_act = may_take_step(case, user)
-    following = ProcurementCase.objects.visible_to(user).waiting().exclude(pk=case.pk).first()
 
     def step(state: str, form_class: type[ActForm], service: Any) -> dict[str, Any]:
         return {
@@ -171,6 +170,13 @@ def actions(request: Any, case: ProcurementCase) -> list[Action]:
             ],
             done=_("The public visibility settings were saved."),
         ),
+        *links(user, case, may_act=may_act),
+    ]
+
+
+def links(user: Any, case: ProcurementCase, *, may_act: bool) -> list[Action]:
+    following = ProcurementCase.objects.visible_to(user).waiting().exclude(pk=case.pk).first()
+    return [
         Action(
             "correct",
             _("Correct the report"),

@@ -133,13 +133,36 @@ def label_of(candidate):
 State = Finding.State
 
 
-def finding_actions(request, finding):
-    on, step = {"finding": finding, "by": request.user}, partial(Action, permission=JUDGE)
-    is_closable, seen = finding.is_closable, sent_number(request.POST.get("accept-seen", ""), -1)
+def link_actions(request, finding):
+    step = partial(Action, permission=JUDGE, is_offered=finding.is_open)
 
     def unlink():
         link = get_object_or_404(finding.links.all(), pk=sent_number(request.POST.get("link", "")))
         services.unlink_plan(link=link, by=request.user)
+
+    return [
+        step(
+            "link",
+            _("Link a plan"),
+            consequences=[_("You can also link a draft plan. It counts once the council approves it.")],
+            form_class=partial(LinkForm, finding=finding, prefix="link"),
+            perform=partial(services.link_plan, finding=finding, by=request.user),
+            done=_("The plan was linked."),
+            is_primary=finding.state == State.ACCEPTED,
+        ),
+        step(
+            "unlink",
+            _("Unlink"),
+            perform=unlink,
+            done=_("The plan was unlinked."),
+            in_menu=False,
+        ),
+    ]
+
+
+def finding_actions(request, finding):
+    on, step = {"finding": finding, "by": request.user}, partial(Action, permission=JUDGE)
+    is_closable, seen = finding.is_closable, sent_number(request.POST.get("accept-seen", ""), -1)
 
     return [
         step(
@@ -172,24 +195,7 @@ def finding_actions(request, finding):
             is_offered=is_closable,
             is_primary=is_closable and any(not candidate.lacks for candidate in candidates_of(finding)),
         ),
-        step(
-            "link",
-            _("Link a plan"),
-            consequences=[_("You can also link a draft plan. It counts once the council approves it.")],
-            form_class=partial(LinkForm, finding=finding, prefix="link"),
-            perform=partial(services.link_plan, **on),
-            done=_("The plan was linked."),
-            is_offered=finding.is_open,
-            is_primary=finding.state == State.ACCEPTED,
-        ),
-        step(
-            "unlink",
-            _("Unlink"),
-            perform=unlink,
-            done=_("The plan was unlinked."),
-            is_offered=finding.is_open,
-            in_menu=False,
-        ),
+        *link_actions(request, finding),
         Action(
             "site",
             _("Public page") if finding.is_public else _("Page (not public)"),

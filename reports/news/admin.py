@@ -49,19 +49,19 @@ class NewsItemForm(PictureForm):
 
 @admin.register(NewsItem)
 class NewsItemAdmin(UploadingAdmin):
-    form = NewsItemForm
+    form: Any = NewsItemForm
     list_display = ["title", "date", "is_published", "is_sample"]
     list_filter = [jalali_year_filter("date"), "is_published"]
     search_fields = ["title", "title_en", "text", "text_en"]
     opens_on_all = True
     actions = None
-    content = [
+    content: list[Any] = [
         ("title", "title_en"),
         ("text", "text_en"),
         "photo_upload",
         ("photo_description", "photo_description_en"),
     ]
-    details = ["date", ("plan", "meeting")]
+    details: list[Any] = ["date", ("plan", "meeting")]
     fieldsets = [
         (None, {"fields": [*content, "is_published"]}),
         (_("More details"), {"fields": details, "description": _("Date, related plan or meeting")}),
