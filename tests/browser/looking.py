@@ -19,6 +19,37 @@ STICKS_OUT = """() => {
 }"""
 OVERFLOWS = """() => [...document.querySelectorAll('.tbl:not(.keep) :is(tbody, tfoot) :is(td, th)')]
     .filter(cell => cell.scrollWidth > cell.clientWidth + 1).map(cell => cell.textContent.trim())"""
+# Lines of text that are printed over each other. Only the middle of a line counts, since its box is taller than its
+# letters. Text that is clipped away is left out, and so is text on another opaque layer, such as an open menu.
+OVERLAPS = """() => {
+    const lines = [], range = document.createRange()
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+    for (let node; node = walker.nextNode();) {
+        const text = node.data.trim(), parent = node.parentElement
+        if (!text || !parent.checkVisibility({opacityProperty: true, visibilityProperty: true})) continue
+        if (parent.matches('details:not([open])')) continue
+        let layer = null
+        const clips = []
+        for (let at = parent; at !== document.body; at = at.parentElement) {
+            const style = getComputedStyle(at)
+            if (style.overflow !== 'visible') clips.push(at.getBoundingClientRect())
+            const floats = ['absolute', 'fixed', 'sticky'].includes(style.position)
+            if (floats && style.backgroundColor !== 'rgba(0, 0, 0, 0)') layer ??= at
+        }
+        range.selectNodeContents(node)
+        for (const {left, right, top, bottom, height} of range.getClientRects()) {
+            const boxes = [{left, right, top: top + height / 4, bottom: bottom - height / 4}, ...clips]
+            const edge = (pick, side) => pick(...boxes.map(box => box[side]))
+            lines.push({node, text: text.slice(0, 40), layer, left: edge(Math.max, 'left'), top: edge(Math.max, 'top'),
+                        right: edge(Math.min, 'right'), bottom: edge(Math.min, 'bottom')})
+        }
+    }
+    const cross = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2
+        && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2
+    const found = lines.flatMap((a, place) => lines.slice(place + 1)
+        .filter(b => a.node !== b.node && a.layer === b.layer && cross(a, b)).map(b => `«${a.text}» and «${b.text}»`))
+    return [...new Set(found)].slice(0, 8)
+}"""
 INLINE = """() => [...document.querySelectorAll('[style], script:not([src], [type="application/ld+json"])')]
     .map(e => e.outerHTML.slice(0, 80))"""
 
@@ -51,6 +82,7 @@ class Reader:
             if width == self.width:
                 self.note(name, width, ask_axe(self.page))
             self.note(name, width, [f"sticks out: {part}" for part in self.page.evaluate(STICKS_OUT)])
+            self.note(name, width, [f"overlap: {pair}" for pair in self.page.evaluate(OVERLAPS)])
             if public:
                 self.note(name, width, [f"cut off: {text}" for text in self.page.evaluate(OVERFLOWS)])
         if public:

@@ -77,3 +77,17 @@ def test_a_page_that_is_just_going_elsewhere_closes(visit):
         one.finish()
 
         assert one.page.is_closed()
+
+
+def test_overlapping_text_is_found(look_over):
+    def overprint(page):
+        page.evaluate("""() => {
+            const paragraph = text => Object.assign(document.createElement('p'), {textContent: text})
+            const first = paragraph('First'), second = paragraph('Second')
+            first.style.blockSize = 0
+            document.querySelector('main').append(first, second)
+        }""")
+
+    faults = look_over("/accounts/login/", prepare=overprint, languages=["en"], widths=[360])
+
+    assert faults.pop() == "/accounts/login/ in en at 360 px: overlap: «First» and «Second»"
