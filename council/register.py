@@ -34,10 +34,10 @@ class DecisionFilterForm(forms.Form):
     def __init__(self, data, *, user):
         super().__init__({name: data.get(name, "") for name in data})
         years = ProgramYear.objects.visible_to(user).order_by("-year").values_list("year", flat=True)
-        kinds = [(kind.name, kind.label) for kind in effects.kinds().values()]
+        kinds = [(kind.name, capfirst(kind.label)) for kind in effects.kinds().values()]
         institutions = Institution.objects.visible_to(user).only("key", "name", "name_en")
         self.fields["year"].choices = [(str(year), year_name(year)) for year in years]
-        self.fields["kind"].choices = [*kinds, (PLAIN, _("general resolution"))]
+        self.fields["kind"].choices = [*kinds, (PLAIN, capfirst(_("general resolution")))]
         self.fields["institution"].choices = [(row.key, str(row)) for row in sorted(institutions, key=by_name)]
         for one in decision_filters.lists.values():
             if data.get(one.name):
@@ -55,11 +55,7 @@ class DecisionFilterForm(forms.Form):
 
     def menus(self, names):
         """Those of these fields that the form has, as ``core.public_filters`` takes them."""
-        return [
-            (name, field.label, {value: capfirst(label) for value, label in field.choices})
-            for name, field in self.fields.items()
-            if name in names
-        ]
+        return [(name, field.label, dict(field.choices)) for name, field in self.fields.items() if name in names]
 
 
 def public_register(user):

@@ -65,13 +65,14 @@ def decision_detail(request, slug):
 
 def render_decision(request, decision):
     electors = electors_of(decision)
+    is_short = len(decision.shown_text) <= LONGEST_HEADING
     context = {
         "room": "council",
         "decision": decision,
         "meeting": decision.agenda_item.meeting,
         "paper_minutes": decision.paper
         and PaperMinutes.objects.visible_to(request.user).filter(decision=decision).first(),
-        "is_text_heading": not decision.is_closed and len(decision.shown_text) <= LONGEST_HEADING,
+        "is_text_heading": is_short and not decision.is_closed and not decision.corrected_number,
         "paper_corrections": paper_corrections(decision, request.user),
         "chain": chain_of(decision),
         "electors": electors,

@@ -5,6 +5,7 @@ from django.utils.html import format_html
 from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
+from core.charts.bars import stacked_bar
 from council import proposal_links as links
 from council import subjects
 from council.calling.proposals import shown_proposals
@@ -94,6 +95,12 @@ def vote_counts(snapshot):
     """“8 for, 1 against, 1 abstained”."""
     counts = {name: localised(snapshot.get(name) or 0) for name in ("for", "against", "abstain")}
     return _("%(for)s for, %(against)s against, %(abstain)s abstained") % counts
+
+
+@register.filter
+def vote_bar(snapshot):
+    tones = {"for": "is-done", "against": "disagree", "abstain": "is-idle"}
+    return stacked_bar((tone, snapshot.get(name), "") for name, tone in tones.items())
 
 
 @register.simple_tag

@@ -8,7 +8,6 @@ from persian import digits as _digits
 from persian import direction
 from persian.cities import city_name
 from persian.jalali import format_day, format_moment
-from persian.jalali import titled_year as _titled_year
 from persian.jalali import year_name as _year_name
 from persian.numbers import file_size as _file_size
 from persian.numbers import number, with_percent_sign
@@ -85,12 +84,6 @@ def paired_year(value):
     """A Jalali year with the name that English public pages give it: «۱۴۰۳», “1403 (2024/25)”."""
     number, name = jyear(value), year_name(value)
     return number if number == name else f"{number} ({name})"
-
-
-@register.filter
-def titled_year(value):
-    """The same in a title, which says in English what the year spans: “1403 (March 2024 – March 2025)”."""
-    return _titled_year(int(value))
 
 
 @register.filter

@@ -69,5 +69,5 @@ def purchases_card() -> Card | None:
     periods = [Period(one.period, _("of %(count)s") % {"count": number(one.total)}) for one in years]
     outside, totals = Series([one.outside for one in years]), [one.total for one in years]
     chart = Chart(_("Outside purchases"), periods, outside, has_columns=True, wholes=totals)
-    heading, is_sample = f"{years[-1].headline} ({years[-1].period})", any(one.is_sample for one in years)
-    return Card("purchases", _("Public purchases"), heading, plot=chart, is_sample=is_sample)
+    topic, is_sample = f"{_('Public purchases')} ({years[-1].period})", any(one.is_sample for one in years)
+    return Card("purchases", topic, years[-1].headline, plot=chart, is_sample=is_sample)

@@ -142,6 +142,7 @@ def follow_the_figure(page):
     headline = page.locator("#figures").inner_text()
     assert "۵٫۵" in headline
     page.click("#gantt")
+    page.click("#made summary")
     page.locator("#made table tbody tr", has_text="واگذاری").get_by_role("link").first.click()
     page.wait_for_url(re.compile(r"/progress/1403/plans/9/"))
     activity = page.locator("#activities li", has_text="تدوین برنامه").first

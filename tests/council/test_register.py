@@ -144,6 +144,6 @@ def test_the_register_asks_the_same_however_many_rows_it_shows(client, django_as
         build.activity(plan)
         build.approve(plan, Decision.objects.first())
 
-    for query, queries in [("", 6), ("q=متن", 6), ("year=1403&kind=resolution", 6)]:
+    for query, queries in [("", 5), ("q=متن", 5), ("year=1403&kind=resolution", 5)]:
         with case(query=query), django_assert_num_queries(queries):
             client.get(f"/council/decisions/?{query}")

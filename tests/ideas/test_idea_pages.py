@@ -143,6 +143,11 @@ def test_the_pages_take_the_same_queries_at_any_size(client, django_assert_num_q
             client.get(path)
 
 
+def test_call_without_messages_names_the_office(client, no_messages):
+    page = client.get(f"/en/ideas/calls/{build_ideas.call().slug}/")
+    assert "sign in or contact the secretariat" in page.text
+
+
 def test_the_list_is_paged(client):
     many(21)
 

@@ -61,8 +61,8 @@ class AccessInvariants:
         """They name what each decision approved, unless it is confidential."""
         minutes = Minutes.objects.get(meeting=meeting)
         self.minutes[meeting.pk] = (minutes.sha256, json.dumps(minutes.document, sort_keys=True))
-        file = self.browser(self.facilitator).get(f"/en/council/meetings/{meeting.key}/minutes.docx")
-        text = " ".join(Word(file.content).text().split())
+        file = self.browser(self.facilitator).open(f"/en/council/meetings/{meeting.key}/minutes.docx")
+        text = " ".join(Word(file.response.content).text().split())
         for decision in Decision.objects.adopted().filter(agenda_item__meeting=meeting, confidential_until=None):
             missing = [word for word in self.named[decision.pk] if word not in text]
             assert not missing, f"The minutes of {meeting.key} do not name {missing}"
