@@ -36,7 +36,9 @@ def describe_the_cluster(owner):
     owner.later("Add your sectors")
     for name in SECTORS:
         owner.write("#id_name", name)
-        owner.save(is_last=name == SECTORS[-1])
+        owner.save()
+        if name != SECTORS[-1]:
+            owner.press("Add sector")
 
 
 def seat_the_council(owner):
@@ -64,10 +66,12 @@ def seat_the_council(owner):
 def invite_colleagues(owner):
     owner.later("Invite colleagues")
     for name, email, role in COLLEAGUES:
+        if name != COLLEAGUES[0][0]:
+            owner.press("Add user")
         owner.write("#id_full_name", name)
         owner.write("#id_email", email)
         owner.tick(f"label:has([name=groups]):has-text('{role}') >> nth=0")
-        owner.save(is_last=name == COLLEAGUES[-1][0])
+        owner.save()
 
 
 def accept_the_invitation(visit, email):

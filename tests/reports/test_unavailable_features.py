@@ -28,3 +28,12 @@ def test_own_purchase_is_a_colleagues_task(staff, facilitator):
     build_cases.case(by=staff)
     assert waiting_items(staff)[0].count == 0
     assert waiting_items(facilitator)[0].count == 1
+
+
+def test_empty_directory_has_no_search(client):
+    assert 'id="find"' not in client.get("/en/members/").text
+    assert 'id="find"' in client.get("/en/members/?q=looms").text
+
+
+def test_about_without_messages(client, cluster, no_messages):
+    assert "submit" not in client.get("/en/about/").text.partition("How to take part")[2].partition("</main>")[0]
