@@ -90,7 +90,8 @@ def budget_changes(proposal: PlanProposal) -> list[Change]:
 
 def requested_changes(proposal: PlanProposal) -> list[Change]:
     """When an activity comes or goes, the others' weights are named last, and only if their proportions change."""
-    before, after = proposal.before, amended(proposal.before, proposal.payload)
+    before = proposal.before or {}
+    after = amended(before, proposal.payload)
     changes = diff(before, after) + budget_changes(proposal)
     if all(change.field for change in changes if change.kind == ACTIVITIES):
         return changes

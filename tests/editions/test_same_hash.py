@@ -21,8 +21,8 @@ from tests.reports.build_year import at, day, evidence, small_year
 
 pytestmark = pytest.mark.django_db
 
-# Whatever changes this hash makes other documents of the same data: it is done on purpose, and SCHEMA says so.
-PINNED = "737f28ea0b6ae1ffa696c7c2775ecfb9483f5535f2fe40a50c5ebbd117809902"
+# Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
+PINNED = "81f92e944d61ab73e4d8f865107e51bc92a57effc0fe74d162bad9ef1f9e3241"
 
 
 def full_year(*, backwards=False):
