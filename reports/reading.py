@@ -155,7 +155,9 @@ def is_late(figures):
     """Whether a plan is listed under “What fell behind and why”. A missing final report alone is no delay."""
     if figures is None or (figures.is_final and figures.lacks_final_report):
         return False
-    return figures.update_overdue or (needs_reason(figures) and figures.gap < 0)
+    if figures.gap < 0:
+        return figures.update_overdue or needs_reason(figures)
+    return figures.update_overdue and figures.has_schedule
 
 
 def read_reasons(progress):

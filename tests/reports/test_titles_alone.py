@@ -71,6 +71,14 @@ def test_pages_give_no_verdict(client):
         assert not re.search(r'% expected|>Planned<|class="context"|approved schedule', page.text), url
 
 
+def test_silence_is_no_delay(client):
+    report()
+    with time_machine.travel("2025-03-10T09:00Z"):
+        page = client.get(f"{YEAR}plans/")
+    assert "Update overdue" in editing.text_of(page, ".st")
+    assert "What fell behind" not in page.text
+
+
 def test_api_has_no_expected_figure(client):
     report()
     rows = api_rows(client)
