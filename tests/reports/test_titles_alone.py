@@ -19,6 +19,7 @@ from editions import document as schemas
 from editions.interim.reading import state_document
 from editions.outputs.pdf import report_data
 from editions.outputs.reader import Reader
+from editions.outputs.tables.plans import plans as plans_sheet
 from editions.services import begin_edition, freeze_edition
 from reports.comparing import read_comparison
 from tests import build
@@ -113,6 +114,13 @@ def test_document_gives_no_verdict(year):
     assert "3 action plans: 3 in progress." in printed
     assert not re.search(r"on_track|'planned'|approved schedule", printed)
     assert printed.count("'Expected'") == printed.count("'Planned'") == 1  # in the method
+
+
+def test_workbook_has_no_expected_figure(year):
+    report()
+    sheet = plans_sheet(Reader(state_document(year, MONTH_ENDS[1]), "en"))
+    place = [column.title for column in sheet.columns].index("Expected percent")
+    assert [row[place] for row in sheet.rows] == [None, None, None]
 
 
 def test_report_needs_no_obstacle(client, facilitator):

@@ -1,6 +1,6 @@
 """Plans, their baselines and activities, and the curve of the year."""
 
-from editions.headlines import full_text, indicator_note, plan_headline
+from editions.headlines import full_text, indicator_note, is_undated, plan_headline
 from editions.outputs.tables.columns import (
     AMOUNT,
     LONG,
@@ -18,6 +18,10 @@ from editions.outputs.tables.columns import (
 from editions.progress import display_status
 from persian.wording import gettext as _
 from persian.wording import pgettext
+
+
+def expected(plan, document):
+    return None if is_undated(plan, document) else plan["expected"]
 
 
 def plans(reader):
@@ -44,7 +48,7 @@ def plans(reader):
     ]
     if "expected" in reader.document["progress"]:
         columns += [
-            Column(_("Expected percent"), "expected", SHARE),
+            Column(_("Expected percent"), lambda row: expected(row, reader.document), SHARE),
             *day_columns(_("Verified up to"), "verified_up_to"),
             Column(_("Activities left out"), "activities_left_out", WHOLE),
         ]
