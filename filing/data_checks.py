@@ -38,19 +38,12 @@ class Finding:
 
 @dataclass(frozen=True)
 class DataCheck:
-    """``find()`` only reads.
-
-    Whoever has ``permission``, or one of several, sees its findings and must be able to open their links.
-    """
+    """``find()`` only reads. Whoever has ``permission`` sees its findings and must be able to open their links."""
 
     name: str
     title: str | Promise
-    permission: str | tuple[str, ...]
+    permission: str
     find: Callable[[], Iterable[Finding]]
-
-    def allows(self, user: RequestUser) -> bool:
-        permissions = [self.permission] if isinstance(self.permission, str) else self.permission
-        return any(map(user.has_perm, permissions))
 
 
 _checks: dict[str, DataCheck] = {}
@@ -63,7 +56,7 @@ def register(check: DataCheck) -> None:
 
 def checks_for(user: RequestUser) -> list[DataCheck]:
     """Without those of modules that are off, whose pages are closed."""
-    permitted = [check for check in _checks.values() if check.allows(user)]
+    permitted = [check for check in _checks.values() if user.has_perm(check.permission)]
     return [check for check in permitted if modules.allows("code", check.find.__module__)]
 
 

@@ -14,13 +14,14 @@ class ReportsConfig(AppConfig):
         from reports import following, panels
         from reports.measures import MEASURES
         from reports.price_checks import PRICE_BREAKS
-        from reports.reading_checks import WITHDRAWN_JOBS
+        from reports.reading_checks import SUPERVISED_JOBS, WITHDRAWN_JOBS
 
         news = self.get_model("NewsItem").objects
         public_images.register("news", lambda: news.public().values("photo_id"))
         access.register("news", lambda user: news.visible_to(user).values("photo_id"))
         data_checks.register(PRICE_BREAKS)
         data_checks.register(WITHDRAWN_JOBS)
+        data_checks.register(SUPERVISED_JOBS)
         decision_panels.register(10, panels.decision_plans)
         decision_panels.register(20, panels.decision_money)
         proposal_panels.register(10, panels.proposal_plans)

@@ -6,6 +6,8 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext_lazy
 
+from accounts import roles
+from accounts.models import User
 from actionplans.models import IndicatorReading
 from core.governance import gettext as _
 from filing.data_checks import DataCheck, Finding
@@ -25,9 +27,18 @@ def readings_of_withdrawn_jobs() -> Iterator[Finding]:
         yield Finding(str(reading.pk), text % {"reading": reading}, url, _("Open the reading"))
 
 
+def readings_for_supervisor() -> Iterator[Finding]:
+    """A separate list, which the office cannot mark as reviewed. An owner who works alone needs only one."""
+    if User.objects.filter(is_active=True, groups__name=roles.SUPERVISOR).exists():
+        yield from readings_of_withdrawn_jobs()
+
+
 WITHDRAWN_JOBS = DataCheck(
     "withdrawn-jobs",
     gettext_lazy("Readings of withdrawn jobs figures"),
-    ("actionplans.add_indicatorreading", "actionplans.verify_progress"),
+    "actionplans.add_indicatorreading",
     readings_of_withdrawn_jobs,
+)
+SUPERVISED_JOBS = DataCheck(
+    "withdrawn-jobs-supervisor", WITHDRAWN_JOBS.title, "actionplans.verify_progress", readings_for_supervisor
 )

@@ -5,6 +5,7 @@ from contextlib import nullcontext
 import pytest
 from django.urls import reverse
 
+from accounts.models import User
 from actionplans import measures
 from actionplans.models import Indicator, IndicatorReading
 from actionplans.services import take_reading
@@ -124,6 +125,24 @@ def test_office_and_supervisor_review_readings(readings, client, staff, supervis
     for user in (staff, supervisor):
         client.force_login(user)
         assert "Readings of withdrawn jobs figures" in client.get(reverse("admin:data_review")).text
+
+
+def test_office_cannot_review_for_supervisor(readings, client, staff, supervisor):
+    change(withdraw_figures, 1403, staff)
+    url = reverse("admin:data_review")
+    client.force_login(staff)
+    client.post(url, {"check": "withdrawn-jobs", "finding": readings[0].pk})
+    assert client.get(url).text.count("still counts") == 2
+    client.force_login(supervisor)
+    assert client.get(url).text.count("still counts") == 3
+
+
+def test_lone_owner_reviews_one_list(readings, client):
+    User.objects.update(is_active=False)
+    owner = build.user(is_staff=True, is_superuser=True)
+    change(withdraw_figures, 1403, owner)
+    client.force_login(owner)
+    assert client.get(reverse("admin:data_review")).text.count("still counts") == 3
 
 
 def test_registered_followers_still_run(readings, staff, monkeypatch):
