@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy
 from accounts.current_user import signed_in_user
 from actionplans.change_lines import share
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Verification
-from actionplans.services.returns import return_verified
+from actionplans.services.returns import return_verified, returnable_plans
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.forms.errors import refusal_in
 from core.forms.reasons import reason_field
@@ -85,4 +85,5 @@ def plan_verified(request: HttpRequest, pk: int) -> HttpResponse:
     context = framed(ActionPlan)(
         request, title=_("Verified reports and readings"), plan=plan, form=form, groups=groups(form, request.GET)
     )
+    context["can_return"] = returnable_plans(signed_in_user(request)).contains(plan)
     return render(request, "admin/actionplans/plan/verified.html", context, status=REFUSED if form.errors else 200)

@@ -117,6 +117,14 @@ def test_return_needs_something_to_tick(editor, plan, entry, supervisor, facilit
     assert [page for page in pages if RETURN in editor.get(page).text] == []
 
 
+def test_own_reports_offer_no_return_form(editor, plan, entry, supervisor, facilitator):
+    services.verify_entry(entry=entry, by=supervisor)
+    facilitator.groups.set(supervisor.groups.all())
+    for user, is_offered in ((supervisor, True), (facilitator, False)):
+        editor.force_login(user)
+        assert ("Return the selected rows" in editor.get(url(plan, "plan_verified")).text) == is_offered
+
+
 def test_record_lists_verdicts_and_evidence(editor, entry, evidence, supervisor, staff):
     services.verify_entry(entry=entry, by=supervisor)
     services.return_entry(entry=entry, reason="Overstated", by=supervisor)
