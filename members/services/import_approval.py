@@ -39,9 +39,19 @@ def imported_by(job: ImportJob) -> Any:
     return Firm.objects.filter(state=State.APPLIED, pk__in=_brought_by(job).values("firm_id"))
 
 
+def _may_be_former_member() -> Q:
+    """It has a former member's name, and only one of the two has a number, so a reviewer must compare them."""
+    unnumbered = Q(national_id=None, licence_number=None)
+    names = Firm.objects.filter(state=State.LEFT, is_sample=False).values("match_key")
+    lacks_number = unnumbered & Q(match_key__in=names.exclude(unnumbered))
+    brings_number = ~unnumbered & Q(match_key__in=names.filter(unnumbered))
+    return lacks_number | brings_number
+
+
 def approvable(job: ImportJob, user: User) -> Any:
     """Those of them that this person can approve together."""
-    return imported_by(job).exclude(pk__in=_reviews().values("firm_id")).exclude(representatives__user=user)
+    unreviewed = imported_by(job).exclude(pk__in=_reviews().values("firm_id"))
+    return unreviewed.exclude(representatives__user=user).exclude(_may_be_former_member())
 
 
 def invitable(job: ImportJob) -> Any:

@@ -6,8 +6,8 @@ from django.urls import reverse
 from members.exchange.checking import TAKEN_AS_PRODUCER, check_file
 from members.exchange.standing import is_undone
 from members.merging.details import merged_details
-from members.models import Firm, FirmReview
-from members.services.import_approval import approve_imported
+from members.models import Firm, FirmReview, ImportJob
+from members.services.import_approval import approvable, approve_imported
 from members.services.leaving import leave_cluster
 from members.services.review import reject_firm
 from tests.forms import submit_form
@@ -138,6 +138,17 @@ def test_former_member_returns_by_name(staff):
     leave_cluster(firm=former, by=staff)
     approve_imported(firms=[imported()], by=staff)
     assert Firm.objects.active().get() == former
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_approvable"),
+    [(NUMBER, None, False), (None, NUMBER, False), (None, None, True), (NUMBER, NUMBER, True)],
+)
+def test_doubtful_former_member_needs_review(staff, old, new, is_approvable):
+    leave_cluster(firm=build_firms.firm("Looms", national_id=old), by=staff)
+    job, firm = ImportJob(pk=1), build_firms.firm("Looms", national_id=new, state=Firm.State.APPLIED)
+    firm.reviews.create(round=1, act=FirmReview.Act.IMPORTED, note=str(job.pk))
+    assert approvable(job, staff).exists() == is_approvable
 
 
 def test_merge_keeps_the_only_number():
