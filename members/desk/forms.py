@@ -111,7 +111,8 @@ class ReviewedForm(forms.ModelForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["legal_kind"].choices = Firm.legal_kinds(self.instance)
+        kinds = dict(Firm.legal_kinds(self.instance))
+        self.fields["legal_kind"].choices = kinds | {Firm.LegalKind.COMPANY.value: gettext_lazy("company")}
         self.require_details(self["legal_kind"].value())
 
     def require_details(self, kind):

@@ -288,6 +288,11 @@ class Firm(models.Model):
         return self.national_id or self.licence_number
 
     @property
+    def shown_legal_kind(self):
+        """Exports keep the released label, which says that a company has a national ID."""
+        return _("company") if self.legal_kind == self.LegalKind.COMPANY else self.get_legal_kind_display()
+
+    @property
     def is_erased(self):
         return self.slug == f"removed-{self.tracking_code.lower()}"
 

@@ -64,7 +64,7 @@ def check_rows(firm, form, people):
     """Each check with what the firm wrote and the box to say what was found."""
     identifier = firm.contact_phone if firm.is_producer else firm.official_number
     written = {
-        "identifier": [firm.get_legal_kind_display(), identifier, firm.guild],
+        "identifier": [firm.shown_legal_kind, identifier, firm.guild],
         "name": [firm.name, firm.name_en],
         "place": [firm.city, firm.address, firm.postal_code],
         "sections": list(firm.sections.all()),

@@ -63,6 +63,14 @@ def test_firm_cannot_drop_number_or_city(client):
     assert retyped.response.context["form"].errors == {"licence_number": ["Enter the business licence number."]}
 
 
+def test_pages_claim_no_national_id(client, staff):
+    client.force_login(staff)
+    for url in (ADD, reverse("admin:members_firm_change", args=[unnumbered().pk])):
+        page = client.get(url)
+        assert page.status_code == 200
+        assert "with national ID" not in page.text
+
+
 def test_public_page_needs_no_city(client):
     page = client.get(reverse("members:firm_detail", args=[unnumbered().slug]))
     assert "Looms" in page.text
