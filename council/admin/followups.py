@@ -81,7 +81,7 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
     def record_actions(self, request, obj):
         is_open = obj.state == State.OPEN
         action = partial(Action, permission="council.close_actionitem", done=_("%(item)s was updated.") % {"item": obj})
-        close = partial(services.close_action_item, item=obj, by=request.user)
+        close = partial(services.close_action_item, item=obj, by=request.user, note=obj.closing_note)
         finish, cancel = partial(close, state=State.DONE), partial(close, state=State.CANCELLED)
         reopen = partial(services.reopen_action_item, item=obj, by=request.user)
         return [
@@ -103,7 +103,7 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
 
     def close_each(self, request, queryset, state):
         act = partial(services.close_action_item, state=state, by=request.user)
-        self.move_each(request, queryset, lambda item: act(item=item))
+        self.move_each(request, queryset, lambda item: act(item=item, note=item.closing_note))
 
     @admin.action(description=gettext_lazy("Reopen"), permissions=["close"])
     def open_again(self, request, queryset):

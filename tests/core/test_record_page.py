@@ -47,6 +47,20 @@ def test_button_closes_the_item(client, url, item, state):
     assert texts(page, "//*[@class='timeline']//b") == ["Changed", "Created"]
 
 
+@pytest.mark.parametrize("in_list", [False, True])
+def test_closing_keeps_the_outcome(client, url, item, in_list):
+    submit_form(client, f"{url}?edit", {"closing_note": "Sent by post"}, button="Save")
+
+    if in_list:
+        client.post("/en/admin/council/actionitem/", {"action": "mark_done", "_selected_action": item.pk})
+    else:
+        submit_form(client, url, button="Mark as done")
+
+    item.refresh_from_db()
+    assert item.state == "done"
+    assert item.closing_note == "Sent by post"
+
+
 def test_dialog_reopens_the_item(client, url, item, facilitator):
     services.close_action_item(item=item, state="done", by=facilitator)
 
