@@ -70,6 +70,14 @@ def test_dialog_reopens_the_item(client, url, item, facilitator):
     assert item.state == "open"
 
 
+def test_history_keeps_line_breaks(client, url, item, facilitator):
+    services.close_action_item(item=item, state="done", by=facilitator, note="Sent\nReceived")
+
+    history = client.get(url).text.partition('class="timeline"')[2]
+
+    assert "Sent<br>Received" in history
+
+
 def test_stale_dialog_keeps_its_text(client, url):
     page = client.post(url, {"act": "reopen", "why": "Too early"})
 
