@@ -98,10 +98,8 @@ class GroupAdmin(VersionedAdmin, DjangoGroupAdmin):
         words = {"title": gettext("Change history: %s") % role, "role_name": role}
         return super().history_view(request, object_id, words | (extra_context or {}))
 
-    def render_change_form(self, request, context, *args, **kwargs):
-        if context.get("original"):
-            context["subtitle"] = context["role_name"] = roles.word(context["original"].name)
-        return super().render_change_form(request, context, *args, **kwargs)
+    def record_title(self, request, obj):
+        return roles.word(obj.name)
 
     shown_name = column(_("Role"), "name", roles.word)
 
