@@ -55,7 +55,7 @@
       const box = event.target;
       if ((event.ctrlKey || event.metaKey) && event.code === "KeyS") {
         event.preventDefault();
-        form.querySelector(".primary[value=save]").click();
+        form.querySelector(".btn[value=save]").click();
         return;
       }
       if (!boxes.includes(box) || event.ctrlKey || event.altKey || event.metaKey || event.isComposing) return;

@@ -31,7 +31,7 @@
   document.addEventListener("keydown", (event) => {
     if ((event.ctrlKey || event.metaKey) && event.code === "KeyS") {
       event.preventDefault();
-      form.querySelector(".send .default").click();
+      form.querySelector(".send .primary").click();
       return;
     }
     if (event.ctrlKey || event.altKey || event.metaKey) return;

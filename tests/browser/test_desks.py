@@ -50,12 +50,12 @@ def test_the_supervisors_list_and_review_are_accessible(look_over, month):
     _activities, _facilitator, supervisor = month
 
     def return_without_a_word(page):
-        page.locator(".send .default").click()
+        page.locator(".send .primary").click()
         page.wait_for_selector("#errors:focus")
 
     def say_why(page):
         page.locator("[name$=-reason]:visible").fill("برگه نیست")
-        page.locator(".send .default").click()
+        page.locator(".send .primary").click()
         page.wait_for_selector("[value=confirm]")
 
     look_over(
@@ -96,7 +96,7 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     page.locator(f"#a{activities[0].pk}-evidence").set_input_files(
         {"name": "sheet.pdf", "mimeType": "application/pdf", "buffer": PDF}
     )
-    page.locator(".send .default").click()
+    page.locator(".send .primary").click()
     page.wait_for_selector(".messagelist .success")
     assert [one.entries.count() for one in activities] == [3, 2, 2, 0]
     assert ProgressEntry.objects.latest("pk").evidence.count() + activities[0].entries.first().evidence.count() == 1
@@ -158,7 +158,7 @@ def test_without_script_the_desks_are_plain_forms(visit, client, month):
     page = browser.page
     page.goto(address(VERIFY))
     page.locator("article").last.locator("input[value=v]").check(force=True)
-    page.locator(".send .default").click()
+    page.locator(".send .primary").click()
     page.locator("button.primary[value=confirm]").click()
     page.wait_for_selector(".messagelist .success")
     assert activities[3].entries.get().verifications.get().percent == 55

@@ -63,7 +63,7 @@ def try_to_close(page, report):
 def verify(page, reading):
     page.goto("/admin/actionplans/verify/")
     page.locator(f"input[name=r{reading.pk}-decision][value=v]").check(force=True)
-    press(page, ".send .default")
+    press(page, ".send .primary")
     press(page, "button.primary[value=confirm]")
 
 

@@ -61,7 +61,7 @@ def test_the_hand_over_reaches_its_decision_after_one_refusal(as_person, supervi
     assess(watcher, must_have, 2)
     desk.page.goto(OVERVIEW)
     for step in ("انجام مشترک", "واگذاری"):
-        press_first(desk.page, f".standing .button:has-text('{step}')")
+        press_first(desk.page, f".standing .btn:has-text('{step}')")
         press_first(desk.page, "main form button")
     network = as_person(secretary, 360).page
     network.goto("/handover/desk/")

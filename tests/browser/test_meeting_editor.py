@@ -118,7 +118,7 @@ def test_quick_entry_covers_nothing_and_a_step_opens_once_it_is_possible(visit, 
 
     assert page.locator("#composer").bounding_box()["y"] >= item["y"] + item["height"]
     assert finalise.is_disabled()
-    page.click("#quorum a.button")
+    page.click("#quorum a.btn")
     page.locator(".seats input[type=radio]").first.focus()
     for _seat in range(8):
         page.keyboard.press("1")
@@ -174,7 +174,7 @@ def test_the_quorum_is_counted_while_one_marks_who_is_there(visit, stage):
     quorum = page.locator("#quorum")
 
     assert "به حد نصاب نرسیده است" in quorum.inner_text()
-    page.click("#quorum a.button")
+    page.click("#quorum a.btn")
     page.locator(".seats input[type=radio]").first.focus()
     for _seat in range(6):
         page.keyboard.press("1")

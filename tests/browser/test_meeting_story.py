@@ -95,7 +95,7 @@ def decide(page, keys, item, text, words, plan, link, fill=None):
     if fill:
         fill()
     with page.expect_navigation():
-        page.locator("main button:is(.primary, .default)").click()
+        page.locator("main button.primary").click()
     assert page.locator(".proposal .linked:visible").count() == 1
     keys.sends("Alt+a")
     keys.press("Escape")

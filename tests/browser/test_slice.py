@@ -131,7 +131,7 @@ def decide(page, entry, word, reason=""):
     page.locator(f"input[name=e{entry.pk}-decision][value={word}]").check()
     if reason:
         page.fill(f"#e{entry.pk}-reason", reason)
-    page.locator(".send .default").click()
+    page.locator(".send .primary").click()
     page.locator("button.primary[value=confirm]").click()
     page.wait_for_selector(".messagelist .success")
 

@@ -67,7 +67,7 @@ def record_who_came(desk, count):
     """The meeting was held; so many came, the others stayed away."""
     keys = Keyboard(desk.page)
     keys.sends("Alt+n")
-    desk.tick("#quorum a.button")
+    desk.tick("#quorum a.btn")
     desk.page.locator("#attendance .seats input[type=radio]").first.focus()
     keys.press(*["1"] * count, *["4"] * (6 - count))
     desk.press("ذخیره", "#attendance")

@@ -37,7 +37,7 @@ def test_a_refused_deletion_leads_back_to_the_list(staff_client):
     one = staff_client.get(address(seat, "delete"))
     chosen = staff_client.post(seats, {"action": "delete_selected", "_selected_action": seat.pk})
 
-    assert [f'<a class="button" href="{seats}">' in page.text for page in (one, chosen)] == [True, True]
+    assert [f'<a class="btn" href="{seats}">' in page.text for page in (one, chosen)] == [True, True]
     assert Seat.objects.count() == 1
 
 

@@ -93,7 +93,7 @@ def test_a_pledge_is_added_for_a_proposal_and_leads_back_to_the_meeting(client, 
 def test_one_filled_button_leads_through_the_meeting(client, meeting):
     build.rule()
     decision, pressed = build.decision(meeting.agenda.get(), by_consensus=True), []
-    filled = '//main//button[contains(@class, "default")][not(ancestor::dialog or ancestor::*[@id="newitem"])]/@value'
+    filled = '//main//button[contains(@class, "primary")][not(ancestor::dialog or ancestor::*[@id="newitem"])]/@value'
 
     for _step in range(5):
         [act] = html.fromstring(client.get(board(meeting)).text).xpath(filled)

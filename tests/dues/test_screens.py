@@ -7,7 +7,7 @@ from tests.dues.pages import account_page, open_page, use
 from tests.members import build_firms
 from tests.simulation.browser import words_of
 
-FILLED = "//*[@class='button default'][not(ancestor::dialog)]"
+FILLED = "//*[@class='btn primary'][not(ancestor::dialog)]"
 
 
 def texts(page, path):

@@ -39,7 +39,7 @@ def test_filled_button_is_next_step(office, case):
     for state, expected in steps.items():
         with case(state=state):
             page = office.open(f"{LIST}{build_needs.need(state).pk}/change/")
-            assert texts(page, "//*[@class='button default'][not(ancestor::dialog)]") == expected
+            assert texts(page, "//*[@class='btn primary'][not(ancestor::dialog)]") == expected
 
 
 def test_tabs_follow_the_deadline(office, long_lists):

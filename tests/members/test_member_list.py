@@ -146,7 +146,7 @@ def test_query_count(get, firms, django_assert_num_queries):
 
 def test_member_page_offers_next_step(get):
     page = get(f"{firm(confirmed_until=EXPIRED, is_listed=False).pk}/change/")
-    assert texts(page, "//main//*[@class='button default']") == ["Confirm the details"]
+    assert texts(page, "//main//*[@class='btn primary']") == ["Confirm the details"]
     assert texts(page, "//main//*[@class='deletelink']") == [
         "Suspend membership",
         "End membership",

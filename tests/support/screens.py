@@ -27,5 +27,5 @@ def links(markup):
 
 
 def filled_buttons(response):
-    found = re.findall(r'<(a|summary|button)\s[^>]*?class="[^"]*default"[^>]*>(.*?)</\1>', content(response), re.DOTALL)
+    found = re.findall(r'<(a|summary|button)\s[^>]*?class="[^"]*primary"[^>]*>(.*?)</\1>', content(response), re.DOTALL)
     return [words(label) for _tag, label in found]
