@@ -68,7 +68,7 @@ def test_an_internship_is_filled_by_somebody_from_a_course_and_the_plan_counts_i
     call_command("worker", "--once")
 
     sara.goto(path_in(letter("vacancy", WRITER), rf"{vacancy.number}/"))
-    press(sara, ".hero__do .btn")
+    press(sara, ".detail-action .btn")
     sara.fill("#id_full_name", "سارا کارون")
     sara.fill("#id_contact", WRITER)
     sara.fill("#id_text", "دوره طراحی وب را گذرانده‌ام.")
