@@ -5,7 +5,6 @@ as failed, like one that was rejected immediately.
 """
 
 import email
-import logging
 import poplib
 import re
 import ssl
@@ -21,7 +20,6 @@ from post.delivery import came_back
 from post.models import Message
 from post.tasks import heartbeat
 
-logger = logging.getLogger(__name__)
 EVERY = 5 * 60 - 5  # seconds; the scheduler runs every minute, but providers limit sign-ins
 AT_ONCE = 200  # reports per poll
 OUR_ID = re.compile(r"<([0-9a-f]{32})@")

@@ -55,12 +55,11 @@ class ScanForm(forms.Form):
 def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
     """List and upload a meeting's files. ``?item=`` preselects an agenda item."""
     meeting = find_meeting(object_id)
-    is_settled = meeting.state in services.SETTLED
     posted = (request.POST, request.FILES) if request.method == "POST" else ()
     form: Any = None
     if meeting.is_open:
         form = PaperForm(meeting, *posted, initial={"agenda_item": request.GET.get("item")})
-    elif is_settled and not meeting.source_id:
+    elif meeting.state in services.SETTLED and not meeting.source_id:
         form = ScanForm(*posted)
     if form is not None and form.is_bound and form.is_valid() and add(request, meeting, form):
         return redirect("admin:council_meeting_files", meeting.pk)
@@ -72,7 +71,6 @@ def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
         meeting=meeting,
         meeting_name=meeting_name(meeting),
         form=form,
-        is_settled=is_settled,
         files=files,
     )
     return render(request, "admin/council/files.html", context)

@@ -23,8 +23,6 @@ from persian.jalali import today
 from post.models import Message
 from post.tasks.failed_jobs import do_each, do_together
 
-DESK = "members:desk"
-
 
 @read_or_write
 @link_view(CONFIRMATION_LINK)

@@ -181,7 +181,6 @@ def page(request, firm, form, *, status=200, late=None):
         documents=there,
         taken_back=taken_back,
         shown=shown,
-        people=people,
         checks=reading.check_rows(firm, form, people),
         look_alikes=reading.look_alike_rows(firm, form),
         comparisons=reading.comparisons(firm, form),

@@ -70,11 +70,6 @@ def minutes_url(decision):
     return meeting_url(decision.number.partition("/")[0], decision.agenda_item.meeting)
 
 
-def meeting_number(meeting, words):
-    """The number of a decision's meeting; empty where the members decided by mail."""
-    return "" if meeting.is_between else words.figure(meeting.number)
-
-
 def source_url(year, decision):
     """Where the source of a reported decision stands word for word: on the page of its meeting."""
     meeting = decision.agenda_item.meeting

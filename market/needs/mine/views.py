@@ -209,7 +209,7 @@ def need_page(request, need, status=200, **forms):
         else None,
         "won": won_form(need, request.user) if waits and is_told else None,
     }
-    context = offered | forms | {"refused": list(forms.values()), "is_rival": is_rival, "waits": waits}
+    context = offered | forms | {"refused": list(forms.values()), "is_rival": is_rival}
     if need.opened_at:
         context |= said_of(need, need.questions.answered()) | {"replies": replies(need, forms.get("reply"))}
     if need.state == State.DECIDED and not has_case(need):
