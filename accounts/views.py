@@ -21,7 +21,7 @@ from accounts.services import describe_oneself
 from accounts.sessions import begin_session
 from accounts.start import groups_for
 from accounts.waiting import landing_for
-from core.admin.pages import read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from post import printed
 from post.channels import can_send_messages
 
@@ -59,7 +59,7 @@ def account_name(request):
         describe_oneself(user=user, **form.cleaned_data)
         messages.success(request, _("Saved."))
         return redirect("accounts:home")
-    return render(request, "accounts/name.html", {"form": form}, status=422 if form.errors else 200)
+    return render(request, "accounts/name.html", {"form": form}, status=REFUSED if form.errors else 200)
 
 
 @read_or_write

@@ -1,11 +1,9 @@
 """The page that deletes a draft plan."""
 
-from django import forms
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from accounts.current_user import signed_in_user
 from accounts.mistakes import Deletion
@@ -14,10 +12,7 @@ from actionplans.models.undecided import undecided
 from actionplans.planning.dropping import drop_draft, removal_refusals
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
-
-
-class RemovalForm(forms.Form):
-    why = forms.CharField(label=gettext_lazy("Reason (saved in the audit log)"), max_length=1000, required=False)
+from core.forms.reasons import reason_form
 
 
 @for_who_may("actionplans.delete_actionplan")
@@ -38,7 +33,7 @@ def draft_delete(request: HttpRequest, plan: ActionPlan) -> HttpResponse:
         subject=plan,
         consequences=consequences,
         check=None if request.method == "POST" else check,
-        form_class=RemovalForm,
+        form_class=reason_form(required=False),
         perform=lambda why: drop_draft(plan=plan, by=user, why=why),
         back=back,
         done=_("The draft plan was removed."),

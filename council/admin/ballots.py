@@ -13,7 +13,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import path, reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_POST
 
 from accounts.current_user import signed_in_user
 from accounts.models import User
@@ -79,8 +79,7 @@ def proposals(user: User) -> Any:
     return rows.select_related("agenda_item__meeting__year", "ballot__rule", "revocation")
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@permission_required("council.adopt_decision", raise_exception=True)
+@for_who_may("council.adopt_decision")
 def ballot_list(request: HttpRequest) -> HttpResponse:
     """List pending and decided ballots, with the form for a new proposal."""
     form = ProposalForm(request.POST or None)
@@ -100,8 +99,7 @@ def ballot_list(request: HttpRequest) -> HttpResponse:
     return render(request, "admin/council/ballots.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@permission_required("council.adopt_decision", raise_exception=True)
+@for_who_may("council.adopt_decision")
 def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
     """One proposal: what it acts on and its last day before it is sent, the answers afterwards.
 

@@ -9,10 +9,10 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_POST
 
 from accounts.current_user import signed_in_user
-from core.admin.pages import frame
+from core.admin.pages import for_who_may, frame
 from core.forms.errors import refusal_in, refusal_told
 from council import services
 from council.admin.pages import find_meeting
@@ -50,8 +50,7 @@ class ScanForm(forms.Form):
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@permission_required("council.change_meeting", raise_exception=True)
+@for_who_may("council.change_meeting")
 def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
     """List and upload a meeting's files. ``?item=`` preselects an agenda item."""
     meeting = find_meeting(object_id)

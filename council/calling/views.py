@@ -6,7 +6,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from accounts.links import OpenedLink, link_view
-from core.admin.pages import read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from council import services
 from council.calling.agenda import read_agenda
@@ -42,4 +42,4 @@ def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         "form": form,
         "agenda": read_agenda(invited.meeting),
     }
-    return render(request, "council/answer.html", context, status=422 if form.is_bound else 200)
+    return render(request, "council/answer.html", context, status=REFUSED if form.is_bound else 200)

@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.closed_forms import closed_form
+from core.admin.pages import REFUSED
 from core.forms.errors import refusal_in, refusal_told
 from core.governance import gettext as _
 from council import services
@@ -57,10 +58,10 @@ def show(request, refused=None):
     forms = add_forms(rows, refused)
     if refused and refused not in forms:
         reason = " ".join(refused.non_field_errors()) or _("This is no longer open.")
-        return closed_form(request, reason, back=reverse("council:desk"), form=refused, status=422)
+        return closed_form(request, reason, back=reverse("council:desk"), form=refused, status=REFUSED)
     context = {"room": "council", "rows": rows, "refused": refused}
     context |= dashboard_context(request, rows)
-    return render(request, "council/desk.html", context, status=422 if refused else 200)
+    return render(request, "council/desk.html", context, status=REFUSED if refused else 200)
 
 
 def add_forms(rows, refused):

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_POST
 
-from core.admin.pages import for_who_may, frame
+from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_told
 from council.calling.paper import unreached
 from council.calling.proposals import last_sent
@@ -52,7 +52,6 @@ BACK = {  # what is taken back, and what that does
         ),
     ),
 }
-SENT_BACK = 422
 RECEIPT = re.compile(r"[a-z0-9]{1,20}")  # what the script names a form that it sends
 
 
@@ -183,7 +182,7 @@ def sent_back(request, board, refusals=()):
     fields |= {one.name: one.text for one in board.leftovers} | drafts.loose(posted) | {BASE: base_of(board.cells)}
     board.is_pending = bool(posted.get(drafts.PENDING))
     drafts.keep(meeting=board.meeting, user=request.user, fields=fields, is_pending=board.is_pending)
-    return show(request, board, refusals=refusals, status=SENT_BACK)
+    return show(request, board, refusals=refusals, status=REFUSED)
 
 
 def again(board, user, current):
@@ -308,7 +307,7 @@ def show(request, board, *, refusals=(), status=200):
         "refusals": refusals,
         "conflicts": conflicts(board.cells),
         "is_restored": board.draft is not None and not board.is_pending,
-        "is_sent_back": status == SENT_BACK,
+        "is_sent_back": status == REFUSED,
         "quick": board.quick,
         "capture_kinds": capture.Kind.choices,
         "focus": request.GET.get("item", "") or "",

@@ -2,9 +2,10 @@
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from accounts.links import OpenedLink, link_view
+from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from council.ballot_messages import shown_subject
 from council.desk.forms import VoteForm
@@ -26,7 +27,7 @@ def decisions_between(request: HttpRequest, year: int) -> HttpResponse:
     return render(request, "council/decisions_between.html", {"room": "council", "meeting": between, "decisions": rows})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
+@read_or_write
 @link_view(BALLOT_LINK)
 def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """The voting page behind a personal link. A vote may be changed through the last day."""
@@ -42,4 +43,4 @@ def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         "linked": shown_subject(paper.ballot),
         "form": form,
     }
-    return render(request, "council/ballot.html", context, status=422 if form.errors else 200)
+    return render(request, "council/ballot.html", context, status=REFUSED if form.errors else 200)

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 
 from accounts.throttle import Throttle, too_many
-from core.admin.pages import read_or_write
+from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from editions.models import EditionFile, YearEdition
 from editions.public.marks import marks_of
@@ -121,7 +121,7 @@ def current_of(edition):
 may = Throttle("editions", {"check": "300/10m/ip"}).may
 MOST_BYTES = 20 * 1024 * 1024  # a file of an edition has one or two million
 ENVELOPE = 16 * 1024  # of the form around the file
-TOO_LARGE, REFUSED = 413, 422
+TOO_LARGE = 413
 
 
 @csrf_exempt  # it changes nothing and keeps nothing, so that a forged form gains nothing; and no body is read unasked

@@ -11,8 +11,9 @@ from accounts.models import User
 from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.admin.record_parts import admin_url
+from filing.idempotency import new_key
 from market.cases import reading
-from market.cases.firm_views import correction, new_key, send
+from market.cases.firm_views import correction, send
 from market.cases.forms import CaseForm
 from market.models import ProcurementCase
 

@@ -1,7 +1,5 @@
 """Cases as their filers work at them: a firm at its desk, an agent or union on pages of their own."""
 
-import uuid
-
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import ValidationError
@@ -20,7 +18,7 @@ from accounts.waiting import Desk
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from council.models import Institution, InstitutionAgent
-from filing.idempotency import claim, content_digest
+from filing.idempotency import claim, content_digest, new_key
 from filing.uploads import store_file
 from market.cases import reading
 from market.cases.forms import CaseForm, CorrectionForm, PaperForm
@@ -28,18 +26,9 @@ from market.closed import closed_page
 from market.models import ProcurementCase
 from market.services.case_corrections import correct_case, require_unseen
 from market.services.cases import add_evidence, file_case
-from members.desk.views import own_firm
+from members.desk.views import own_firm, posted
 from members.models import Firm
 from persian.digits import localised
-
-
-def new_key():
-    return uuid.uuid4().hex
-
-
-def posted(request):
-    """What was sent, be it nothing; None when the page is only opened."""
-    return request.POST if request.method == "POST" else None
 
 
 def send(request, form, **filer):

@@ -19,7 +19,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from core.admin.pages import frame
+from core.admin.pages import REFUSED, frame
 from core.forms.errors import refusal_in
 from filing.idempotency import claim
 from persian.digits import localised
@@ -37,7 +37,7 @@ from spreadsheets.reading.sheets import Sheet, find_sheets
 from spreadsheets.reading.signed_table import packed_source, unpacked_source
 from spreadsheets.reading.source import Source, open_source
 
-REFUSED, PREVIEWED = 422, 50
+PREVIEWED = 50
 SALT = "import.3."  # its number changes with the layout of what is sealed
 KEPT_FOR = 8 * 60 * 60  # seconds from upload to confirmation; the length of a session
 

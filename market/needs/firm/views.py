@@ -20,7 +20,7 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.links import link_view
 from accounts.start import Offer
 from core.admin.pages import REFUSED, read_or_write
-from core.forms.errors import refusal_in, refusal_told
+from core.forms.errors import add_refusal, refusal_in, refusal_told
 from filing.file_types import ACCEPTED
 from filing.idempotency import claim_post
 from market.closed import closed_page
@@ -230,8 +230,7 @@ def file_once(request, firm, need, form):
             else:
                 services.require_seen(own_answer(need, firm), (form.cleaned_data["seen"] or 0) + 1)
     except ValidationError as refusal:
-        known = hasattr(refusal, "error_dict") and set(refusal.error_dict) <= set(form.fields)
-        form.add_error(None, refusal if known else refusal.messages)
+        add_refusal(form, refusal)
         if getattr(refusal, "code", None) == "changed":
             show_version(form, own_answer(need, firm))
         return False
