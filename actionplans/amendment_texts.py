@@ -22,6 +22,7 @@ from council.models import Decision
 from council.services import lock
 from council.subjects import ShownDifference
 from persian.digits import localised
+from persian.jalali import year_name
 from persian.numbers import DASH
 from persian.pairs import in_language
 from persian.text import normalise
@@ -46,7 +47,7 @@ def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
     texts = {}
     for language, suffix in (("fa", ""), ("en", "_en")):
         with translation.override(language):
-            names = {"number": localised(plan.number), "year": localised(plan.year.year)}
+            names = {"number": localised(plan.number), "year": year_name(plan.year.year)}
             names["title"] = Truncator((suffix and plan.title_en) or plan.title).chars(QUOTED_TITLE_LENGTH)
             texts[f"title{suffix}"], texts[f"text{suffix}"] = (text % names for text in TEXTS[act])
     return texts
@@ -121,7 +122,7 @@ def amendment_texts(decision: Decision) -> dict[str, str]:
                 text
                 % {
                     "number": localised(plan.number),
-                    "year": localised(plan.year.year),
+                    "year": year_name(plan.year.year),
                     "title": in_language(was["title"], was["title_en"]),
                     "changes": in_words([as_row(line) for line in describer.lines(changes)]),
                 }

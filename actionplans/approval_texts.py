@@ -12,7 +12,7 @@ from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from council.models import Decision
 from council.services import lock, raise_version
-from persian.digits import localised
+from persian.jalali import year_name
 from persian.pairs import in_language
 from persian.text import normalise
 
@@ -25,7 +25,7 @@ def approval_texts(plans: Sequence[ActionPlan]) -> dict[str, str]:
     for language, suffix in (("fa", ""), ("en", "_en")) if plans else ():
         with translation.override(language):
             names = [_("“%(title)s”") % {"title": in_language(plan.title, plan.title_en)} for plan in plans]
-            words = {"plans": _("; ").join(names), "year": localised(plans[0].year.year)}
+            words = {"plans": _("; ").join(names), "year": year_name(plans[0].year.year)}
             title = ngettext("New action plan: %(plans)s", "New action plans: %(plans)s", len(plans))
             text = ngettext(
                 "The action plan %(plans)s is approved for %(year)s.",
@@ -51,7 +51,7 @@ def year_texts(year: int, count: int) -> dict[str, str]:
             if not count:
                 title = _("Approval of the budget for %(year)s")
                 text = _("The proposed budget lines for %(year)s are approved.")
-            words = {"year": localised(year)}
+            words = {"year": year_name(year)}
             texts[f"title{suffix}"], texts[f"text{suffix}"] = title % words, text % words
     return texts
 

@@ -29,8 +29,7 @@ from council.services.paper_decisions import (
     record_paper_decision,
     require_before_setup,
 )
-from persian.digits import localised
-from persian.jalali import format_day, year_bounds
+from persian.jalali import format_day, year_bounds, year_name
 from persian.numbers import number
 
 State = ProgramYear.State
@@ -113,7 +112,7 @@ def record_earlier_approval(*, year: ProgramYear, paper: Paper, by: User, seen: 
         text = _("The action plans for %(year)s are approved.")
         if lines.exists():
             text = _("The action plans and budget for %(year)s are approved.")
-        return text % {"year": localised(year.year)}
+        return text % {"year": year_name(year.year)}
 
     def link(decision: Decision) -> None:
         locked = held_year(year)

@@ -28,7 +28,7 @@ def plan(staff, staff_client):
 def test_text_follows_a_revision(plan, staff_client):
     editing.amend(staff_client, plan, activities__0__finish="1403/09/30", budget__0__pledged="700")
     assert PROPOSED.get().text_en == (
-        "Action plan 1 of 1403, “Plan 1”, is amended: Finish date (Activity 1: Plan 1) from “20 March 2025” to "
+        "Action plan 1 of 2024/25, “Plan 1”, is amended: Finish date (Activity 1: Plan 1) from “20 March 2025” to "
         "“20 December 2024”; Amount (rials) (Budget: Bank) from “500” to “700”."
     )
     assert "۳۰ آذر ۱۴۰۳" in PROPOSED.get().text

@@ -115,8 +115,8 @@ def test_plans_that_sum_to_99_are_not_put_to_the_council_without_a_word(desk):
     assert response.url.startswith(reverse("admin:council_meeting_board", args=[meeting.pk]))
     assert (decision.agenda_item.title, decision.plan_proposals.count()) == ("تصویب برنامه‌های عمل سال ۱۴۰۳", 2)
     assert (decision.agenda_item.title_en, decision.text_en) == (
-        "Approval of the action plans for 1403",
-        "The proposed action plans for 1403 are approved.",
+        "Approval of the action plans for 2024/25",
+        "The proposed action plans for 2024/25 are approved.",
     )
 
 

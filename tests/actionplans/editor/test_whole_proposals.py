@@ -70,7 +70,7 @@ def test_a_plan_joins_a_running_year_with_its_budget_and_new_weights_in_one_deci
 
     decision = adopt(staff)
 
-    assert decision.text_en == f"The action plan “{added.title}” is approved for 1403."
+    assert decision.text_en == f"The action plan “{added.title}” is approved for 2024/25."
     assert weights(added) == [Decimal("47.5"), Decimal("47.5"), 5]
     assert list(added.fundings.values_list("approved", flat=True)) == [700, 300]
 
@@ -97,7 +97,7 @@ def test_drafted_text_follows_its_plans(editor, added):
     edit(editor, added, title_en="Exports")
     withdraw(editor, other)
 
-    assert pending().text_en == "The action plan “Exports” is approved for 1403."
+    assert pending().text_en == "The action plan “Exports” is approved for 2024/25."
     assert pending().agenda_item.title_en == "New action plan: “Exports”"
     assert pending().text == "Edited"
 
