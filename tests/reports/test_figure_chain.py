@@ -35,7 +35,7 @@ def test_a_figure_can_be_followed_to_report_verifier_decision_and_minutes(client
     assert year_sum.rows()[1][-1] == "۹٫۰ ۶۰ × ۱۵٫۰"
     assert "۱۵٫۰" in section(plan, "headline").text
     assert "تأییدشده با ۳۰٫۰ مشاور-ناظر فنی" in report.text
-    assert "۱۴۰۳/۰۱-۰۱" in shown(client.get(decision_address)).one("h1").text
+    assert "۱۴۰۳/۰۱-۰۱" in shown(client.get(decision_address)).one("main").one("header").text
     assert client.get(minutes_address).status_code == 200
     assert any(address == decision_address for _words, address in shown(client.get(minutes_address)).links())
 
