@@ -120,7 +120,7 @@ def test_access_and_messages_follow_a_colleague_who_comes_and_goes(browser_of, f
     owner.goto(people)
     press(owner, "#people a.btn")
     owner.fill("#id_reason", "از شرکت رفته است")
-    press(owner, "#remove button")
+    press(owner, "main form button.btn")
     call_command("worker", "--once")
     assert [message.to for message in mail.outbox if "نمونه کار" in message.body] == [[OWNER]]
     assert (colleague.goto(bid_page).status, BID in colleague.content()) == (404, False)

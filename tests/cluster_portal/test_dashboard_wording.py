@@ -59,13 +59,12 @@ def test_the_columns_that_name_records_are_their_audit_keys():
         assert not model.objects.filter(**{column: "0"})
 
 
-def test_the_plan_form_marks_its_required_fields(client, facilitator):
+def test_the_plan_form_marks_its_optional_fields(client, facilitator):
     client.force_login(facilitator)
 
     page = html.fromstring(client.get(f"/en/admin/actionplans/actionplan/{build.plan().pk}/edit/").text)
 
-    assert set(page.xpath('//label[span[@aria-label="required"]]/@for')) & {"id_title", "id_contact"} == {"id_title"}
-    assert page.xpath('//*[@id="activities"]//th/span[@aria-label="required"]')
+    assert set(page.xpath('//label[contains(., "(optional)")]/@for')) & {"id_title", "id_contact"} == {"id_contact"}
 
 
 def test_only_the_english_demo_translates_sample_notes(client, facilitator, settings):

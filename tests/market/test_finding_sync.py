@@ -58,7 +58,7 @@ def test_a_plan_addresses_it_until_its_stop_date(client, plan, facilitator):
         decide(plan, "stop", AUGUST, facilitator, stopped_on=OCTOBER.isoformat())
         sync_findings()
         assert standing() == ("addressed", JULY)
-        assert client.get(reverse("market:board")).context["page"][0].public_links[0].is_live
+        assert client.get(reverse("market:board")).context["page"][0].links.get().is_live
     with on(OCTOBER):
         sync_findings()
     assert standing() == ("accepted", None)
