@@ -160,7 +160,7 @@ def link_actions(request, finding):
     ]
 
 
-def finding_actions(request, finding):
+def next_steps(request, finding):
     on, step = {"finding": finding, "by": request.user}, partial(Action, permission=JUDGE)
     is_closable, seen = finding.is_closable, sent_number(request.POST.get("accept-seen", ""), -1)
 
@@ -195,6 +195,13 @@ def finding_actions(request, finding):
             is_offered=is_closable,
             is_primary=is_closable and any(not candidate.lacks for candidate in candidates_of(finding)),
         ),
+    ]
+
+
+def finding_actions(request, finding):
+    on, step = {"finding": finding, "by": request.user}, partial(Action, permission=JUDGE)
+    return [
+        *next_steps(request, finding),
         *link_actions(request, finding),
         Action(
             "site",

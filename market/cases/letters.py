@@ -46,8 +46,10 @@ def recipients(case):
 
 def write_to(to, case):
     context = {"case": case, "code": case.code, "url": absolute_lazy(*place_of(case))}
-    options = {"subject": SUBJECTS[case.state], "key": f"{key_prefix(case)}{to.key}", "kind": CASE_DECISION}
-    return letter(to, "market/email/case", context, language=case.firm and case.firm.language, about=case, **options)
+    options = {"subject": SUBJECTS[case.state], "key": f"{key_prefix(case)}{to.key}", "about": case}
+    return letter(
+        to, "market/email/case", context, language=case.firm and case.firm.language, kind=CASE_DECISION, **options
+    )
 
 
 def place_of(case):

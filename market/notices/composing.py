@@ -50,8 +50,8 @@ class Composer:
             "url": absolute_lazy(*page, need.number),
             "cluster": self.cluster,
         }
-        options |= {"kind": kind, "about": need, "facts": (facts or {}) | ({"firm": firm.pk} if firm else {})}
-        return letter(to, f"market/email/{template}", common | (context or {}), subject=subject, key=key, **options)
+        options |= {"key": key, "about": need, "facts": (facts or {}) | ({"firm": firm.pk} if firm else {})}
+        return letter(to, f"market/email/{template}", common | (context or {}), subject=subject, kind=kind, **options)
 
 
 def keyed(key: str, recipients: list[Recipient]) -> Iterator[tuple[str, Recipient]]:

@@ -135,7 +135,7 @@ def test_hostile_words_leave_no_element_open(client, course):
     text = client.get("/trainings/programming/").text
 
     assert evil not in text
-    assert text.count("</script>") == 1
+    assert text.count("</script>") == 2  # the structured data and folds.js
 
 
 @pytest.mark.parametrize("rows", [1, 3])
