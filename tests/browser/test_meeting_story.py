@@ -132,7 +132,7 @@ def test_a_meeting_from_invitation_to_the_public_story(page, year):
 
 def read_the_story(page, year, meeting, changed, stopped):
     page.goto(reverse("reports:plan_detail", args=[year.year, changed.number]))
-    page.click("#headline a[href$='#story']")
+    page.locator("main dd > a[href$='#story']").last.click()
     page.locator("#baseline-2 a[href*='/council/decisions/']").first.click()
     page.wait_for_url(re.compile(rf"/council/decisions/{meeting.key}-\d\d/"))
     assert page.locator("#plans .diff ins").count() == 1

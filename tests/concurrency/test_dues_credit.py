@@ -28,6 +28,6 @@ def test_credit_is_spent_once(portal, staff):
         [(portal.session(staff), reverse("admin:dues_enrolment", args=[row.pk]), form) for row, form in forms]
     )
 
-    assert {answer.status for answer in answers[:-1]} == {302}
+    assert sorted(answer.status for answer in answers) == [302] + [422] * len(debts)
     assert Payment.objects.filter(amount__lt=0).count() == 1
     assert account(source).paid == 0
