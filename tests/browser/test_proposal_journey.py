@@ -92,9 +92,13 @@ def test_a_proposal_survives_a_deferral_a_cancellation_and_a_second_call(visit, 
     assert (approvals(), Baseline.objects.count(), faults()) == (approved_by(decision), len(PLANS), [])
     minutes = reverse("council:meeting_detail", args=[second.key])
     page.goto(minutes)
-    for name in (*PLANS, PLEDGE_FA, "ارزیابی زمین"):
+    assert "ارزیابی زمین" in page.locator("main").inner_text()
+    page.locator("main a[href*='/council/decisions/1']").first.click()
+    page.wait_for_url("**/council/decisions/*/")
+    for name in (*PLANS, PLEDGE_FA):
         assert name in page.locator("main").inner_text()
-        assert name not in public.get(minutes).text
+    for name in (*PLANS, PLEDGE_FA, "ارزیابی زمین"):
+        assert name not in public.get(minutes).text + public.get(page.url).text
     assert public.get(paper).status_code == 404
     look_over(minutes, user=facilitator)
 
