@@ -112,7 +112,7 @@ def test_the_keyboard_reaches_the_content_the_day_and_the_months(visit, year):
     assert page.evaluate("document.activeElement.className") == "skip"
     page.keyboard.press("Enter")
     seen = []
-    for _ in range(12):
+    for _ in range(20):  # the calendar's links come first
         page.keyboard.press("Tab")
         seen.append(page.evaluate("document.activeElement.id || document.activeElement.textContent.trim()"))
 
@@ -127,7 +127,9 @@ def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, 
     page.click("#months > summary")
     khordad, tir = (page.locator("#scurve tbody tr").nth(month).locator("td").all_inner_texts() for month in (2, 3))
 
-    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == [khordad[2], tir[1]]
+    assert "جدول" in description
+    assert re.findall(r"[۰-۹]+٫[۰-۹]", description) == []
+    assert [khordad[2], tir[1]] == ["۹٫۰", "۲۴٫۰"]
 
 
 @pytest.mark.parametrize(("prefix", "first_is_right"), [("", True), ("/en", False)])
