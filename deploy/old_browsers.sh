@@ -5,6 +5,7 @@ set -eu
 cd "$(dirname "$0")/.."
 command -v firefox-esr >/dev/null || deploy/apt_install.sh firefox-esr || echo "Could not install Firefox ESR." >&2
 if command -v micromamba >/dev/null && [ ! -x .run/firefox115/bin/firefox ]; then
+    deploy/apt_install.sh libdbus-glib-1-2 || echo "Could not install a library that Firefox 115 needs." >&2
     micromamba create --quiet --yes --prefix "$PWD/.run/firefox115" --channel conda-forge firefox=115.14.0esr \
         || echo "Could not install Firefox 115." >&2
 fi

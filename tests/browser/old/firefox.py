@@ -78,8 +78,9 @@ class Marionette:
     def click(self, selector):
         """Click as a person does: this fails if the element is hidden or covered."""
         (element,) = self.call("FindElement", using="css selector", value=selector)["value"].values()
+        found = "document.querySelector(arguments[0])"  # an option has no box of its own to scroll to
         self.run(
-            "document.querySelector(arguments[0]).scrollIntoView({block: 'center', behavior: 'instant'})", selector
+            f"({found}.closest('select') ?? {found}).scrollIntoView({{block: 'center', behavior: 'instant'}})", selector
         )
         self.call("ElementClick", id=element)
 
