@@ -8,8 +8,10 @@ class AccountsConfig(AppConfig):
     verbose_name = _("Accounts")
 
     def ready(self):
-        from accounts import addresses_to_mend, data_checks, morning, queues, start, waiting
-        from accounts.retention import forget
+        from accounts.hooks import addresses_to_mend, data_checks, queues
+        from accounts.notifications import morning
+        from accounts.registries import start, waiting
+        from accounts.services.retention import forget
         from filing.data_checks import register as register_check
         from post.tasks import clock
 

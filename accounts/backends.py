@@ -7,9 +7,9 @@ from django.contrib.auth.backends import ModelBackend
 from django.contrib.auth.models import Permission
 from django.db.models import Model, Q, QuerySet
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
-from accounts.role_terms import memberships_in_force
+from accounts.registries.role_terms import memberships_in_force
 
 
 class IdentifierBackend(ModelBackend):

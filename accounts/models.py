@@ -11,7 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts.roles import SUPERVISOR_ONLY
+from accounts.domain.roles import SUPERVISOR_ONLY
 from core.db.constraints import always, once
 from persian.contacts import read_email, read_mobile, tidy
 from persian.digits import to_latin
@@ -174,7 +174,7 @@ class EarlierAddress(models.Model):
     user = models.ForeignKey(User, on_delete=models.CASCADE, related_name="earlier_addresses")
     address = models.CharField(max_length=254)
     until = models.DateTimeField(default=timezone.now)
-    is_replaced = models.BooleanField(default=True, db_default=True)  # see ``accounts.address_changes``
+    is_replaced = models.BooleanField(default=True, db_default=True)  # see ``accounts.registries.address_changes``
 
     class Meta:
         verbose_name = _("previous email or mobile")
@@ -186,7 +186,9 @@ class EarlierAddress(models.Model):
 
 
 class ContactProof(models.Model):
-    """Part of what somebody began with an address that they have yet to prove: see ``accounts.contact_codes``."""
+    """Part of what somebody began with an address that they have yet to prove: see
+    ``accounts.services.contact_codes``.
+    """
 
     contact = models.CharField(_("email or mobile number"), max_length=254)
     code_hash = models.CharField(max_length=128, blank=True, editable=False)
@@ -199,7 +201,8 @@ class ContactProof(models.Model):
 
 
 class ContactDraft(ContactProof):
-    """What a stranger typed so far, as typed, so that nothing is lost, right or wrong: see ``accounts.drafts``.
+    """What a stranger typed so far, as typed, so that nothing is lost, right or wrong: see
+    ``accounts.services.drafts``.
 
     Opened by a signed link; ends when it is sent or its time is over.
     """
@@ -239,7 +242,7 @@ class CacheRow(models.Model):
 
 
 class WaitingNote(models.Model):
-    """What a person with a desk was last told of the work that waits there: see ``accounts.morning``."""
+    """What a person with a desk was last told of the work that waits there: see ``accounts.notifications.morning``."""
 
     user = models.OneToOneField(User, on_delete=models.CASCADE, related_name="waiting_note")
     counts = models.JSONField(_("pending items"), default=dict)

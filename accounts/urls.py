@@ -6,10 +6,11 @@ from allauth.account.views import logout
 from django.urls import path
 from django.views.decorators.http import require_POST
 
-from accounts import digest_views, views
-from accounts.kept.views import kept_form
-from accounts.late_codes import explained
-from accounts.signing_in import SecondFactorView, SignInView
+from accounts.views import digest_views
+from accounts.views.account import views
+from accounts.views.kept.views import kept_form
+from accounts.views.sign_in.late_codes import explained
+from accounts.views.sign_in.signing_in import SecondFactorView, SignInView
 
 app_name = "accounts"
 urlpatterns = [

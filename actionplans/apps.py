@@ -8,14 +8,16 @@ class ActionplansConfig(AppConfig):
     verbose_name = _("Action plans")
 
     def ready(self):
-        from accounts import waiting
-        from accounts.start import on_start
-        from actionplans import amendment_checks, correcting, data_checks, stale_indicators, visits
-        from actionplans.leading import letters, reading
-        from actionplans.leading.start import word_awaited
+        from accounts.registries import waiting
+        from accounts.registries.start import on_start
+        from actionplans.admin import stale_indicators
+        from actionplans.hooks import amendment_checks, correcting, data_checks
+        from actionplans.hooks import planning_queues as planning
+        from actionplans.hooks.queues import waiting_items
+        from actionplans.hooks.start import word_awaited
         from actionplans.models import Evidence, LeadReport, Payment, SupervisionVisit
-        from actionplans.planning import queues as planning
-        from actionplans.queues import waiting_items
+        from actionplans.notifications import letters, visits
+        from actionplans.views.leading import reading
         from filing import access, corrections, public_images
         from post.tasks import clock
 
@@ -44,18 +46,17 @@ class ActionplansConfig(AppConfig):
 
     def register_decisions(self):
         # Part of ready(): these modules need the models to be loaded.
-        from actionplans import kinds
-        from actionplans import subjects as linked
-        from actionplans.decision_links import paper_links, plan_links
-        from actionplans.dependents import refuse_dependents
-        from actionplans.paper import registration as paper_corrections
-        from actionplans.planning import dropping
-        from actionplans.services import accept_fundings, run_plan_proposals
+        from actionplans.domain.dependents import refuse_dependents
+        from actionplans.hooks import kinds
+        from actionplans.hooks import paper as paper_corrections
+        from actionplans.hooks import subjects as linked
+        from actionplans.hooks.decision_links import paper_links, plan_links
+        from actionplans.services import accept_fundings, dropping, run_plan_proposals
         from actionplans.services.earlier_approval import undo_earlier_approval
         from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
-        from council import effects, redating, subjects
-        from council.panels import decision_links
+        from council.registries import effects, redating, subjects
+        from council.registries.panels import decision_links
 
         decision_links.register(paper_links)
         decision_links.register(plan_links)

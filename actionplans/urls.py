@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from actionplans.leading import views
+from actionplans.views.leading import views
 
 app_name = "actionplans"
 urlpatterns = [

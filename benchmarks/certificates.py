@@ -19,14 +19,14 @@ django.setup()
 from django.core.management import call_command
 from django.utils import timezone
 
+from accounts.domain.roles import apply_roles
 from accounts.models import User
-from accounts.roles import apply_roles
 from benchmarks.aims import report_aim
 from post.models import Message
 from tests import build
 from tests.trainings import build_trainings
-from trainings.certifying import jobs
 from trainings.models import Certificate, CertificateJob, Course, Enrolment, Learner, SessionAttendance
+from trainings.services.certifying import jobs
 
 PEOPLE, SECONDS, MEGABYTES = 1000, 60, 15
 FIRST = ["زهرا", "حسین", "مینا", "علی", "نرگس", "رضا", "سارا", "امیر"]

@@ -15,13 +15,13 @@ import django
 django.setup()
 
 from benchmarks.aims import report_aim
-from council.documents.canonical import canonical
+from council.domain.minutes.canonical import canonical
 from council.models import ProgramYear
-from editions.document import edition_document
+from editions.documents.outputs import made_files
+from editions.domain.document import edition_document
+from editions.domain.sums import sha256_of
 from editions.models import YearEdition
-from editions.outputs import made_files
 from editions.services import tail_of
-from editions.sums import sha256_of
 
 PDF_BUDGET = 2.0
 

@@ -20,7 +20,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 
 from benchmarks.aims import report_aim
-from council.editor.cells import fingerprint
+from council.admin.editor.cells import fingerprint
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark, Seat
 
 ITEMS, ROUNDS, WARM_UP = 30, 11, 2

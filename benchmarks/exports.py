@@ -19,8 +19,8 @@ django.setup()
 from django.core.management import call_command
 from django.db import connection
 
+from accounts.domain.roles import apply_roles
 from accounts.models import User
-from accounts.roles import apply_roles
 from benchmarks.aims import report_aim
 from benchmarks.bulk_data import add_firms, analyse, resident
 from council.models import Section

@@ -38,7 +38,7 @@ from django.utils.http import urlencode
 from actionplans.models import Activity, ProgressEntry, Verification
 from benchmarks import sides
 from benchmarks.aims import report_aim
-from reports.growing.trainings import grow_enrolments
+from ops.loading.growing.trainings import grow_enrolments
 from search.indexing import refresh_entries
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
 

@@ -22,8 +22,8 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
 
+from accounts.domain.roles import apply_roles
 from accounts.models import User
-from accounts.roles import apply_roles
 from actionplans.importing.drafting import plans_importer
 from actionplans.importing.payments import payments_importer
 from actionplans.importing.readings import readings_importer
@@ -31,8 +31,8 @@ from benchmarks.aims import report_aim
 from benchmarks.bulk_data import resident
 from council.importing.seats import seats_importer
 from council.models import Institution, ProgramYear, Section
-from market.purchases.importing import purchases_importer
-from members.exchange.checking import check_file
+from market.importing.purchases import purchases_importer
+from members.importing.checking import check_file
 from members.models import Capability, Firm, ImportJob
 from members.services import imports
 from spreadsheets.importing.wizard import check as check_list

@@ -22,8 +22,8 @@ from django.core.management import call_command
 from django.db import connection
 from django.utils import timezone
 
+from accounts.domain.roles import apply_roles
 from accounts.models import User
-from accounts.roles import apply_roles
 from benchmarks.aims import report_aim
 from benchmarks.bulk_data import add_firms, analyse
 from members.models import Firm

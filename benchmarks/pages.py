@@ -8,7 +8,7 @@ from django.db import connection
 from django.test import Client, override_settings
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 
 REQUESTS = 21

@@ -43,12 +43,12 @@ class PortalAdminSite(admin.AdminSite):
     enable_nav_sidebar = False
 
     def has_permission(self, request):
-        from accounts.access import can_open_admin  # noqa: PLC0415  (models load after the site)
+        from accounts.domain.access import can_open_admin  # noqa: PLC0415  (models load after the site)
 
         return can_open_admin(request.user)
 
     def index(self, request, extra_context=None):
-        from accounts.waiting import landing_for  # noqa: PLC0415  (models load after the site)
+        from accounts.registries.waiting import landing_for  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.views import context_of  # noqa: PLC0415  (models load after the site)
 
         if (landing := landing_for(request.user)) != reverse("admin:index"):
@@ -61,7 +61,7 @@ class PortalAdminSite(admin.AdminSite):
         return super().each_context(request) | {"menu": Menu(request)}
 
     def admin_view(self, view, cacheable=False):
-        from accounts.demo_sign_in import is_demo_request  # noqa: PLC0415  (needs the models)
+        from accounts.views.demo_sign_in import is_demo_request  # noqa: PLC0415  (needs the models)
         from cluster_portal.menu.last_list import remembering_lists  # noqa: PLC0415  (needs the models)
 
         inner = super().admin_view(view, cacheable)
@@ -76,7 +76,7 @@ class PortalAdminSite(admin.AdminSite):
 
     def get_urls(self):
         """The rooms' desks stand beside Django's own pages."""
-        from actionplans.desks.urls import desk_urls  # noqa: PLC0415  (models load after the site)
+        from actionplans.admin.desks.urls import desk_urls  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.search import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.views import setup  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)

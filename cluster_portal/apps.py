@@ -10,7 +10,7 @@ class ClusterPortalConfig(AppConfig):
 
     def ready(self):
         # The scheduler (post) and the audit log (filing) share a layer, so they are connected here.
-        from accounts import waiting
+        from accounts.registries import waiting
         from cluster_portal import data_review, message_links
         from cluster_portal.dashboard import member_cards
         from core import modules

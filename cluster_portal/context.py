@@ -14,8 +14,8 @@ from django.utils.http import escape_leading_slashes
 from django.utils.text import capfirst
 from django.utils.translation import get_language, override
 
-from accounts.demo_roles import role_choices
-from accounts.demo_sign_in import is_demo_request
+from accounts.views.demo_roles import role_choices
+from accounts.views.demo_sign_in import is_demo_request
 from actionplans.models import ActionPlan
 from cluster_portal import navigation
 from cluster_portal.site_content import SiteContent, content_annotations

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from accounts.waiting import Kind, WaitingItem
+from accounts.registries.waiting import Kind, WaitingItem
 from core.admin.confirmation import confirm_step
 from core.admin.pages import frame, read_or_write
 from filing import data_checks

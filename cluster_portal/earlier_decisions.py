@@ -10,13 +10,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
-from actionplans.defaults import plan_weights
+from actionplans.admin.planning.asking import zero_weights
+from actionplans.domain.defaults import plan_weights
+from actionplans.forms.scan_form import ScanForm
 from actionplans.importing.undo import UndoPlans
 from actionplans.models import Funding, PlanProposal
-from actionplans.paper.scan_form import ScanForm
-from actionplans.planning.asking import zero_weights
 from actionplans.services import earlier_approval
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in

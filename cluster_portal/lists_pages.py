@@ -17,7 +17,7 @@ from core.admin.pages import for_who_may
 from core.choice_lists import KEY_LENGTH, ChoiceList, Entry
 from council.models import Institution
 from council.services.lists import save_list
-from members import sales_bands
+from members.domain.surveys import sales_bands
 from members.models import FirmReturn
 from persian.amounts import read_whole
 from persian.numbers import number

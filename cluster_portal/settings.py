@@ -96,7 +96,7 @@ MIDDLEWARE = [
     "django.middleware.http.ConditionalGetMiddleware",
     "filing.resubmission.ResubmissionMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
-    "accounts.lasting.LastingSessionMiddleware",
+    "accounts.views.sign_in.lasting.LastingSessionMiddleware",
     "cluster_portal.languages.LanguageMiddleware",
     "post.middleware.OneClickUnsubscribeMiddleware",
     "django.middleware.common.CommonMiddleware",
@@ -104,9 +104,9 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "accounts.middleware.SecondFactorMiddleware",
-    "accounts.kept.middleware.KeptFormMiddleware",
+    "accounts.views.kept.middleware.KeptFormMiddleware",
     "allauth.account.middleware.AccountMiddleware",
-    "accounts.throttle.TooManyMiddleware",
+    "accounts.views.guards.throttle.TooManyMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
@@ -191,7 +191,7 @@ else:
 # What counts guesses must count for all processes and outlive a restart: a table, made by a migration of accounts.
 CACHES = {
     "default": {
-        "BACKEND": "accounts.cache_table.CacheTable",
+        "BACKEND": "accounts.domain.cache_table.CacheTable",
         "LOCATION": "accounts_cacherow",
         "OPTIONS": {"MAX_ENTRIES": 200_000},
     },
@@ -219,7 +219,7 @@ LOGOUT_REDIRECT_URL = "reports:home"
 STAFF_SECOND_FACTOR = env.flag("STAFF_SECOND_FACTOR", default=not (PLAIN_HTTP or DEBUG))
 
 # Who may enter: django-allauth. ``accounts`` says why each of these.
-ACCOUNT_ADAPTER = "accounts.adapters.AccountAdapter"
+ACCOUNT_ADAPTER = "accounts.views.sign_in.adapters.AccountAdapter"
 ACCOUNT_USER_MODEL_USERNAME_FIELD = None
 ACCOUNT_LOGIN_METHODS = {"email", "phone"}
 ACCOUNT_SIGNUP_FIELDS = ["email*", "phone", "password1*"]  # the form asks for one of the two addresses, in one field
@@ -257,33 +257,33 @@ ACCOUNT_RATE_LIMITS = {
     "change_phone": "10/10m/user",  # who must say again who they are sends the form twice
 }
 ACCOUNT_FORMS = {
-    "login": "accounts.sign_in_forms.SignInForm",
-    "signup": "accounts.sign_in_forms.SignUpForm",
-    "request_login_code": "accounts.sign_in_forms.RequestCodeForm",
-    "confirm_login_code": "accounts.sign_in_forms.ConfirmSignInCodeForm",
-    "confirm_email_verification_code": "accounts.sign_in_forms.ConfirmEmailCodeForm",
-    "verify_phone": "accounts.sign_in_forms.ConfirmMobileCodeForm",
-    "reset_password": "accounts.sign_in_forms.ForgottenPasswordForm",
-    "confirm_password_reset_code": "accounts.sign_in_forms.ConfirmResetCodeForm",
-    "reset_password_from_key": "accounts.sign_in_forms.NewPasswordForm",
-    "change_password": "accounts.sign_in_forms.ChangePasswordForm",
-    "set_password": "accounts.sign_in_forms.SetPasswordForm",
-    "add_email": "accounts.sign_in_forms.ChangeEmailForm",
-    "change_phone": "accounts.sign_in_forms.ChangeMobileForm",
-    "reauthenticate": "accounts.sign_in_forms.ConfirmPasswordForm",
-    "confirm_reauthentication_code": "accounts.sign_in_forms.ConfirmAgainCodeForm",
+    "login": "accounts.views.sign_in.sign_in_forms.SignInForm",
+    "signup": "accounts.views.sign_in.sign_in_forms.SignUpForm",
+    "request_login_code": "accounts.views.sign_in.sign_in_forms.RequestCodeForm",
+    "confirm_login_code": "accounts.views.sign_in.sign_in_forms.ConfirmSignInCodeForm",
+    "confirm_email_verification_code": "accounts.views.sign_in.sign_in_forms.ConfirmEmailCodeForm",
+    "verify_phone": "accounts.views.sign_in.sign_in_forms.ConfirmMobileCodeForm",
+    "reset_password": "accounts.views.sign_in.sign_in_forms.ForgottenPasswordForm",
+    "confirm_password_reset_code": "accounts.views.sign_in.sign_in_forms.ConfirmResetCodeForm",
+    "reset_password_from_key": "accounts.views.sign_in.sign_in_forms.NewPasswordForm",
+    "change_password": "accounts.views.sign_in.sign_in_forms.ChangePasswordForm",
+    "set_password": "accounts.views.sign_in.sign_in_forms.SetPasswordForm",
+    "add_email": "accounts.views.sign_in.sign_in_forms.ChangeEmailForm",
+    "change_phone": "accounts.views.sign_in.sign_in_forms.ChangeMobileForm",
+    "reauthenticate": "accounts.views.sign_in.sign_in_forms.ConfirmPasswordForm",
+    "confirm_reauthentication_code": "accounts.views.sign_in.sign_in_forms.ConfirmAgainCodeForm",
 }
-MFA_ADAPTER = "accounts.adapters.SecondFactorAdapter"
+MFA_ADAPTER = "accounts.views.sign_in.adapters.SecondFactorAdapter"
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True
 MFA_TOTP_TOLERANCE = 1  # a telephone's clock may be half a minute off
 MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = PLAIN_HTTP  # passkeys over plain HTTP on localhost
 MFA_FORMS = {
-    "authenticate": "accounts.sign_in_forms.SecondFactorForm",
-    "reauthenticate": "accounts.sign_in_forms.SecondFactorAgainForm",
-    "activate_totp": "accounts.sign_in_forms.ActivateAppForm",
-    "add_webauthn": "accounts.sign_in_forms.AddKeyForm",
-    "edit_webauthn": "accounts.sign_in_forms.RenameKeyForm",
+    "authenticate": "accounts.views.sign_in.sign_in_forms.SecondFactorForm",
+    "reauthenticate": "accounts.views.sign_in.sign_in_forms.SecondFactorAgainForm",
+    "activate_totp": "accounts.views.sign_in.sign_in_forms.ActivateAppForm",
+    "add_webauthn": "accounts.views.sign_in.sign_in_forms.AddKeyForm",
+    "edit_webauthn": "accounts.views.sign_in.sign_in_forms.RenameKeyForm",
 }
 
 # Language and time -----------------------------------------------------------
@@ -361,9 +361,9 @@ SILENCED_SYSTEM_CHECKS = ["security.W005", "security.W021"]  # they ask for thes
 SECURE_REFERRER_POLICY = "same-origin"
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = not INSECURE
 SESSION_COOKIE_SAMESITE = CSRF_COOKIE_SAMESITE = LANGUAGE_COOKIE_SAMESITE = "Lax"
-SESSION_ENGINE = "accounts.lasting"
+SESSION_ENGINE = "accounts.views.sign_in.lasting"
 SESSION_COOKIE_AGE = 8 * 60 * 60  # after the last page that was opened
-CSRF_FAILURE_VIEW = "accounts.kept.views.csrf_failure"
+CSRF_FAILURE_VIEW = "accounts.views.kept.views.csrf_failure"
 CSRF_COOKIE_HTTPONLY = True
 X_FRAME_OPTIONS = "DENY"
 CONTENT_SECURITY_POLICY = {

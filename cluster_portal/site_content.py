@@ -7,7 +7,7 @@ from django.db.models import BooleanField, Q, QuerySet
 from django.db.models.expressions import RawSQL
 from django.utils import timezone
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from actionplans.models import ActionPlan
 from core import modules
@@ -19,7 +19,7 @@ from market.models import CaseFigures, Finding, Need, ProcurementCase
 from members.models import DirectoryEntry, Network, ReturnRound
 from persian.jalali import year_of
 from post.channels import can_send_messages
-from reach.sources import sources
+from reach.domain.sources import sources
 from reports.models import NewsItem
 from trainings.models import Course, Vacancy
 from trainings.models.vacancy import offered_on

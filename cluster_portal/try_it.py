@@ -9,16 +9,16 @@ from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from accounts.demo_sign_in import is_demo_request
-from actionplans.editing.workspace import first_day, last_day, open_meetings, pending_proposal
-from actionplans.figures import year_progress
+from accounts.views.demo_sign_in import is_demo_request
+from actionplans.admin.editing.workspace import first_day, last_day, open_meetings, pending_proposal
+from actionplans.domain.progress.figures import year_progress
 from actionplans.models import ActionPlan, Evidence, PlanProposal
 from council.models import Meeting, ProgramYear
 from persian.jalali import today, year_of
-from reports.pages.addresses import Addresses
-from reports.pages.plan_list import plan_row
-from reports.pages.words import Words
-from reports.reading import is_late
+from reports.domain.reading.reading import is_late
+from reports.domain.wording.addresses import Addresses
+from reports.domain.wording.words import Words
+from reports.views.pages.plan.plan_list import plan_row
 
 EXAMPLE_DELAY = dt.timedelta(days=30)
 

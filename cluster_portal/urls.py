@@ -15,7 +15,7 @@ from ops import health
 from ops.monitoring.views import metrics
 from post.views import follow
 
-handler429 = "accounts.throttle.too_many"
+handler429 = "accounts.views.guards.throttle.too_many"
 handler500 = "ops.unavailable.server_error"
 
 urlpatterns = [

@@ -5,13 +5,17 @@ from collections.abc import Callable, Sequence
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
-from pkgutil import resolve_name
 from types import ModuleType
 from typing import Any
 
 from compat.moved import ATTRIBUTES, MODULES, NAMES
 
 OLD_MODULES = MODULES.keys() | {name.rpartition(".")[0] for name in NAMES}
+
+
+def attribute(path: str) -> Any:
+    module, _dot, name = path.rpartition(".")
+    return getattr(import_module(module), name)
 
 
 def moved_names(module: str) -> Callable[[str], Any]:
@@ -22,7 +26,7 @@ def moved_names(module: str) -> Callable[[str], Any]:
         if new is None:
             raise AttributeError(f"module {module!r} has no attribute {name!r}")
         warnings.warn(f"{module}.{name} has moved to {new}.", DeprecationWarning, stacklevel=2)
-        return resolve_name(new)
+        return attribute(new)
 
     return find
 
@@ -30,28 +34,42 @@ def moved_names(module: str) -> Callable[[str], Any]:
 class AliasModule(ModuleType):
     """Warns when a name is used, not on import: Django's admin tries to import ``persian.admin`` at every start."""
 
+    def __init__(self, name: str) -> None:
+        super().__init__(name)
+        vars(self)["_replaced"] = {}
+
     def __getattr__(self, name: str) -> Any:
         old = f"{self.__name__}.{name}"
         if name == "__all__":
             return self._public_names()
         if name.startswith("__") or (old not in NAMES and self.__name__ not in MODULES):
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
-        if old in MODULES:
+        if old in OLD_MODULES and old not in NAMES:
             return import_module(old)
         new = NAMES.get(old) or f"{MODULES[self.__name__]}.{name}"
-        value = resolve_name(new) if old in NAMES else getattr(import_module(MODULES[self.__name__]), name)
+        value = attribute(new)
         warnings.warn(f"{old} has moved to {new}.", DeprecationWarning, stacklevel=2)
         return value
 
     def __setattr__(self, name: str, value: Any) -> None:
         """Assignments reach the new module, so that ``mock.patch`` works with an old path."""
-        if name.startswith("__") or isinstance(value, AliasModule) or self.__name__ not in MODULES:
+        if isinstance(value, AliasModule):
+            return  # an imported submodule must not hide the package's function of the same name
+        if name.startswith("__") or self.__name__ not in MODULES:
             super().__setattr__(name, value)
         else:
-            setattr(import_module(MODULES[self.__name__]), name, value)
+            module = import_module(MODULES[self.__name__])
+            if name in vars(module):
+                self._replaced.setdefault(name, []).append(vars(module)[name])
+            setattr(module, name, value)
 
     def __delattr__(self, name: str) -> None:
-        delattr(import_module(MODULES[self.__name__]), name)
+        """Undo the latest assignment: pytest's ``monkeypatch`` ends a patch on a proxy by deleting it."""
+        module = import_module(MODULES[self.__name__])
+        if self._replaced.get(name):
+            setattr(module, name, self._replaced[name].pop())
+        else:
+            delattr(module, name)
 
     def _public_names(self) -> list[str]:
         module = vars(import_module(MODULES[self.__name__])) if self.__name__ in MODULES else {}

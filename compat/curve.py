@@ -13,7 +13,7 @@ LAST_LABELLED_SHARE = 0.78  # later in the year there is no space for labels
 
 
 def curve(year: Any, day: dt.date, series: list[Any], month_ends: list[dt.date], words: Any) -> dict[str, Any]:
-    axis = resolve_name("reports.pages.charts.Axis")(year, words, inset=SIDE)
+    axis = resolve_name("reports.domain.wording.charts.Axis")(year, words, inset=SIDE)
     known, x = [point for point in series if point.verified is not None], axis.end_of(day)
     verified, anchor = line(axis, known, "verified"), "start" if x < EDGE else "end" if x > 100 - EDGE else "middle"
     return {
@@ -38,7 +38,7 @@ def curve(year: Any, day: dt.date, series: list[Any], month_ends: list[dt.date],
 
 
 def coordinates(**values: float) -> dict[str, Any]:
-    return {name: resolve_name("reports.pages.words.geometry")(value) for name, value in values.items()}
+    return {name: resolve_name("reports.domain.wording.words.geometry")(value) for name, value in values.items()}
 
 
 def height(percent: Any) -> float:

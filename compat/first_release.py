@@ -36,7 +36,7 @@ def read_rows(content: bytes, name: str) -> Iterator[tuple[Any, ...]]:
 
 def compiled_counts() -> dict[str, tuple[Any, ...]]:
     """Return (SQL, parameters, field) for each count that the yearly page reads together with its year."""
-    query = import_module("reports.year_counts").counted_years().order_by().query
+    query = import_module("reports.registries.year_counts").counted_years().order_by().query
     compiler = query.get_compiler(DEFAULT_DB_ALIAS)
     compiler.as_sql()
     return {name: (*compiler.compile(count), count.output_field) for name, count in query.annotation_select.items()}

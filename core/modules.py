@@ -1,6 +1,6 @@
 """Modules: the optional parts of the portal, which a cluster can switch off.
 
-An app declares what belongs to a module in its own ``modules.py``. Menus, the dashboard, panels, search, help, forms,
+An app declares what belongs to a module in its ``hooks/modules.py``. Menus, the dashboard, panels, search, help, forms,
 the scheduler and the outbox ask this registry, so the module's own code needs no condition.
 """
 
@@ -70,7 +70,7 @@ def register(module: Module) -> Module:
 
 @cache
 def registered() -> dict[str, Module]:
-    autodiscover_modules("modules")
+    autodiscover_modules("hooks.modules", "modules")
     return {module.key: module for module in sorted(_modules.values(), key=lambda module: module.order)}
 
 

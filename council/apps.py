@@ -9,25 +9,19 @@ class CouncilConfig(AppConfig):
     verbose_name = _("Steering council")
 
     def ready(self):
-        from accounts import personal_data, waiting
+        from accounts.registries import personal_data, waiting
         from core import cluster_settings
-        from council import (
-            correcting,
-            effects,
-            erasing,
-            meeting_checks,
-            reminders,
-            seats_and_ballots,
-            subjects,
-            tomorrow,
-        )
-        from council.by_mail import mail_kind, nothing
-        from council.calling.new_addresses import resend_invitations
-        from council.elections import elected_seats, election_kind, proposed_seats
+        from council.hooks import correcting, erasing, meeting_checks, seats_and_ballots
+        from council.hooks.by_mail import mail_kind, nothing
+        from council.hooks.elections import elected_seats, election_kind, proposed_seats
+        from council.hooks.queues import desks, landing, waiting_items
         from council.models import Agreement, MeetingFile, PaperMinutes
-        from council.panels import decision_panels, proposal_panels
-        from council.queues import desks, landing, waiting_items
+        from council.notifications import reminders
+        from council.registries import effects, subjects
+        from council.registries.panels import decision_panels, proposal_panels
+        from council.services import tomorrow
         from council.services.elections import run_elections, undo_elections
+        from council.services.new_addresses import resend_invitations
         from council.services.words import keep_missing
         from filing import access, corrections, data_checks, public_images
         from filing.audit import labels

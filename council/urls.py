@@ -2,12 +2,11 @@
 
 from django.urls import path, re_path
 
-from council import views
-from council.calling import views as answering
-from council.desk import views as desk
 from council.models import SitePage
-from council.office import views as office
-from council.public import ballots, decisions, feeds, meetings
+from council.views import calling as answering
+from council.views.desk import views as desk
+from council.views.office import views as office
+from council.views.public import ballots, decisions, feeds, meetings, views
 
 app_name = "council"
 MEETING = r"^council/meetings/(?P<slug>\d{4}-\d{2})/"

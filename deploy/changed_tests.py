@@ -14,6 +14,7 @@ TESTS_BY_PATTERN = {
     "compat/*": ("releases", "test_old_import_paths.py"),
     "deploy/*": ("test_setup_scripts.py", "test_safe_versions.py", "test_changed_tests.py"),
     "documents/*": ("council", "editions", "handover", "reports", "trainings"),
+    "ops/loading/*": ("reports",),
     "ops/monitoring/*": ("monitoring", "post/test_channel_faults.py"),
     "samples/*": ("reports", "ops"),
     "static/*": ("look", "cluster_portal/test_brand.py", "persian/test_widgets.py"),

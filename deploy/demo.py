@@ -114,7 +114,7 @@ def serve():
     preparing.join()
     if preparing.exitcode:
         sys.exit(preparing.exitcode)
-    from accounts import demo_sign_in  # noqa: PLC0415  (it needs Django's apps)
+    from accounts.views import demo_sign_in  # noqa: PLC0415  (it needs Django's apps)
     from post import printed  # noqa: PLC0415  (it needs Django's settings)
 
     printed.start()

@@ -8,25 +8,25 @@ class DuesConfig(AppConfig):
     verbose_name = _("Dues")
 
     def ready(self) -> None:
-        from accounts import personal_data, waiting
-        from actionplans import measures
-        from council.panels import fee_panels
-        from dues import erasing, merging, notifications, panels, services
-        from dues.account import amounts_owed
-        from dues.balances import accounts_of, paid_for
-        from dues.data_checks import UNPAID_COURSES
-        from dues.joining import fee_panel
-        from dues.measures import MEASURES
+        from accounts.registries import personal_data, waiting
+        from actionplans.registries import measures
+        from council.registries.panels import fee_panels
+        from dues import notifications, services
+        from dues.domain.account import amounts_owed
+        from dues.domain.balances import accounts_of, paid_for
+        from dues.hooks import erasing, merging, panels
+        from dues.hooks.data_checks import UNPAID_COURSES
+        from dues.hooks.joining import fee_panel
+        from dues.hooks.measures import MEASURES
         from dues.models import Receipt
         from dues.services import mistakes
         from filing import access, data_checks
-        from members import membership_changes
-        from members.desk import export
+        from members.hooks.start import firms_on_start
+        from members.registries import export, membership_changes
+        from members.registries import staff_page as registry
         from members.services.erasure import register_eraser
-        from members.staff import registry
-        from members.start import firms_on_start
         from post.tasks import clock
-        from trainings import payments
+        from trainings.registries import payments
 
         clock.register(gettext_noop("charge dues to new members"), services.charge_new_members)
         clock.register(gettext_noop("publish dues totals"), services.publish_payments)

@@ -10,22 +10,23 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from accounts.current_user import signed_in_user
-from accounts.links import OpenedLink, link_view
+from accounts.domain.current_user import signed_in_user
+from accounts.domain.links import OpenedLink
+from accounts.views.guards.link_pages import link_view
 from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from core.forms.errors import refusal_in, refusal_told
 from dues import services
-from dues.account import by_course
-from dues.balances import Account, account_of, accounts_of_firms, course_accounts_of_firms, public_totals
+from dues.domain.account import by_course
+from dues.domain.balances import Account, account_of, accounts_of_firms, course_accounts_of_firms, public_totals
+from dues.domain.settlement import group_breakdown
 from dues.forms import ReceiptForm
 from dues.models import Payment, Receipt
-from dues.settlement import group_breakdown
-from members.batching import LEAST_CHANGED
-from members.desk.views import own_firm
+from members.domain.surveys.batching import LEAST_CHANGED
 from members.models import Firm
+from members.views.desk.views import own_firm
 from persian.jalali import today
-from trainings.links import OWN_COURSES
+from trainings.domain.links import OWN_COURSES
 
 
 @require_safe

@@ -7,25 +7,22 @@ class EditionsConfig(AppConfig):
     verbose_name = pgettext_lazy("editions", "Annual reports")
 
     def ready(self):
-        from accounts import waiting
-        from council import effects, subjects, table_words
-        from council.panels import decision_panels, proposal_panels
-        from editions import compared, freezing_jobs, kinds, loading, named_records, year_editions
-        from editions.closing.checks import OUTDATED
-        from editions.closing.views import is_published
-        from editions.interim import views
+        from accounts.registries import waiting
+        from council.registries import effects, subjects, table_words
+        from council.registries.panels import decision_panels, proposal_panels
+        from editions.hooks import compared, kinds, named_records, year_editions
+        from editions.hooks.checks import OUTDATED
+        from editions.hooks.subjects import describe_editions, move_editions
         from editions.models import EditionFile
-        from editions.services import publishing
-        from editions.subjects import describe_editions, move_editions
+        from editions.services import freezing_jobs, publishing
+        from editions.views import interim as views
+        from editions.views.closing import is_published
         from filing import access, data_checks, frozen
         from post.tasks import clock
-        from reports import comparing
-        from reports.loading import register
-        from reports.pages import year_notices
-        from reports.results.page import register_closing_report
-        from reports.year_counts import register_count
+        from reports.registries import comparing, year_notices
+        from reports.registries.year_counts import register_count
+        from reports.views.results import register_closing_report
 
-        register(loading)
         data_checks.register(OUTDATED)
         frozen.register(named_records.reports_naming)
         register_closing_report(is_published)

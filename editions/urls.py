@@ -2,9 +2,8 @@
 
 from django.urls import path
 
-from editions.closing import views as closing
-from editions.interim import views as interim
-from editions.public import checking, files, views, word
+from editions.views import closing, interim
+from editions.views.public import checking, files, views, word
 
 app_name = "editions"
 urlpatterns = [

@@ -8,18 +8,19 @@ class HandoverConfig(AppConfig):
     verbose_name = _("Handover")
 
     def ready(self):
-        from accounts import personal_data, waiting
-        from accounts.start import on_start
-        from council import effects, redating, subjects
-        from council.panels import decision_panels, proposal_panels
+        from accounts.registries import personal_data, waiting
+        from accounts.registries.start import on_start
+        from council.registries import effects, redating, subjects
+        from council.registries.panels import decision_panels, proposal_panels
         from filing import access
         from filing.audit import labels
-        from handover import next_steps, panels, queues
+        from handover.admin import next_steps
+        from handover.hooks import panels, queues
+        from handover.hooks.start import duties_to_accept
+        from handover.hooks.subjects import describe_closing, follow_date, move_closing
         from handover.models import AssessmentEvidence
-        from handover.pack import jobs
         from handover.services import closing, criteria, duties
-        from handover.start import duties_to_accept
-        from handover.subjects import describe_closing, follow_date, move_closing
+        from handover.services.pack import jobs
         from post.tasks import clock
 
         labels.name_by("handover.criterion", "key", also=["handover.assessment", "handover.assessmentevidence"])

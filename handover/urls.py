@@ -2,8 +2,8 @@
 
 from django.urls import path
 
-from handover.desk import views as desk
-from handover.public import reading as public
+from handover.views.desk import views as desk
+from handover.views.public import reading as public
 
 app_name = "handover"
 urlpatterns = [

@@ -8,23 +8,23 @@ class IdeasConfig(AppConfig):
     verbose_name = _("Ideas")
 
     def ready(self):
-        from accounts import address_changes, personal_data, waiting
-        from accounts.start import on_start
-        from actionplans.planning import beginnings
-        from council import effects, subjects
-        from council.panels import decision_panels, proposal_panels
+        from accounts.registries import address_changes, personal_data, waiting
+        from accounts.registries.start import on_start
+        from actionplans.registries import beginnings
+        from council.registries import effects, subjects
+        from council.registries.panels import decision_panels, proposal_panels
         from filing import access
         from filing.audit import labels
-        from ideas import kinds, links, merging, queues
-        from ideas.firm_desk.panel import firm_panel
-        from ideas.firm_desk.panel import ideas as ideas_of_firm
+        from ideas.domain import links
+        from ideas.hooks import kinds, merging, queues
+        from ideas.hooks.panel import firm_panel
+        from ideas.hooks.panel import ideas as ideas_of_firm
+        from ideas.hooks.start import questions_asked
+        from ideas.hooks.subjects import describe_ideas, move_ideas, move_shortlist
         from ideas.models import IdeaAttachment
         from ideas.services import deciding, drafts, erasing
-        from ideas.start import questions_asked
-        from ideas.subjects import describe_ideas, move_ideas, move_shortlist
-        from members import personal_records
-        from members.desk import export
-        from members.panels import desk_panels
+        from members.registries import export, personal_records
+        from members.registries.panels import desk_panels
         from post.tasks import clock
 
         labels.name_by("ideas.ideacall", "slug")

@@ -2,10 +2,10 @@
 
 from django.urls import path
 
-from ideas.public import views
-from ideas.scoring import views as scoring
-from ideas.submitting import tracking
-from ideas.submitting import views as submitting
+from ideas.views.public import views
+from ideas.views.scoring import views as scoring
+from ideas.views.submitting import tracking
+from ideas.views.submitting import views as submitting
 
 app_name = "ideas"
 urlpatterns = [

@@ -8,7 +8,7 @@ class MarketConfig(AppConfig):
 
     def ready(self):
         from core.cache import deadlines
-        from market import merging, registration
+        from market.hooks import merging, registration
         from market.models import Need
 
         deadlines.register(Need.objects.filter(state=Need.State.OPEN), "deadline")

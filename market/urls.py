@@ -2,17 +2,17 @@
 
 from django.urls import path
 
-from market.cases import firm_views as filing
-from market.cases import public as cases
-from market.findings import views as findings
-from market.needs.buyer_account import buyer_account
-from market.needs.firm import joint
-from market.needs.firm import views as firm
-from market.needs.mine import reopening, writing
-from market.needs.mine import views as mine
-from market.needs.public import views as needs
-from market.overview import views as overview
-from market.purchases import views as purchases
+from market.views import overview
+from market.views.cases import firm_views as filing
+from market.views.cases import public as cases
+from market.views.findings import views as findings
+from market.views.needs.buyer_account import buyer_account
+from market.views.needs.firm import joint
+from market.views.needs.firm import views as firm
+from market.views.needs.mine import reopening, writing
+from market.views.needs.mine import views as mine
+from market.views.needs.public import views as needs
+from market.views.purchases import views as purchases
 
 app_name = "market"
 FIRM_CASES, FIRM_NEEDS = "cases/firm/<slug:tracking>/", "needs/firm/<slug:tracking>/"

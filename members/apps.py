@@ -8,27 +8,28 @@ class MembersConfig(AppConfig):
     verbose_name = _("Member firms")
 
     def ready(self):
-        from accounts import address_changes, personal_data, waiting
-        from accounts.start import on_start
-        from council import section_changes
+        from accounts.registries import address_changes, personal_data, waiting
+        from accounts.registries.start import on_start
+        from council.registries import section_changes
         from filing import data_checks
-        from members import erasing, personal_records
-        from members.addresses import follow_address
-        from members.data_checks import CHECK, UNLISTED
-        from members.desk.returns import desk_panel
-        from members.directory import confirming
-        from members.exchange import firms, lists
-        from members.merging.own_rules import register_rules
-        from members.notices import returns
-        from members.panels import desk_panels
-        from members.queues import waiting_items
-        from members.return_queues import waiting_items as return_items
+        from members.admin.staff.overview import register_parts
+        from members.hooks import erasing
+        from members.hooks.addresses import follow_address
+        from members.hooks.data_checks import CHECK, UNLISTED
+        from members.hooks.merging import register_rules
+        from members.hooks.queues import waiting_items
+        from members.hooks.return_queues import waiting_items as return_items
+        from members.hooks.start import firm_parts
+        from members.importing import firms
+        from members.notifications import returns
+        from members.registries import lists, personal_records
+        from members.registries.panels import desk_panels
         from members.services import deletion, exports, snapshots, survey_closing
         from members.services.directory import republishing
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
-        from members.staff.overview import register_parts
-        from members.start import firm_parts
+        from members.views.desk.returns import desk_panel
+        from members.views.directory import confirming
         from post.tasks import clock
 
         self.register_files()

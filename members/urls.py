@@ -5,12 +5,12 @@ A tracking code names the firm of a desk. A firm's slug comes last: it matches w
 
 from django.urls import path
 
-from members.desk import colleagues, logo, people, returns, tabs, verdict
-from members.desk import views as desk
-from members.directory import confirming, views, writing
-from members.directory.redirects import following_merges
-from members.registration import tracking
-from members.registration import views as registration
+from members.views.desk import colleagues, logo, people, returns, tabs, verdict
+from members.views.desk import views as desk
+from members.views.directory import confirming, views, writing
+from members.views.directory.redirects import following_merges
+from members.views.registration import tracking
+from members.views.registration import views as registration
 
 app_name = "members"
 DESK = "desk/<slug:tracking>/"

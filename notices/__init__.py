@@ -1,0 +1,1 @@
+import compat  # resolves the paths of modules that moved out of this package

@@ -8,21 +8,19 @@ class NoticesConfig(AppConfig):
     verbose_name = _("Notices to members")
 
     def ready(self) -> None:
-        from accounts import address_changes, personal_data, waiting
-        from members import personal_records
-        from members.desk import export
-        from members.panels import desk_panels
+        from accounts.registries import address_changes, personal_data, waiting
+        from members.hooks.start import firms_on_start
+        from members.registries import export, personal_records
+        from members.registries.panels import desk_panels
         from members.services.erasure import register_eraser
-        from members.start import firms_on_start
-        from notices import erasing, merging
-        from notices.buying.services import follow_memberships, tell_askers
-        from notices.buying.views import purchases_to_note
-        from notices.desk.views import own_pages
-        from notices.firm.tasks import replies_due
-        from notices.firm.views import firm_panel
-        from notices.following import offers, subjects, telling
-        from notices.following import services as following
-        from notices.services import remind, write_letters
+        from notices.hooks import erasing, merging, offers
+        from notices.hooks.tasks import replies_due
+        from notices.registries import subjects
+        from notices.services import following, remind, telling, write_letters
+        from notices.services.buying import follow_memberships, tell_askers
+        from notices.views.buying.views import purchases_to_note
+        from notices.views.desk.views import own_pages
+        from notices.views.firm.views import firm_panel
         from post.tasks import clock
 
         clock.register_work(gettext_noop("notices to members"), write_letters)

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from accounts.models import ContactProof
 from actionplans.models import ActionPlan
 from core.db.constraints import always, once

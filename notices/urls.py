@@ -2,11 +2,11 @@
 
 from django.urls import path
 
-from notices.buying import views as buying
-from notices.desk import correcting
-from notices.desk import views as desk
-from notices.firm import views as firm
-from notices.following import views as following
+from notices.views import following
+from notices.views.buying import views as buying
+from notices.views.desk import correcting
+from notices.views.desk import views as desk
+from notices.views.firm import views as firm
 
 app_name = "notices"
 urlpatterns = [

@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.utils.translation import override
 
-from council.documents.addresses import absolute
+from council.domain.addresses import absolute
 
 
 def page_of(name, *args):

@@ -6,13 +6,15 @@ class OpsConfig(AppConfig):
     name = "ops"
 
     def ready(self) -> None:
-        from accounts import waiting
+        from accounts.registries import waiting
         from ops import checks  # noqa: F401  (importing it registers the system checks)
         from ops.demo import loading as live_demo
+        from ops.loading import loading
+        from ops.loading.editions import loading as annual_reports
         from ops.monitoring import dashboard
         from post.tasks import clock
-        from reports import loading
 
+        loading.register(annual_reports)
         loading.register(live_demo, last=True)
         clock.register(gettext_noop("look whether the watcher looks"), dashboard.watch_the_watcher)
         waiting.register(95, dashboard.waiting_items)

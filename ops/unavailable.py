@@ -16,7 +16,7 @@ from django.shortcuts import render
 from django.template import loader
 from django.views import defaults
 
-from accounts.kept.forms import read_form
+from accounts.views.kept.forms import read_form
 from core import maintenance
 from core.command_name import COMMAND
 from core.db.failover import was_for_writing

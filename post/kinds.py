@@ -58,7 +58,7 @@ def still_applies(message: "Message") -> bool:
 @cache
 def discover() -> None:
     """Import every app's declarations on first use, so that they add nothing to the start of a process."""
-    autodiscover_modules("message_kinds")
+    autodiscover_modules("notifications.message_kinds", "message_kinds")
 
 
 def registered() -> dict[str, Kind]:

@@ -7,13 +7,14 @@ class ReachConfig(AppConfig):
     verbose_name = _("Visits and gatherings")
 
     def ready(self) -> None:
-        from accounts import mistakes, personal_data, waiting
-        from actionplans import measures
-        from members.merging.rules import Move, register
+        from accounts.registries import mistakes, personal_data, waiting
+        from actionplans.registries import measures
+        from members.registries import staff_page as registry
+        from members.registries.merging import Move, register
         from members.services.erasure import register_eraser
-        from members.staff import registry
-        from reach import erasing, panels, timeline
-        from reach.measures import MEASURES
+        from reach.domain import timeline
+        from reach.hooks import erasing, panels
+        from reach.hooks.measures import MEASURES
 
         register("reach.Visit.firm", Move())
         mistakes.register("reach.Visit.firm", mistakes.Delete())

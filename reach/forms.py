@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from actionplans.plan_field import PlanField, check_plan_year, offer_current_plan
+from actionplans.forms.plan_field import PlanField, check_plan_year, offer_current_plan
 from members.models import Firm, JointAction
 from members.models.network import FEWEST_FIRMS
 from notices.models import Notice

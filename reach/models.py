@@ -8,8 +8,8 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
-from accounts.colleagues import staff_with
-from accounts.current_user import AnyUser
+from accounts.domain.colleagues import staff_with
+from accounts.domain.current_user import AnyUser
 from actionplans.models import ActionPlan
 from core.db.constraints import always
 from members.models import Firm, JointAction, Representative

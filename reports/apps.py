@@ -7,14 +7,14 @@ class ReportsConfig(AppConfig):
     verbose_name = _("Reports")
 
     def ready(self):
-        from actionplans import measures
-        from council.panels import decision_filters, decision_panels, institution_panels, proposal_panels
+        from actionplans.registries import measures
+        from council.registries.panels import decision_filters, decision_panels, institution_panels, proposal_panels
         from filing import access, data_checks, public_images
-        from notices.following import subjects
-        from reports import following, panels
-        from reports.measures import MEASURES
-        from reports.price_checks import PRICE_BREAKS
-        from reports.reading_checks import SUPERVISED_JOBS, WITHDRAWN_JOBS
+        from notices.registries import subjects
+        from reports.domain.measures import MEASURES
+        from reports.domain.price_checks import PRICE_BREAKS
+        from reports.hooks import following, panels
+        from reports.hooks.reading_checks import SUPERVISED_JOBS, WITHDRAWN_JOBS
 
         news = self.get_model("NewsItem").objects
         public_images.register("news", lambda: news.public().values("photo_id"))

@@ -2,9 +2,9 @@
 
 from django.urls import path
 
-from reports import feeds, sharing, views
-from reports.news import views as news
-from reports.results.page import results_page
+from reports.views import feeds, news, sharing
+from reports.views.public import views
+from reports.views.results import results_page
 
 app_name = "reports"
 urlpatterns = [

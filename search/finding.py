@@ -32,7 +32,7 @@ from django.db.models.functions import Cast
 
 from core import modules
 from council.models import ProgramYear
-from members.directory.searching import Asked, Found, is_short
+from members.views.directory.searching import Asked, Found, is_short
 from persian.trigrams import looked_up, stands
 from search.firms import RANKS, count_firms, firm_words, firms_with_some, search_firms
 from search.indexing import digest_of

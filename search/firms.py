@@ -6,7 +6,8 @@ from operator import or_
 from django.db.models import Case, Count, IntegerField, Value, When, Window
 from django.utils.translation import gettext_noop
 
-from members.directory.searching import (
+from members.models import DirectoryEntry
+from members.views.directory.searching import (
     CAP,
     NAME_BEGINS,
     NAME_HOLDS,
@@ -20,7 +21,6 @@ from members.directory.searching import (
     search_many,
     word_in,
 )
-from members.models import DirectoryEntry
 from search.words import loosened, without
 
 RANKS = {NAME_BEGINS: 1, NAME_HOLDS: 2, TEXT_HOLDS: 4}  # among those of the other kinds

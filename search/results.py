@@ -11,16 +11,16 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from core import modules
+from council.domain.office_texts import as_plain_text
 from council.models.decision import closed_words
-from council.office.texts import as_plain_text
-from members.directory.asking import written
-from members.directory.searching import is_short
+from members.views.directory.asking import written
+from members.views.directory.searching import is_short
 from persian.cities import city_name
 from persian.codes import canonical_code
 from persian.digits import to_latin
 from persian.jalali import year_name
 from persian.text import ZWNJ, search_key
-from reports.pages.words import sentence
+from reports.domain.wording.words import sentence
 from search.finding import PER_KIND, PER_PAGE
 from search.models import Kind
 from search.rows import address_of, is_named_in_persian, other_names, texts_of, title_of

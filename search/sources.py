@@ -33,7 +33,7 @@ from market.models import Finding, Need
 from members.models import Capability, DirectoryCell
 from members.models.firm import public_name
 from persian.jalali import today
-from reports.json_lists import JSONList
+from reports.domain.json_lists import JSONList
 from reports.models import NewsItem
 from search.models import Kind, PortalPage
 from search.rows import BETWEEN

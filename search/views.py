@@ -5,8 +5,8 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
-from council.documents.addresses import absolute
-from members.directory.asking import MOST_WORDS, place_of, text_of
+from council.domain.addresses import absolute
+from members.views.directory.asking import MOST_WORDS, place_of, text_of
 from persian.text import search_key
 from search.finding import MOST_PAGES, find
 from search.models import Kind

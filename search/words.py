@@ -8,7 +8,7 @@ from functools import cache
 
 from django.utils.translation import gettext, gettext_noop, override
 
-from members.directory.searching import is_short
+from members.views.directory.searching import is_short
 from persian.text import search_key
 
 SIGNS = "،؛؟.,:;!?()[]«»\"'…"

@@ -22,7 +22,7 @@ from django.test import TransactionTestCase
 from django.utils import translation
 from hypothesis import settings as hypothesis_settings
 
-from accounts import roles
+from accounts.domain import roles
 from persian import holidays
 from tests import build, first_rows, fixtures, prepared_databases, serials, widths
 from tests.live import LivePortal

@@ -11,7 +11,8 @@ from django.apps import apps
 from django.conf import settings
 
 ROOT = Path(__file__).resolve().parent.parent
-LAYERS = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"][0]["layers"]
+BETWEEN_APPS, INSIDE_APPS = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
+LAYERS = BETWEEN_APPS["layers"]
 LEVEL = {package: level for level, layer in enumerate(reversed(LAYERS)) for package in layer.split(" | ")}
 FORBIDDEN_MODULES = {"utils", "helpers", "common", "signals"}
 LONGEST_FILE, LONGEST_FUNCTION = 400, 60
@@ -128,6 +129,13 @@ def test_every_room_is_registered_and_every_own_app_is_a_room():
     own = {config.label for config in apps.get_app_configs() if Path(config.path).parent == ROOT}
 
     assert own == {name for name in LEVEL if (ROOT / name / "apps.py").exists()}
+
+
+def test_the_anatomy_covers_every_app_and_its_exceptions_only_shrink():
+    covered = {name for name, level in LEVEL.items() if LEVEL["accounts"] <= level <= LEVEL["editions"]}
+
+    assert set(INSIDE_APPS["containers"]) == covered
+    assert len(INSIDE_APPS["ignore_imports"]) <= 9
 
 
 def test_no_relation_points_upwards():

@@ -11,20 +11,20 @@ from django.conf import settings
 from django.contrib.auth.models import Group
 from django.db import DataError, models, transaction
 
-from accounts import addresses_to_mend
-from accounts.contact_codes import code_hash
-from actionplans import measures
+from accounts.hooks import addresses_to_mend
+from accounts.services.contact_codes import code_hash
+from actionplans.registries import measures
 from council.models import Institution, Seat
 from filing.models import StateChange
 from filing.services import record_change
 from filing.uploads import TYPES, safe_name
 from ideas.models.idea import new_tracking_code
 from market.services import cases
-from members.aggregates import cell_of
-from members.exchange import lists
-from members.matching import match_key
+from members.domain.matching import match_key
+from members.domain.surveys.aggregates import cell_of
 from members.models import Capability, DirectoryEntry, Firm
-from members.notices.representatives import confirmation_key
+from members.notifications.representatives import confirmation_key
+from members.registries import lists
 from members.services.exports import LONGEST_QUERY, LONGEST_TITLE
 from members.services.registration import new_code, slug_for
 from persian.codes import random_code
@@ -41,7 +41,7 @@ from search.pages import known_pages
 from spreadsheets.importing import saved_answers
 from tests import build, widths
 from tests.trainings import build_trainings
-from trainings.notices.places import certificate_key
+from trainings.notifications.places import certificate_key
 from trainings.services import certificates, courses
 
 pytestmark = pytest.mark.django_db

@@ -18,7 +18,7 @@ import pytest
 import time_machine
 from django.core.exceptions import ValidationError
 
-from accounts.demo_sign_in import DEMO_CREATED
+from accounts.views.demo_sign_in import DEMO_CREATED
 from core.db.validation import validate
 from council.models import Section
 from filing.services import record_change

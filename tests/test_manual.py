@@ -13,7 +13,7 @@ from tests.cluster_portal.test_handbook import words_of_the_product
 from tests.test_house import ROOT, read, variables_read_by_settings
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
-READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "accounts/loading.py", "deploy/demo.py"]
+READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "ops/loading/accounts/loading.py", "deploy/demo.py"]
 OPTION = re.compile(r"`(--[a-z-]+)")
 
 

@@ -8,15 +8,15 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 
-from accounts.links import PersonalLink, PlainLink
+from accounts.domain.links import PersonalLink, PlainLink
 from post import kinds
 from tests.test_architecture import ROOT, rooms_files
 
 MAY_SIGN = {
-    "accounts/link_tokens.py": "the one place for links",
-    "accounts/known_browsers.py": "a cookie",
-    "accounts/kept/forms.py": "a hidden form field",
-    "actionplans/editing/editor.py": "a hidden form field",
+    "accounts/domain/link_tokens.py": "the one place for links",
+    "accounts/views/sign_in/known_browsers.py": "a cookie",
+    "accounts/views/kept/forms.py": "a hidden form field",
+    "actionplans/admin/editing/editor.py": "a hidden form field",
     "spreadsheets/importing/wizard.py": "a hidden form field",
 }
 # Links that check no holder: unsubscribing, the page on which a code is typed, and a hidden form field.
@@ -82,7 +82,7 @@ def own_recipients(tree):
 def code_as_free_text(tree):
     """Without ``code=`` an SMS does not use the provider's template, and misses people who block advertising."""
     keywords = {node.arg for node in nodes(tree) if isinstance(node, ast.keyword)}
-    return "accounts.contact_codes.written_code" in imported(tree).values() and "code" not in keywords
+    return "accounts.services.contact_codes.written_code" in imported(tree).values() and "code" not in keywords
 
 
 @pytest.fixture(scope="module")
@@ -126,7 +126,7 @@ def declarations(trees, name):
 
 def declared(trees, cls):
     """The instances that the product's modules hold."""
-    paths = {path for path, _call in declarations(trees, f"accounts.links.{cls.__name__}")}
+    paths = {path for path, _call in declarations(trees, f"accounts.domain.links.{cls.__name__}")}
     modules = [import_module(path.removesuffix(".py").replace("/", ".")) for path in paths]
     return {value for module in modules for value in vars(module).values() if isinstance(value, cls)}
 
@@ -136,7 +136,8 @@ def test_kinds_are_registered_where_the_worker_finds_them(trees):
     places = {path for path, _call in declarations(trees, "post.kinds.register")}
 
     assert places
-    assert places <= {f"{config.name}/message_kinds.py" for config in apps.get_app_configs()}
+    files = ("message_kinds.py", "notifications/message_kinds.py")
+    assert places <= {f"{config.name}/{file}" for config in apps.get_app_configs() for file in files}
     assert list(declarations(trees, "post.kinds.Kind")) == []
 
 
@@ -162,12 +163,12 @@ SENDS = "from post.services import letter\nletter(to, kind=KIND)\n"
     [
         (signing_in, "from django.core import signing", True),
         (signing_in, "from django.core.signing import Signer as S", True),
-        (signing_in, "from accounts.links import PersonalLink", False),
+        (signing_in, "from accounts.domain.links import PersonalLink", False),
         (calls_without_kind, "from post.services import letter as write\nwrite(to, **more)", True),
         (calls_without_kind, "from post import services\nservices.send_later(key=1)", True),
         (calls_without_kind, SENDS, False),
-        (code_as_free_text, "from accounts.contact_codes import written_code\nletter(to)", True),
-        (code_as_free_text, "from accounts.contact_codes import written_code\nletter(to, code=code)", False),
+        (code_as_free_text, "from accounts.services.contact_codes import written_code\nletter(to)", True),
+        (code_as_free_text, "from accounts.services.contact_codes import written_code\nletter(to, code=code)", False),
         (own_recipients, SENDS + "firm.representatives.first()", True),
         (own_recipients, SENDS + "User.objects.filter(representations__firm=firm)", True),
         (own_recipients, SENDS + "firm.contact_email", True),

@@ -8,16 +8,20 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+from django.apps import AppConfig, apps
 from gunicorn.config import Config
 from gunicorn.workers.gthread import ThreadWorker
 from gunicorn.workers.sync import SyncWorker
 
 from compat.aliases import OLD_MODULES
 from compat.moved import ATTRIBUTES, MODULES, NAMES
+from core import modules
 from core.db import timeouts
-from market.notices import released
+from filing.withholding.registry import contents
+from market.notifications import released
 from members.models import Firm
 from persian import amounts
+from post import kinds
 from tests.members import build_firms
 from tests.test_architecture import code_of, python_files
 
@@ -50,6 +54,47 @@ def test_a_name_that_left_its_module_is_found(old, new):
     assert value is getattr(importlib.import_module(new_module), new_name)
 
 
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_importing_a_submodule_does_not_hide_the_function_of_the_same_name():
+    module = importlib.import_module("council.subjects.display")
+
+    assert importlib.import_module("council.subjects").display is module.display
+
+
+def test_no_alias_hides_a_real_module():
+    paths = [ROOT.joinpath(*name.split(".")) for name in OLD_MODULES]
+
+    assert [path for path in paths if path.with_suffix(".py").exists() or (path / "__init__.py").exists()] == []
+
+
+def test_each_package_that_lost_a_module_installs_the_aliases():
+    packages = {name.partition(".")[0] for name in OLD_MODULES}
+
+    assert {name for name in packages if not hasattr(importlib.import_module(name), "compat")} == set()
+
+
+@pytest.mark.parametrize(
+    ("discover", "old", "new"),
+    [
+        (modules.registered, "modules", "hooks.modules"),
+        (contents, "public_content", "hooks.public_content"),
+        (kinds.discover, "message_kinds", "notifications.message_kinds"),
+    ],
+)
+def test_an_apps_declarations_are_discovered_in_the_old_and_the_new_place(discover, old, new, tmp_path, monkeypatch):
+    app = f"app_with_{old}"
+    for name in (old, new):
+        path = tmp_path.joinpath(app, *name.split(".")).with_suffix(".py")
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.touch()
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setitem(apps.app_configs, app, AppConfig.create(app))
+
+    discover.__wrapped__()
+
+    assert {f"{app}.{old}", f"{app}.{new}"} <= sys.modules.keys()
+
+
 def test_old_paths_work_in_every_form_of_import_before_django_is_configured():
     program = (
         "from filing.places import *; from filing.backups import sealed; import cluster_portal.version as v;"
@@ -68,6 +113,13 @@ def test_patching_an_old_path_patches_the_new_module():
 
     with mock.patch(f"post.patience.{name}", "patched"):
         assert getattr(timeouts, name) == "patched"
+
+    assert getattr(timeouts, name) is before
+
+    with pytest.MonkeyPatch.context() as patch:
+        for value in ("patched", "again"):
+            patch.setattr(f"post.patience.{name}", value)
+            assert getattr(timeouts, name) == value
 
     assert getattr(timeouts, name) is before
 

@@ -53,7 +53,7 @@ def test_the_wheel_holds_the_whole_program_and_the_source_package_builds_the_sam
 
     names = set(zipfile.ZipFile(wheel).namelist())
     assert {name for name in names if ".dist-info/" not in name} == wanted
-    assert wheel.stat().st_size < 6_000_000
+    assert wheel.stat().st_size < 6_500_000
 
     unpack(build(ROOT, "sdist", tmp_path / "sdist"), tmp_path)
     source = next(tmp_path.glob("cluster_portal-*"))

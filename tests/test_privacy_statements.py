@@ -13,10 +13,10 @@ from django.urls import reverse
 
 from filing.models import StoredFile
 from filing.uploads import store_file
+from members.admin.staff.views import TABS
 from members.models import Firm, FirmDocument, FirmReview
 from members.services.directory import publish_firms
 from members.services.enquiries import write_to_firm
-from members.staff.views import TABS
 from persian.digits import to_latin
 from search.pages import refresh_pages
 from tests import build

@@ -8,13 +8,14 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from accounts import invitations, morning
-from accounts.drafts import draft_token
 from accounts.models import User
+from accounts.notifications import invitations, morning
+from accounts.services.drafts import draft_token
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import Evidence, IndicatorReading, MonthLock, PlanProposal
-from council.calling.guests import Guest
-from council.calling.links import answer_token
+from council.domain.calling.guests import Guest
+from council.domain.calling.links import answer_token
+from council.domain.signing import token_of as ballot_token
 from council.models import (
     ActionItem,
     Agreement,
@@ -30,15 +31,14 @@ from council.models import (
     Section,
     Statement,
 )
-from council.signing import token_of as ballot_token
 from filing.models import IdempotencyKey, ValueCorrection
 from filing.services import record_change, seal_changes
 from filing.uploads import store_file
-from members.confirmation_links import confirmation_token
+from members.domain.confirmation_links import confirmation_token
+from members.domain.surveys.verdict_links import VERDICT_LINK
 from members.models import Firm, JointAction, Network, NetworkMember, RegistrationDraft, ReviewReason
 from members.services import exports, imports
 from members.services.people import token_of
-from members.verdict_links import VERDICT_LINK
 from persian.jalali import today
 from post.models import Message, SetAside
 from search.pages import refresh_pages
@@ -57,10 +57,10 @@ from tests.opendata import open_rows
 from tests.papers import PDF
 from tests.reach import build_reach
 from tests.trainings import build_trainings, certifying, job_rows
-from trainings.asking.views import feedback_token
-from trainings.certifying.jobs import begin_issue
-from trainings.links import invitation_token, learner_token, teacher_token
+from trainings.domain.links import invitation_token, learner_token, teacher_token
 from trainings.models import EnrolmentRequest
+from trainings.services.certifying.jobs import begin_issue
+from trainings.views.asking.views import feedback_token
 
 COURSE_DESKS = ["act", "series", "desk", "attendance", "details", "export", "import", "import_template"]
 COURSE_PAGES = ["course_detail", "course_calendar", "enrol", "enrol_code"]

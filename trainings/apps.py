@@ -8,29 +8,28 @@ class TrainingsConfig(AppConfig):
     verbose_name = pgettext_lazy("editions", "Courses")
 
     def ready(self):
-        from accounts import address_changes, personal_data, waiting
-        from accounts.start import on_start
+        from accounts.registries import address_changes, personal_data, waiting
+        from accounts.registries.start import on_start
         from core.cache import deadlines
-        from council.panels import institution_panels
+        from council.registries.panels import institution_panels
         from filing import access, hidden_rows
         from filing.audit import labels
-        from members import personal_records
-        from members.desk import export as firm_export
-        from members.exchange import lists
-        from members.panels import desk_panels, profile_panels
-        from members.start import firms_on_start
-        from trainings import merging, queues, start
+        from members.hooks.start import firms_on_start
+        from members.registries import export as firm_export
+        from members.registries import lists, personal_records
+        from members.registries.panels import desk_panels, profile_panels
         from trainings.admin import export
-        from trainings.asking.panels import feedback_panel
-        from trainings.firm_desk.views import firm_panel
-        from trainings.jobs import panels as jobs_panels
-        from trainings.jobs.public import firm_vacancies
+        from trainings.hooks import job_panels as jobs_panels
+        from trainings.hooks import merging, queues, start
+        from trainings.hooks.panels import feedback_panel
+        from trainings.hooks.personal_records import producer_records
+        from trainings.hooks.schedule import register_jobs
         from trainings.models import Enrolment
-        from trainings.personal_records import producer_records
-        from trainings.public.views import course_panels, institution_courses
-        from trainings.schedule import register_jobs
         from trainings.services import applications, bundles, learners, mistakes
         from trainings.services.addresses import follow_address
+        from trainings.views.firm_desk.views import firm_panel
+        from trainings.views.jobs.public import firm_vacancies
+        from trainings.views.public.views import course_panels, institution_courses
 
         register_jobs()
         deadlines.register(Enrolment.objects.filter(state=Enrolment.State.OFFERED), "offered_until")

@@ -2,17 +2,17 @@
 
 from django.urls import path
 
-from trainings.asking import views as asking
-from trainings.certifying import views as certifying
-from trainings.door import views as door
-from trainings.enrolling import invited
-from trainings.enrolling import views as enrolling
-from trainings.firm_desk import views as firm
-from trainings.jobs import applying, letters
-from trainings.jobs import mine as offering
-from trainings.jobs import public as jobs
-from trainings.mine import views as mine
-from trainings.public import views
+from trainings.views.asking import views as asking
+from trainings.views.certifying import views as certifying
+from trainings.views.door import views as door
+from trainings.views.enrolling import invited
+from trainings.views.enrolling import views as enrolling
+from trainings.views.firm_desk import views as firm
+from trainings.views.jobs import applying, letters
+from trainings.views.jobs import mine as offering
+from trainings.views.jobs import public as jobs
+from trainings.views.mine import views as mine
+from trainings.views.public import views
 
 app_name = "trainings"
 DESK = "members/desk/<slug:tracking>/trainings/"  # the members' own patterns stand before and know none of these

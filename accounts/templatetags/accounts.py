@@ -2,7 +2,7 @@
 
 from django import template
 
-from accounts.browsers import browser_words
+from accounts.domain.browsers import browser_words
 from post.channels import can_send_messages
 
 register = template.Library()

@@ -4,7 +4,7 @@ from django import template
 from django.template.defaulttags import CsrfTokenNode
 from django.utils.html import format_html
 
-from accounts.kept.forms import SENDER, sign_sender
+from accounts.views.kept.forms import SENDER, sign_sender
 
 register = template.Library()
 

@@ -5,7 +5,7 @@ from typing import Any
 from django import template
 from django.forms import BaseForm
 
-from accounts.closed_forms import typed_values
+from accounts.views.guards.closed_forms import typed_values
 
 register = template.Library()
 

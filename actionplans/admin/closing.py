@@ -11,14 +11,14 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import urlencode
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from actionplans import services
-from actionplans.figures import year_progress
+from actionplans.domain.leftovers import OpenInYear, open_in
+from actionplans.domain.progress.figures import year_progress
 from actionplans.forms import funding_label
-from actionplans.leftovers import OpenInYear, open_in
-from actionplans.measures import awaiting_totals
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
-from actionplans.visits import visits_url
+from actionplans.notifications.visits import visits_url
+from actionplans.registries.measures import awaiting_totals
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
 from core.governance import gettext as _

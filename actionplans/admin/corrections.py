@@ -9,8 +9,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from accounts.current_user import signed_in_user
-from actionplans.desks.forms import FigureField, figure_box
+from accounts.domain.current_user import signed_in_user
+from actionplans.admin.desks.forms import FigureField, figure_box
 from actionplans.models import LeadReport, ProgressEntry, SupervisionVisit, Verification
 from actionplans.services import leading, returns, visits
 from core.admin.actions import Action

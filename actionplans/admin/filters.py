@@ -3,9 +3,9 @@
 from django.contrib import admin
 from django.db.models import Q
 
-from actionplans import queues
+from actionplans.domain.working_years import years_at_work
+from actionplans.hooks import queues
 from actionplans.models import Funding
-from actionplans.working_years import years_at_work
 from core.governance import gettext_lazy as _
 
 

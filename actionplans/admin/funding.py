@@ -7,9 +7,9 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import pgettext_lazy
 
-from accounts.replaced_forms import ReplacedFormAdmin, asked_row
+from accounts.admin.replaced_forms import ReplacedFormAdmin, asked_row
+from actionplans.admin.desks import money as pages
 from actionplans.admin.filters import UnpaidFilter
-from actionplans.desks import money as pages
 from actionplans.forms import decision_label, editable_proposals, open_decisions
 from actionplans.importing.payments import blank_payments, payments_importer
 from actionplans.models import ActionPlan, Funding, Payment

@@ -13,15 +13,15 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST
 
 from actionplans import services
+from actionplans.admin.planning.year_page import LAST_STEP
 from actionplans.forms import WeightsForm, offered_decisions, require_decision
 from actionplans.models import ActionPlan
-from actionplans.planning.year_page import LAST_STEP
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
+from council.domain.proposal_links import back_to_proposal
 from council.models import ProgramYear
-from council.proposal_links import back_to_proposal
 
 ACTS = {
     "approve": ("council.approve_year", services.approve_year, gettext_lazy("The year is approved.")),

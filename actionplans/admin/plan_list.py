@@ -7,15 +7,15 @@ from django.contrib import admin
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
-from actionplans.arithmetic import PlanFigures
-from actionplans.detail.selectors import STATUSES, Badge, progress_bar
-from actionplans.detail.views import copy_target, state_badge
-from actionplans.figures import progress_of_years
+from actionplans.admin.detail.selectors import STATUSES, Badge, progress_bar
+from actionplans.admin.detail.views import copy_target, state_badge
+from actionplans.domain.progress.arithmetic import PlanFigures
+from actionplans.domain.progress.figures import progress_of_years
+from actionplans.domain.shares import sum_of
 from actionplans.models import ActionPlan
 from actionplans.models.plan_state import state_on
-from actionplans.shares import sum_of
 from core.admin.admin import DeclaredList
 from core.admin.tabs import ChoiceTabs, Condition
 from council.models import ProgramYear

@@ -9,24 +9,24 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import get_language
 
-from accounts.mistakes import Deletion
-from accounts.replaced_forms import lead_to
+from accounts.admin.replaced_forms import lead_to
+from accounts.registries.mistakes import Deletion
 from actionplans.admin import closing, pages
+from actionplans.admin.amending import views as amending
+from actionplans.admin.detail import views as detail
+from actionplans.admin.detail.predecessors import plan_predecessor
+from actionplans.admin.detail.verified import plan_verified
+from actionplans.admin.editing import views as editing
+from actionplans.admin.importing import views as importing
+from actionplans.admin.paper import views as paper
 from actionplans.admin.plan_list import PlanList, ProgressFilter, StageFilter
-from actionplans.amending import views as amending
-from actionplans.change_lines import share
-from actionplans.detail import views as detail
-from actionplans.detail.predecessors import plan_predecessor
-from actionplans.detail.verified import plan_verified
-from actionplans.editing import views as editing
-from actionplans.importing import views as importing
+from actionplans.admin.planning import views as planning
+from actionplans.admin.planning.removal_page import draft_delete
+from actionplans.admin.planning.year_page import old_sheet, year_page
+from actionplans.admin.stale_indicators import stale_list
+from actionplans.domain.amendments.change_lines import share
 from actionplans.models import ActionPlan
-from actionplans.paper import views as paper
-from actionplans.planning import views as planning
-from actionplans.planning.dropping import drop_draft, removal_refusals
-from actionplans.planning.removal_page import draft_delete
-from actionplans.planning.year_page import old_sheet, year_page
-from actionplans.stale_indicators import stale_list
+from actionplans.services.dropping import drop_draft, removal_refusals
 from core.admin.admin import ListedAdmin, column
 from core.admin.years import program_year_filter
 from core.governance import gettext_lazy as _
@@ -38,7 +38,7 @@ from persian.pairs import in_language
 
 @admin.register(ActionPlan)
 class ActionPlanAdmin(ListedAdmin):
-    """Django's change address opens the plan's page; its form is replaced by ``actionplans.editing``."""
+    """Django's change address opens the plan's page; its form is replaced by ``actionplans.admin.editing``."""
 
     list_name = "plan_title"
     list_filter = [program_year_filter("year"), ("state", StageFilter), ProgressFilter, "pillar"]

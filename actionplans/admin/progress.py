@@ -5,11 +5,11 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
-from accounts.replaced_forms import ReplacedFormAdmin, asked_row
+from accounts.admin.replaced_forms import ReplacedFormAdmin, asked_row
 from actionplans import services
 from actionplans.admin import corrections
 from actionplans.admin.evidence_form import EvidenceForm
-from actionplans.change_lines import share
+from actionplans.domain.amendments.change_lines import share
 from actionplans.importing.readings import blank_readings, readings_importer
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry, Verification
 from actionplans.services.photos import set_photo

@@ -9,7 +9,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from actionplans.admin import corrections
-from actionplans.desks.visits import visit_record
+from actionplans.admin.desks.visits import visit_record
 from actionplans.models import SupervisionVisit
 from core.admin.actions import Action
 from core.admin.admin import column

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import IO, Any
 
-from actionplans.defaults import typed_weight
+from actionplans.domain.defaults import typed_weight
 from actionplans.importing.columns import ACTIVITY, INDICATOR, MONEY, PLAN
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section

@@ -8,9 +8,10 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from accounts.mistakes import Deletion
 from accounts.models import User
-from actionplans.defaults import typed_weight
+from accounts.registries.mistakes import Deletion
+from actionplans.domain.defaults import typed_weight
+from actionplans.domain.shares import filled
 from actionplans.importing.columns import KINDS
 from actionplans.importing.plans import PlansOfFile, ReadPlan
 from actionplans.importing.settling import settle_days, settle_weights
@@ -18,7 +19,6 @@ from actionplans.importing.showing import show
 from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
-from actionplans.shares import filled
 from council.models import ProgramYear
 from filing.frozen import reports_naming
 from persian.digits import localised

@@ -7,9 +7,9 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from actionplans.defaults import fill_blanks
+from actionplans.domain.defaults import fill_blanks
+from actionplans.domain.shares import FULL, filled, of_whole, rounded, sum_of
 from actionplans.importing.plans import ReadPlan
-from actionplans.shares import FULL, filled, of_whole, rounded, sum_of
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, years_later

@@ -5,9 +5,9 @@ from decimal import Decimal
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from actionplans.defaults import typed_weight
+from actionplans.domain.defaults import typed_weight
+from actionplans.domain.shares import FULL, fitted, sum_of
 from actionplans.services.drafts import Draft
-from actionplans.shares import FULL, fitted, sum_of
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import number, rial

@@ -6,10 +6,10 @@ from decimal import Decimal
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from actionplans.domain.shares import sum_of
 from actionplans.importing.columns import MONTH_COLUMNS
 from actionplans.importing.dates import DATE_COLUMNS
 from actionplans.importing.rows import PlanRow
-from actionplans.shares import sum_of
 from spreadsheets.importing.rows import Line
 from spreadsheets.reading.cells import Figure
 

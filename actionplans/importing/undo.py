@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from actionplans.defaults import share_weights
+from actionplans.domain.defaults import share_weights
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -24,8 +24,8 @@ from actionplans.models.month import HOW_TO_REOPEN
 from actionplans.services.payments import reverse_payments
 from actionplans.services.progress import RECORDED, hold_year
 from actionplans.services.progress_imports import audit_entries
+from core.db.bulk_history import delete_with_history
 from core.governance import gettext as _
-from council.loading.removal import delete_with_history
 from council.models import ProgramYear
 from filing.models import ImportBatch
 from filing.services import record_changes

@@ -7,7 +7,7 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.utils import timezone
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from actionplans.models.progress import IndicatorReading, ProgressEntry, Verification
 from core.db.constraints import always
 from core.governance import gettext_lazy as _

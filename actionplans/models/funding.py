@@ -14,8 +14,8 @@ from actionplans.models.plan import ActionPlan
 from actionplans.models.undecided import undecided
 from core.db.constraints import always
 from core.governance import gettext_lazy as _
-from council import subjects
 from council.models import Decision, Institution
+from council.registries import subjects
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian import jalali

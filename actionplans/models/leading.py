@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from actionplans.models.indicator import Indicator
 from actionplans.models.plan import Activity
 from actionplans.models.progress import IndicatorReading, ProgressEntry

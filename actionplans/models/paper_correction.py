@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from actionplans.models.plan import ActionPlan
 from core.db.constraints import always
 from core.governance import gettext_lazy as _
@@ -32,7 +32,7 @@ class PaperCorrection(models.Model):
     """Applying it records ``decision``, a second paper entry with the date of ``original``.
 
     ``payload``: the plan's amendment, or ``{"decided_on": …}``. ``weights``: those of other plans, by primary key.
-    ``changes``: the old and new values in both languages (``actionplans.paper.changes``).
+    ``changes``: the old and new values in both languages (``actionplans.domain.paper.changes``).
     """
 
     class Kind(models.TextChoices):

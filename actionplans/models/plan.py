@@ -10,15 +10,15 @@ from django.db.models import Count, Exists, F, Max, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from simple_history.models import HistoricalRecords
 
-from actionplans.arithmetic import baseline_in_force
+from actionplans.domain.progress.arithmetic import baseline_in_force
 from actionplans.models.indicator import Indicator
 from actionplans.models.plan_state import PlanStateMixin, not_stopped, running
 from actionplans.models.undecided import undecided
 from core.db.constraints import always, once
 from core.governance import gettext_lazy as _
-from council import subjects
 from council.models import Decision, Institution, ProgramYear, Section
 from council.models.cluster import in_language
+from council.registries import subjects
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link
 from persian.jalali import today
@@ -30,7 +30,11 @@ TITLE_LENGTH = 500
 SILENT_DAYS = 60
 WEIGHT = {"max_digits": 5, "decimal_places": 2}
 COPY = {"on_delete": models.SET_NULL, "editable": False}
-LEFT_BLANK = {"default": False, "db_default": False, "editable": False}  # the value comes from actionplans.defaults
+LEFT_BLANK = {
+    "default": False,
+    "db_default": False,
+    "editable": False,
+}  # the value comes from actionplans.domain.defaults
 
 
 class ActionPlanQuerySet(models.QuerySet):
@@ -185,8 +189,8 @@ class ActionPlan(PlanStateMixin, models.Model):
 class PlanProposal(models.Model):
     """Ties a plan to the decision that is to approve, amend or stop it. ``payload``: what the act says.
 
-    ``before``: the plan's snapshot (``actionplans.snapshots``) when an amendment was proposed, and again when it was
-    adopted; None for older ones.
+    ``before``: the plan's snapshot (``actionplans.domain.amendments.snapshots``) when an amendment was proposed, and
+    again when it was adopted; None for older ones.
     """
 
     class Act(models.TextChoices):

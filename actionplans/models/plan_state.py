@@ -12,8 +12,8 @@ from django.db.models import Case, F, Q, Value, When
 from django.utils.translation import gettext as _
 
 from core.db.periods import has_ended, in_force
-from council import subjects
 from council.models import ProgramYear
+from council.registries import subjects
 from persian.jalali import format_day, today
 
 APPROVED, RUNNING, STOPPED = "approved", "running", "stopped"

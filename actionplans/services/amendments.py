@@ -6,16 +6,21 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from accounts.models import User
-from actionplans.amendment_texts import QUOTED_TITLE_LENGTH, TEXTS, following_amendments, proposal_texts
-from actionplans.approval_texts import following_plans
+from actionplans.domain.amendments.amendment_texts import (
+    QUOTED_TITLE_LENGTH,
+    TEXTS,
+    following_amendments,
+    proposal_texts,
+)
+from actionplans.domain.amendments.approval_texts import following_plans
+from actionplans.domain.amendments.snapshots import BUDGET, snapshot_of
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
 from actionplans.services.funding import withdraw_funding
 from actionplans.services.proposals import save_proposal, withdraw_proposal
-from actionplans.snapshots import BUDGET, snapshot_of
 from core.governance import gettext as _
-from council import subjects
 from council.models import AgendaItem, Decision, Meeting
+from council.registries import subjects
 from council.services import drop_item, lock, raise_version, settle_decision
 from persian.text import normalise
 

@@ -25,23 +25,8 @@ from django.db.models import Max
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 
-from actionplans.defaults import complete_activities, set_values, share_weights, start_blanks
-from actionplans.indicator_links import keeping_links
-from actionplans.models import (
-    ActionPlan,
-    Activity,
-    Baseline,
-    BaselineActivity,
-    BaselineTarget,
-    BaselineWords,
-    Indicator,
-    PlanProposal,
-)
-from actionplans.proposal_changes import retired_by
-from actionplans.services.proposals import move_plan
-from actionplans.services.reductions import apply_reductions
-from actionplans.services.weights import activity_problems, check_activity_weights, check_plan_weights
-from actionplans.snapshots import (
+from actionplans.domain.amendments.proposal_changes import retired_by
+from actionplans.domain.amendments.snapshots import (
     ACTIVITIES,
     BUDGET,
     FIELDS,
@@ -52,6 +37,21 @@ from actionplans.snapshots import (
     REWORDED,
     snapshot_of,
 )
+from actionplans.domain.defaults import complete_activities, set_values, share_weights, start_blanks
+from actionplans.domain.indicators.indicator_links import keeping_links
+from actionplans.models import (
+    ActionPlan,
+    Activity,
+    Baseline,
+    BaselineActivity,
+    BaselineTarget,
+    BaselineWords,
+    Indicator,
+    PlanProposal,
+)
+from actionplans.services.proposals import move_plan
+from actionplans.services.reductions import apply_reductions
+from actionplans.services.weights import activity_problems, check_activity_weights, check_plan_weights
 from core.db.validation import validate
 from council.models import Decision, ProgramYear
 from filing.services import record_change

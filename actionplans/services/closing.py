@@ -7,7 +7,8 @@ from django.db import transaction
 from django.utils import translation
 
 from accounts.models import User
-from actionplans import arithmetic, figures, leftovers
+from actionplans.domain import leftovers
+from actionplans.domain.progress import arithmetic, figures
 from actionplans.models import ActionPlan, Activity
 from actionplans.services.leading import pass_over
 from actionplans.services.proposals import move_plan

@@ -14,9 +14,9 @@ from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
 from accounts.models import User
-from actionplans.defaults import fill_blanks, share_activities, share_weights
+from actionplans.domain.defaults import fill_blanks, share_activities, share_weights
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
-from actionplans.planning.dropping import drop_row
+from actionplans.services.dropping import drop_row
 from core.db.validation import validate
 from council.models import Institution, ProgramYear, Section
 from filing.services import record_change

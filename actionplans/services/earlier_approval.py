@@ -8,16 +8,16 @@ from django.db import transaction
 from django.db.models import Max, Min, Q
 
 from accounts.models import User
-from actionplans import year_guards
-from actionplans.defaults import plan_weights
+from actionplans.domain.defaults import plan_weights
+from actionplans.domain.shares import FULL, sum_of
 from actionplans.models import ActionPlan, Activity, Funding, PlanProposal
+from actionplans.registries import year_guards
 from actionplans.services.funding import propose_funding
 from actionplans.services.proposals import propose_plans
 from actionplans.services.taking_back import unapprove, unstart
 from actionplans.services.weights import activity_problems
 from actionplans.services.year_rows import held_year
 from actionplans.services.years import approve_year, start_year
-from actionplans.shares import FULL, sum_of
 from core import cluster_settings
 from core.governance import gettext as _
 from council.models import Cluster, Decision, Meeting, ProgramYear

@@ -4,8 +4,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from actionplans.amendment_texts import following_amendments
-from actionplans.budget_lines import require_amount
+from actionplans.domain.amendments.amendment_texts import following_amendments
+from actionplans.domain.budget.budget_lines import require_amount
 from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.models.undecided import is_undecided
 from core.db.validation import validate

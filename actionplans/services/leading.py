@@ -10,7 +10,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.leading.letters import tell_passed_over, tell_reconsidered
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -21,6 +20,7 @@ from actionplans.models import (
     institutions_of,
 )
 from actionplans.models.leading import definition_of
+from actionplans.notifications.letters import tell_passed_over, tell_reconsidered
 from actionplans.services.year_rows import hold_year
 from council.models import ProgramYear
 from filing.models import StoredFile

@@ -8,8 +8,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from actionplans.measures import breakdown_of, find, note_of, with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import breakdown_of, find, note_of, with_live
 from actionplans.services.progress import Attachment, record_reading
 from persian.jalali import format_day
 from persian.wording import released

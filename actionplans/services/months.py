@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from accounts.colleagues import staff_with
+from accounts.domain.colleagues import staff_with
 from actionplans.models import MonthLock
 from council.models import ProgramYear
 from filing.services import record_change

@@ -8,13 +8,13 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.leftovers import unfinished_activities
+from actionplans.domain.indicators.next_indicators import next_start
+from actionplans.domain.leftovers import unfinished_activities
+from actionplans.domain.shares import of_whole
 from actionplans.models import ActionPlan, Activity, Indicator
-from actionplans.next_indicators import next_start
-from actionplans.planning.beginnings import inherit
+from actionplans.registries.beginnings import inherit
 from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.services.weights import make_room
-from actionplans.shares import of_whole
 from council.models import Cluster, ProgramYear
 from council.services.programme import add_year, unopened_years
 from filing.services import record_change

@@ -7,9 +7,9 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.indicator_links import confirm_links
+from actionplans.domain.indicators.indicator_links import confirm_links
 from actionplans.models import ActionPlan, Indicator
-from actionplans.planning.beginnings import disinherit, inherit
+from actionplans.registries.beginnings import disinherit, inherit
 from council.models import ProgramYear
 from filing.services import record_change
 from persian.text import search_key

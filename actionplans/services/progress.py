@@ -7,11 +7,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.domain.amendments.past_values import amendments_after
+from actionplans.domain.amendments.snapshots import redefined
 from actionplans.models import Activity, Evidence, Indicator, IndicatorReading, ProgressEntry
-from actionplans.past_values import amendments_after
 from actionplans.services.closing import settle_closed
 from actionplans.services.year_rows import hold_year
-from actionplans.snapshots import redefined
 from core.db.validation import validate
 from filing.models import StoredFile
 from filing.services import record_change

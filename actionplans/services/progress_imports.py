@@ -9,8 +9,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from actionplans.domain.report_date import ReportDate
 from actionplans.models import ProgressEntry, Verification
-from actionplans.report_date import ReportDate
 from actionplans.services.closing import settle_closed
 from actionplans.services.progress import RECORDED
 from actionplans.services.year_rows import hold_year

@@ -6,14 +6,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from actionplans.amendment_texts import following_amendments
-from actionplans.defaults import fit_activities, share_weights
+from actionplans.domain.amendments.amendment_texts import following_amendments
+from actionplans.domain.amendments.snapshots import snapshot_of
+from actionplans.domain.defaults import fit_activities, share_weights
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.services.funding import propose_funding
 from actionplans.services.weights import activity_problems
 from actionplans.services.year_rows import held_year
-from actionplans.snapshots import snapshot_of
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import move_row

@@ -9,13 +9,13 @@ from django.db.models import Exists, Max, OuterRef
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.budget_lines import decisions_on
-from actionplans.defaults import default_start
-from actionplans.dependents import plans_of, sequence
+from actionplans.domain.budget.budget_lines import decisions_on
+from actionplans.domain.defaults import default_start
+from actionplans.domain.dependents import plans_of, sequence
 from actionplans.models import ActionPlan, Activity, Baseline, BaselineActivity, Funding, Payment, PlanProposal
 from actionplans.services.weights import check_plan_weights
 from council.models import Decision, ProgramYear
-from council.redating import DateChange
+from council.registries.redating import DateChange
 from filing.corrections import CORRECTED, write
 from filing.services import record_change
 from persian.digits import localised

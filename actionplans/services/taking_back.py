@@ -7,8 +7,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans import year_guards
 from actionplans.models import ActionPlan, Activity, IndicatorReading, ProgressEntry
+from actionplans.registries import year_guards
 from actionplans.services.closing import say_after
 from actionplans.services.year_rows import held_plans, held_year, write_year
 from core.refusals import require_reason

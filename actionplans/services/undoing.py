@@ -9,9 +9,20 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.budget_lines import previewing_amounts
-from actionplans.defaults import BLANK_FLAGS, share_activities, share_weights, start_blanks
-from actionplans.dependents import refuse_dependents, refuse_records
+from actionplans.domain.amendments.past_values import TITLES
+from actionplans.domain.amendments.snapshots import (
+    ACTIVITIES,
+    INDICATORS,
+    PLAN,
+    REDUCTIONS,
+    Row,
+    Snapshot,
+    redefined,
+    values_of,
+)
+from actionplans.domain.budget.budget_lines import previewing_amounts
+from actionplans.domain.defaults import BLANK_FLAGS, share_activities, share_weights, start_blanks
+from actionplans.domain.dependents import refuse_dependents, refuse_records
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -22,16 +33,14 @@ from actionplans.models import (
     ProgressEntry,
 )
 from actionplans.models.plan import right_word
-from actionplans.past_values import TITLES
 from actionplans.services.baselines import WORDS, save_changed
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
 from actionplans.services.reductions import undo_reductions
 from actionplans.services.weights import check_plan_weights
-from actionplans.snapshots import ACTIVITIES, INDICATORS, PLAN, REDUCTIONS, Row, Snapshot, redefined, values_of
 from core.refusals import BlockedError
-from council import subjects
 from council.models import Decision, ProgramYear
+from council.registries import subjects
 from filing.services import move_row, record_change
 from persian.digits import localised
 

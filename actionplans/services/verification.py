@@ -4,8 +4,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from actionplans.domain.indicators.next_indicators import following_copies, restart
 from actionplans.models import IndicatorReading, ProgressEntry, Verification
-from actionplans.next_indicators import following_copies, restart
 from actionplans.services.closing import settle_closed
 from actionplans.services.progress import RECORDED, hold_year
 from core.db.validation import validate

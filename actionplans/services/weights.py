@@ -6,9 +6,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from actionplans import arithmetic, figures
-from actionplans.defaults import share_activities, share_weights, typed_weight
-from actionplans.shares import FULL, fitted, of_whole, scaled, sum_of
+from actionplans.domain.defaults import share_activities, share_weights, typed_weight
+from actionplans.domain.progress import arithmetic, figures
+from actionplans.domain.shares import FULL, fitted, of_whole, scaled, sum_of
 from core.db.validation import validate
 from persian.jalali import format_day
 from persian.numbers import number

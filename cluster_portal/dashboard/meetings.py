@@ -8,11 +8,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from accounts.models import User
-from accounts.waiting import WaitingItem
+from accounts.registries.waiting import WaitingItem
 from core import modules
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
+from council.domain.papers import missing_papers, next_meeting
 from council.models import ActionItem, Invitation, Meeting
-from council.papers import missing_papers, next_meeting
 from ideas.models import Idea
 from persian.digits import localised
 from persian.jalali import day_and_month, format_day, today

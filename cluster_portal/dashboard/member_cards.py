@@ -5,9 +5,9 @@ from typing import Any
 from accounts.models import User
 from cluster_portal.dashboard.recent import recent_actions
 from cluster_portal.dashboard.years import YearSummary, budget_of, year_summaries
-from council.desk.reading import is_member_only
-from council.panels import member_panels, member_record_panels
-from reports.pages.plan_list import FIRST
+from council.registries.panels import member_panels, member_record_panels
+from council.views.desk.reading import is_member_only
+from reports.views.pages.plan.plan_list import FIRST
 
 LAGGING_SHOWN = 5
 

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from django.apps import apps
 from django.conf import settings
 
-from accounts.demo_sign_in import demo_record
 from accounts.models import User
+from accounts.views.demo_sign_in import demo_record
 from filing.audit.labels import kind_in_words, objects_in_words, state_in_words
 from filing.hidden_rows import first_readable
 from filing.models import StateChange

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.db.models import Count, Exists, OuterRef
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from actionplans.models import ActionPlan, ProgressEntry
 from council.models import Cluster, CouncilRule, ProgramYear, Seat, Section

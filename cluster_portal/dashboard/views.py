@@ -10,9 +10,9 @@ from django.urls import reverse
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
-from accounts import waiting
-from accounts.current_user import signed_in_user
-from accounts.waiting import Kind
+from accounts.domain.current_user import signed_in_user
+from accounts.registries import waiting
+from accounts.registries.waiting import Kind
 from actionplans.models import ActionPlan
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.start import Start

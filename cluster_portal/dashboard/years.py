@@ -5,11 +5,11 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
 from accounts.models import User
-from actionplans.detail.selectors import STATUSES
-from actionplans.figures import PlanProgress, YearProgress, default_day, progress_of_years
-from actionplans.headline import Headline, headline_of
-from actionplans.money import Sums, year_money
-from actionplans.working_years import running_years
+from actionplans.admin.detail.selectors import STATUSES
+from actionplans.domain.budget.money import Sums, year_money
+from actionplans.domain.progress.figures import PlanProgress, YearProgress, default_day, progress_of_years
+from actionplans.domain.progress.headline import Headline, headline_of
+from actionplans.domain.working_years import running_years
 from council.models import ProgramYear
 from persian.numbers import BILLION, MILLION, number, rial_in_words
 from persian.pairs import in_language

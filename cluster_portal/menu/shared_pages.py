@@ -4,9 +4,9 @@ from typing import Any
 
 from django.http import HttpRequest
 
-from accounts.access import can_open_admin
+from accounts.domain.access import can_open_admin
 from core.admin.pages import admin_layout
-from council.desk.reading import is_member_only
+from council.views.desk.reading import is_member_only
 
 # A page of the admin menu, and the views outside the admin that belong under it.
 SHARED_PAGES = {

@@ -8,7 +8,7 @@ from functools import cached_property
 from django.http import HttpRequest
 from django.urls import reverse
 
-from accounts.waiting import Kind, WaitingItem
+from accounts.registries.waiting import Kind, WaitingItem
 from cluster_portal.menu.items import Entry, Group, Page, Position, Text
 from cluster_portal.menu.last_list import last_list
 from cluster_portal.menu.shared_pages import parent_view

@@ -3,7 +3,7 @@
 from django.http import HttpRequest, JsonResponse
 from django.views.decorators.http import require_safe
 
-from accounts import waiting
+from accounts.registries import waiting
 from cluster_portal.menu.sidebar import Menu
 from core.cache.view_cache import pin_data_version
 

@@ -1,4 +1,4 @@
-"""Create history records for many new rows with one ``INSERT ... SELECT``, without sending each value twice."""
+"""Create and delete history records in bulk. Creating uses one ``INSERT ... SELECT``, so no value is sent twice."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -30,3 +30,13 @@ def begin_histories(rows: Sequence[models.Model], *, by: AbstractBaseUser | None
     with connection.cursor() as cursor:
         into = f"{quote(history._meta.db_table)} ({', '.join(map(quote, columns))})"
         cursor.execute(f"INSERT INTO {into} {select}", params)
+
+
+def delete_with_history(rows: models.QuerySet[Any]) -> None:
+    """Delete rows together with the history that was kept of them and of their lists of others."""
+    ids = list(rows.values_list("pk", flat=True))
+    rows.filter(pk__in=ids).delete()
+    history = rows.model.history.filter(id__in=ids)
+    for relation in history.model._meta.related_objects:
+        relation.related_model.objects.filter(**{f"{relation.field.name}__in": history}).delete()
+    history.delete()

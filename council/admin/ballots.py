@@ -15,20 +15,21 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in, refusal_told
 from core.forms.reasons import reason_form
-from council import effects, services, subjects
+from council import services
 from council.admin.ballot_wording import WordingForm, save_wording
-from council.ballot_messages import shown_subject
+from council.domain.vacancies import vacant_seats
+from council.domain.voters import backdated_changes, voters_of
 from council.models import AgendaItem, Ballot, BallotPaper, Decision, MailRule, Meeting, Vote
+from council.notifications.ballot_messages import shown_subject
+from council.registries import effects, subjects
 from council.services import ballots
 from council.services.moving import BALLOT_ENDED
-from council.vacancies import vacant_seats
-from council.voters import backdated_changes, voters_of
 from filing.audit.dry_run import rehearse
 from persian.direction import reference
 from persian.forms import JalaliDateField, NormalisedCharField

@@ -10,10 +10,10 @@ from core.admin.actions import Action
 from core.admin.admin import column, jalali_year_filter
 from core.admin.tabs import ChoiceTabs
 from core.governance import gettext_lazy as _
-from council import section_changes
 from council.admin.base import CouncilAdmin, UploadingAdmin
 from council.admin.governance_names import governance_names
 from council.models import Cluster, Meeting, ProgramYear, Section, Source, Statement
+from council.registries import section_changes
 from council.services.brand import record_brand
 from council.services.programme import add_year, align_years, has_council_decided, is_stage_final, surplus_years
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline

@@ -12,13 +12,13 @@ from core.governance import gettext_lazy as _
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin, UploadingAdmin
 from council.admin.seat_access import missing_access
+from council.domain.proposal_links import asked_proposal, back_to_proposal
+from council.domain.vacancies import vacant_seats
 from council.forms import SeatElectionForm
 from council.importing.seats import blank_seats, seats_importer
 from council.models import Institution, Seat, SeatElection
-from council.proposal_links import asked_proposal, back_to_proposal
 from council.services.elections import tell_seated, tell_unseated
 from council.services.programme import default_seat_start
-from council.vacancies import vacant_seats
 from filing.picture_forms import PictureForm, thumbnail
 from filing.public_images import LOGO_PIXELS, image_field
 from filing.versions import VersionedAdmin

@@ -8,7 +8,7 @@ from django.urls import path, reverse
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
-from accounts.replaced_forms import ReplacedFormAdmin, asked_row
+from accounts.admin.replaced_forms import ReplacedFormAdmin, asked_row
 from core.admin.actions import Action
 from core.admin.admin import choice_filter, column, jalali_year_filter
 from core.admin.cells import badge
@@ -16,9 +16,9 @@ from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.tabs import ChoiceTabs
 from core.governance import gettext_lazy as _
 from council.admin import ballots, pages, revoking
+from council.domain.proposal_links import item_url, proposal_url
 from council.forms import adopted_label, newest_adopted
 from council.models import AgendaItem, Decision
-from council.proposal_links import item_url, proposal_url
 from council.templatetags.council import links_for, meeting_name
 from filing.audit.history import audit_events
 from persian.digits import localised

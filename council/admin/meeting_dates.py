@@ -8,7 +8,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in
 from core.forms.reasons import reason_field

@@ -10,7 +10,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext
 
-from accounts.replaced_forms import ReplacedFormAdmin
+from accounts.admin.replaced_forms import ReplacedFormAdmin
 from core.admin.actions import Action
 from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
 from core.admin.record_parts import Row, RowList, admin_url
@@ -19,12 +19,12 @@ from core.db.pagination import how_many
 from council import services
 from council.admin import files, meeting_dates, moving, papers, revoking, second_call
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
+from council.admin.editor import lines, views
+from council.admin.editor.drafts import stash_unsent
 from council.admin.pages import board_url, meeting_link
-from council.editor import lines, views
-from council.editor.drafts import stash_unsent
+from council.domain.proposal_links import item_url, proposal_url
 from council.forms import GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark
-from council.proposal_links import item_url, proposal_url
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
 from persian.jalali import today

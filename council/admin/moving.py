@@ -11,14 +11,15 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.refusals import BlockedError
-from council import services, subjects
+from council import services
 from council.admin.pages import board_url
+from council.domain.proposal_links import item_url
 from council.models import AgendaItem, Meeting
-from council.proposal_links import item_url
+from council.registries import subjects
 from council.services import moving
 from council.templatetags.council import meeting_name
 from persian.forms import JalaliDateField

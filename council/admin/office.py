@@ -7,8 +7,8 @@ from django.contrib import admin
 from django.utils import timezone
 
 from council.admin.base import CouncilAdmin
+from council.domain.office_texts import given_text
 from council.models import Cluster, SitePage
-from council.office.texts import given_text
 from filing.versions import VersionedModelForm
 from persian.text import normalise
 

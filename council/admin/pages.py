@@ -4,11 +4,11 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.html import format_html
 
-from accounts.replaced_forms import lead_to
+from accounts.admin.replaced_forms import lead_to
 from core.admin.pages import for_who_may
 from council import services
+from council.domain.proposal_links import proposal_url
 from council.models import Decision, Meeting
-from council.proposal_links import proposal_url
 from council.templatetags.council import meeting_name
 
 

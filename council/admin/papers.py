@@ -16,10 +16,10 @@ from core.admin.pages import for_who_may, frame
 from core.forms.errors import refusal_told
 from council import services
 from council.admin.pages import find_meeting
-from council.calling.paper import invitations_pdf, unreached
+from council.documents.paper import invitations_pdf, unreached
+from council.domain.papers import changes_since_call, missing_papers, read_invitations
 from council.forms import CallAgainForm, CorrectionForm
 from council.models import Meeting, Minutes
-from council.papers import changes_since_call, missing_papers, read_invitations
 from council.services.invitations import require_callable
 from council.templatetags.council import meeting_name
 

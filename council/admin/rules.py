@@ -11,8 +11,8 @@ from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext_lazy as _
 
 from council.admin.base import CouncilAdmin
+from council.domain.rule_sentences import MAIL_RULE, MEETING_RULE, Sentence
 from council.models import CouncilRule, Decision, MailRule
-from council.rule_sentences import MAIL_RULE, MEETING_RULE, Sentence
 from council.services.programme import first_day
 from filing.versions import VersionedModelForm
 from persian.jalali import today

@@ -7,7 +7,7 @@ from django.contrib.auth.models import Group
 from django.urls import reverse
 from django.utils.http import urlencode
 
-from accounts import roles
+from accounts.domain import roles
 from council.models import Seat
 
 

@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from council import services

@@ -4,8 +4,8 @@ import datetime as dt
 from typing import Any
 
 from council.documents.pdf import minutes_brand, pdf_data
-from council.documents.reading import Reading
-from council.documents.signatures import affiliation, signers
+from council.domain.minutes.reading import Reading
+from council.domain.minutes.signatures import affiliation, signers
 from documents.cells import Cell, beside, code, quiet, stacked, strong
 from documents.word.file import WordFile
 from persian.wording import gettext as _

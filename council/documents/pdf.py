@@ -5,10 +5,10 @@ from pathlib import Path
 from django.utils.translation import get_language
 
 from core import cluster_settings, governance
-from council.documents.addresses import absolute
-from council.documents.calendar import titles
-from council.documents.shown import minutes_words
-from council.documents.signatures import signature_grids
+from council.domain.addresses import absolute
+from council.domain.calendar import titles
+from council.domain.minutes.shown import minutes_words
+from council.domain.minutes.signatures import signature_grids
 from council.services.brand import brand_at
 from documents.typesetting import set_pdf
 from persian.digits import localised

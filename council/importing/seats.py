@@ -7,8 +7,8 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from accounts.models import User
+from core.db.bulk_history import delete_with_history
 from council.importing.institutions import Institutions
-from council.loading.removal import delete_with_history
 from council.models import Institution, Seat
 from council.services.programme import first_day
 from filing.models import ImportBatch

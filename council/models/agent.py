@@ -5,7 +5,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts.lookups import shared_lookup
+from accounts.domain.lookups import shared_lookup
 from core.db import periods
 from core.db.constraints import once
 from council.models.institution import Institution

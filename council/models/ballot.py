@@ -108,7 +108,8 @@ class BallotQuerySet(models.QuerySet):
 class Ballot(models.Model):
     """A proposal that was sent to every member with a vote, under the rule of that day, with a last day for answers.
 
-    ``subject`` is what the voters were shown (see ``council.subjects``); None for a ballot sent before it was stored.
+    ``subject`` is what the voters were shown (see ``council.registries.subjects``); None for a ballot sent before it
+    was stored.
     """
 
     decision = models.OneToOneField(

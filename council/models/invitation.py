@@ -32,8 +32,8 @@ class Invitation(models.Model):
     round = models.PositiveSmallIntegerField(_("round"), default=1, editable=False)
     person = NormalisedCharField(_("person"), max_length=120, editable=False)
     message = optional_link(Message, _("message"), blank=False, related_name="+", editable=False)
-    agenda = models.JSONField(_("agenda as sent"), null=True, editable=False)  # see council.calling.changes.kept
-    # The proposals with their subjects, on the first row of each round only: see council.calling.proposals.
+    agenda = models.JSONField(_("agenda as sent"), null=True, editable=False)  # see council.domain.calling.changes.kept
+    # The proposals with their subjects, on the first row of each round only: see council.domain.calling.proposals.
     proposals = models.JSONField(_("proposals as sent"), null=True, editable=False)
     invited_at = models.DateTimeField(_("invited at"), default=timezone.now, editable=False)
     answer = models.CharField(_("answer"), max_length=9, choices=Answer.choices, blank=True, default=Answer.NONE)

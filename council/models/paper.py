@@ -4,7 +4,7 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from core.db.constraints import always
 from council.models.meeting import AgendaItem, Meeting
 from filing.models import StoredFile

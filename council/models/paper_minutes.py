@@ -3,7 +3,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from council.models.decision import Decision
 from council.models.institution import Seat
 from filing.models import StoredFile

@@ -4,8 +4,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from council import subjects
 from council.models import AgendaItem, Decision, Meeting
+from council.registries import subjects
 from council.services.locks import hold_meeting, raise_version, require_open
 from council.services.moving import copy_proposal, hold_meetings, left_for, move_to_meeting
 

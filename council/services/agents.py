@@ -6,8 +6,8 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.invitations import tell_appointed
 from accounts.models import canonical_address
+from accounts.notifications.invitations import tell_appointed
 from accounts.services import open_account
 from council.models import Institution, InstitutionAgent
 from filing.services import record_change

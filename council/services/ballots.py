@@ -14,8 +14,16 @@ from django.utils import timezone
 from accounts.models import User
 from core.governance import gettext as _
 from core.refusals import require_reason
-from council import ballot_messages, effects, subjects
-from council.electorate import people_of
+from council.domain.electorate import people_of
+from council.domain.voters import (
+    Voter,
+    backdated_changes,
+    describe_elector,
+    elector_of,
+    voter_of,
+    voters_of,
+    voting_seats,
+)
 from council.models import (
     AgendaItem,
     Ballot,
@@ -26,11 +34,12 @@ from council.models import (
     ProgramYear,
     Vote,
 )
+from council.notifications import ballot_messages
+from council.registries import effects, subjects
 from council.services.agendas import next_order
 from council.services.decisions import freeze, require_proposed, settle_decision
 from council.services.locks import hold_meeting, lock, raise_version
 from council.services.moving import BALLOT_ENDED, move_unfinished
-from council.voters import Voter, backdated_changes, describe_elector, elector_of, voter_of, voters_of, voting_seats
 from filing.models import StateChange
 from filing.services import record_change
 from persian.jalali import format_day, today

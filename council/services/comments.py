@@ -7,7 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from council.calling.links import find_invited, takes_answers
+from council.domain.calling.links import find_invited, takes_answers
 from council.models import Comment, Invitation, Meeting, Remark, Seat
 from council.services.invitations import last_round
 from council.services.locks import hold_meeting, raise_version, require_open

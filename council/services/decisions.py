@@ -8,9 +8,9 @@ from django.db import transaction
 from core.db.validation import validate
 from core.governance import gettext as _
 from core.refusals import require_reason
-from council import effects, subjects
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
 from council.models import Decision, Meeting, Vote
+from council.registries import effects, subjects
 from council.services.locks import SETTLED, lock, raise_version
 from council.services.words import keep_words
 from filing.services import record_change

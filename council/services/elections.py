@@ -7,11 +7,11 @@ from django.db import transaction
 from django.db.models import ProtectedError
 from django.urls import reverse
 
-from accounts.invitations import tell_appointed
+from accounts.notifications.invitations import tell_appointed
 from core.governance import gettext as _
 from core.refusals import BlockedError
+from council.domain.proposal_links import revocation_url
 from council.models import Attendance, Decision, Seat
-from council.proposal_links import revocation_url
 from council.services.locks import lock, raise_version
 from filing.corrections import CORRECTED
 from filing.models import ValueCorrection

@@ -10,17 +10,17 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from council import message_kinds
-from council.calling.agenda import read_agenda
-from council.calling.answers import said
-from council.calling.changes import changed_lines, changed_names, hours, kept
-from council.calling.earlier import Earlier
-from council.calling.guests import Guest, guests_of, people_on  # noqa: F401  (earlier callers find Guest here)
-from council.calling.links import answer_links, newest_rows
-from council.calling.proposals import records_of, shown_proposals
-from council.documents import calendar
-from council.documents.addresses import absolute
+from council.domain import calendar
+from council.domain.addresses import absolute
+from council.domain.calling.agenda import read_agenda
+from council.domain.calling.answers import said
+from council.domain.calling.changes import changed_lines, changed_names, hours, kept
+from council.domain.calling.earlier import Earlier
+from council.domain.calling.guests import Guest, guests_of, people_on  # noqa: F401  (earlier callers find Guest here)
+from council.domain.calling.links import answer_links, newest_rows
+from council.domain.calling.proposals import records_of, shown_proposals
 from council.models import Invitation, Meeting
+from council.notifications import message_kinds
 from council.services.locks import hold_meeting, raise_version
 from filing.services import record_change
 from persian.digits import localised

@@ -11,9 +11,9 @@ from django.db import transaction
 from accounts.models import User
 from core.governance import gettext as _
 from core.refusals import require_reason
-from council import redating
-from council.electorate import Quorum, quorum_of
+from council.domain.electorate import Quorum, quorum_of
 from council.models import Attendance, Decision, Meeting, Seat
+from council.registries import redating
 from council.services.locks import hold_meeting
 from council.services.tabling import hold_year_of, next_number
 from filing.corrections import CORRECTED, write

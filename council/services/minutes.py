@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from council.documents.canonical import digest, minutes_document
+from council.domain.minutes.canonical import digest, minutes_document
 from council.models import Correction, Meeting, Minutes
 from council.services.locks import SETTLED
 from filing.services import record_change

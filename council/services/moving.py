@@ -11,8 +11,8 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from council import subjects
 from council.models import AgendaItem, Decision, Meeting, MeetingFile, Vote
+from council.registries import subjects
 from council.services.locks import SETTLED, hold_meeting, raise_version, require_open
 from filing.services import record_change
 

@@ -17,13 +17,13 @@ from django.utils import translation
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
-from council import effects
 from council.models import AgendaItem, Cluster, Decision, Meeting, PaperMinutes, ProgramYear
+from council.registries import effects
+from council.registries.subjects.values import LANGUAGES, in_both_languages
 from council.services.decisions import freeze
 from council.services.tabling import add_proposal
-from council.subjects.values import LANGUAGES, in_both_languages
 from filing.models import StateChange, StoredFile
 from filing.services import record_change
 from filing.uploads import store_file

@@ -6,9 +6,9 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from core.refusals import BlockedError
-from council import effects
+from council.domain.proposal_links import item_url, revocation_url
 from council.models import ActionItem, Decision, Meeting, Revocation
-from council.proposal_links import item_url, revocation_url
+from council.registries import effects
 from council.services.followups import close_action_item
 from council.services.locks import lock, raise_version
 from filing.services import record_change

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
 from council.models import AgendaItem, Meeting
 from council.services.locks import hold_meeting, raise_version
 from council.services.meetings import require_recorded

@@ -5,11 +5,11 @@ import datetime as dt
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from council.calling.guests import Guest, people_on
-from council.documents import calendar
-from council.documents.addresses import absolute
-from council.message_kinds import MINUTES
+from council.domain import calendar
+from council.domain.addresses import absolute
+from council.domain.calling.guests import Guest, people_on
 from council.models import ActionItem, Decision, Meeting, Seat
+from council.notifications.message_kinds import MINUTES
 from persian.jalali import format_day, today
 from post.models import Message
 from post.outcome import can_reach, queue

@@ -6,12 +6,12 @@ from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from core.charts.bars import stacked_bar
-from council import proposal_links as links
-from council import subjects
-from council.calling.proposals import shown_proposals
+from council.domain import proposal_links as links
+from council.domain.calling.proposals import shown_proposals
+from council.domain.rule_sentences import MAIL_RULE, MEETING_RULE
 from council.models import Cluster, MailRule
-from council.panels import decision_links
-from council.rule_sentences import MAIL_RULE, MEETING_RULE
+from council.registries import subjects
+from council.registries.panels import decision_links
 from persian.digits import localised
 from persian.direction import reference
 from persian.initials import initials

@@ -14,18 +14,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may, framed
 from dues import services
 from dues.admin.forms import ChangeFeeForm, EntryReasonForm, RefundForm, RetainForm, SplitForm, TransferForm, WaiverForm
-from dues.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
-from dues.models import Charge, Payment, Receipt, sum_of
-from dues.services.charges import liable_members
-from dues.services.payments import may_waive
-from dues.services.receipts import obstacle_to_confirming, question_about
-from dues.services.surplus import moves_key, offered_splits
-from dues.settlement import (
+from dues.domain.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
+from dues.domain.settlement import (
     breakdown,
     group_breakdown,
     net_changes,
@@ -34,6 +29,11 @@ from dues.settlement import (
     outstanding,
     payer_accounts,
 )
+from dues.models import Charge, Payment, Receipt, sum_of
+from dues.services.charges import liable_members
+from dues.services.payments import may_waive
+from dues.services.receipts import obstacle_to_confirming, question_about
+from dues.services.surplus import moves_key, offered_splits
 from filing.idempotency import claim_post, new_key
 from persian.jalali import today
 from trainings.models import Course, Enrolment

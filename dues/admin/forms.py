@@ -10,9 +10,9 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
 from core.forms.reasons import reason_field, reason_form
-from dues.balances import Account
-from dues.exports import EXPORTS
+from dues.domain.balances import Account
 from dues.forms import PaymentForm
+from dues.importing.exports import EXPORTS
 from dues.models import FeeSchedule
 from dues.services.charges import chargeable_firms, recalculated
 from dues.services.surplus import Split, offered_splits, proposed_split, split_labels
@@ -20,7 +20,7 @@ from filing.versions import VersionedModelForm
 from members.models import Firm
 from persian.forms import JalaliDateField, JalaliYearField, NormalisedCharField, RialField, RialOrZeroField
 from persian.numbers import number
-from trainings.fee_change import FeeChangeForm
+from trainings.forms.fee_change import FeeChangeForm
 
 
 class FeeScheduleForm(FeeChangeForm, VersionedModelForm):

@@ -13,7 +13,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from core.admin.actions import Action
 from core.admin.admin import JalaliModelAdmin, ListedAdmin, choice_filter, column, isolated
 from core.admin.cells import Link, badge, fine, short_date, two_lines
@@ -22,18 +22,18 @@ from core.admin.years import jalali_year_filter, program_year_filter
 from dues import services
 from dues.admin import accounts, pages
 from dues.admin.forms import FeeScheduleForm
-from dues.balances import hides_course_fees, year_totals
+from dues.domain.balances import hides_course_fees, year_totals
 from dues.importing import blank_payments, payments_importer
 from dues.models import RECEIVED, REFUNDED, TRANSFERRED, Charge, FeeSchedule, Payment, Receipt
 from dues.services.charges import missing_charges
 from filing.versions import VersionedAdmin
+from members.domain.name_order import FirmName
 from members.models import Firm, Network
-from members.name_order import FirmName
 from persian.forms import JalaliYearField, RialOrZeroField
 from persian.jalali import today, year_of
 from persian.numbers import DASH, number
 from spreadsheets.importing.admin import ImportingAdmin
-from trainings.fee_change import FeeChangeAdmin
+from trainings.forms.fee_change import FeeChangeAdmin
 
 READ_ONLY = ("add", "change", "delete")
 FIRM_SEARCH = ("name", "name_en", "national_id", "licence_number", "contact_phone")

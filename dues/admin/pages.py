@@ -11,8 +11,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from accounts.current_user import signed_in_user
-from accounts.mistakes import confirm_deletion
+from accounts.domain.current_user import signed_in_user
+from accounts.registries.mistakes import confirm_deletion
 from core.admin.actions import Action, Actions
 from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may
@@ -20,8 +20,8 @@ from core.admin.record_parts import admin_url
 from dues import services
 from dues.admin.accounts import MAY_RECORD, frame
 from dues.admin.forms import ChargeForm, ExportForm
-from dues.balances import accounts_of, course_accounts, hides_course_fees, overpaid_charges, overpaid_enrolments
-from dues.exports import export_response
+from dues.domain.balances import accounts_of, course_accounts, hides_course_fees, overpaid_charges, overpaid_enrolments
+from dues.importing.exports import export_response
 from dues.models import Charge, FeeSchedule, Receipt
 from dues.services.charges import missing_charges
 from dues.services.mistakes import check_deletion, delete_dues

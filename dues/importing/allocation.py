@@ -9,14 +9,14 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from core import modules
-from dues.balances import Account, accounts_of, course_accounts
+from dues.domain.balances import Account, accounts_of, course_accounts
 from dues.models import Charge, Receipt
 from dues.services.bulk import new_entries
 from dues.services.duplicates import entry_of
 from dues.services.payments import check_payment, earliest_payment_day
 from dues.services.surplus import Split, proposed_split, split_advice, split_labels, split_over, splits_by_rule
 from filing.same_payment import Entry, Ledger
-from members.matching import match_key
+from members.domain.matching import match_key
 from members.models import Firm
 from persian.digits import localised
 from persian.numbers import rial

@@ -8,7 +8,7 @@ from difflib import get_close_matches
 from django.utils.translation import gettext as _
 
 from dues.importing.remembered import digest
-from members.matching import FORMS, match_key, words_of
+from members.domain.matching import FORMS, match_key, words_of
 from members.models import Firm, Representative
 from persian.contacts import mobile_of
 from persian.text import plain

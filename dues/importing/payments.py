@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
+from dues.domain.settlement import itemise, purpose_of
 from dues.importing.allocation import Debts, year_of
 from dues.importing.columns import MEMBER, PAYMENTS, PURPOSE, REFERENCE
 from dues.importing.payers import Payers
@@ -19,7 +20,6 @@ from dues.services import bulk
 from dues.services.accounts import account_ids, by_account, lock_accounts
 from dues.services.duplicates import ledger_of
 from dues.services.payments import obstacle_to_reversing, reverse_payments
-from dues.settlement import itemise, purpose_of
 from filing.models import ImportBatch
 from members.models import Firm
 from persian.jalali import format_day

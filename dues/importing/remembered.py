@@ -10,7 +10,7 @@ from django.db.models import CharField
 from django.db.models.functions import Cast
 from django.utils.crypto import salted_hmac
 
-from dues.balances import Account
+from dues.domain.balances import Account
 from dues.models import Payment
 from filing.models import ListWord
 from members.models import Firm

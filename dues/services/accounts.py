@@ -4,9 +4,9 @@ from collections.abc import Collection
 
 from django.db.models.functions import Coalesce
 
-from dues.balances import Account, Subject, accounts_of
+from dues.domain.balances import Account, Subject, accounts_of
+from dues.domain.settlement import payer_accounts
 from dues.models import Charge, Payment
-from dues.settlement import payer_accounts
 from spreadsheets.importing.undo import lock_rows
 from trainings.models import Enrolment
 

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from compat.aliases import moved_names
 from dues import notifications
-from dues.balances import Subject
+from dues.domain.balances import Subject
 from dues.models import Charge, Payment
 from dues.services.accounts import load_accounts, lock_accounts
 from dues.services.payments import check_payment

@@ -3,9 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterable
 
-from dues.balances import Account, Subject
+from dues.domain.balances import Account, Subject
+from dues.domain.settlement import payer_accounts
 from dues.models import Charge, Payment, Receipt
-from dues.settlement import payer_accounts
 from filing.same_payment import Entry, Ledger, Match
 
 

@@ -5,8 +5,8 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from accounts.mistakes import Delete, delete_mistake, register
 from accounts.models import User
+from accounts.registries.mistakes import Delete, delete_mistake, register
 from dues import notifications
 from dues.models import Charge, FeeSchedule
 from dues.services.charges import joined_on, liable_members, set_months, was_member

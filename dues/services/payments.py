@@ -9,18 +9,18 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.colleagues import staff_with
+from accounts.domain.colleagues import staff_with
 from accounts.models import User
 from core.refusals import require_reason
 from dues import notifications
-from dues.balances import Account, Subject, account_of
+from dues.domain.balances import Account, Subject, account_of
 from dues.models import Charge, Payment, Reversal
 from dues.services.accounts import account_ids, by_account, lock_accounts
 from dues.services.duplicates import find_recorded
 from filing.same_payment import ask_if_separate, reference_key
 from filing.services import record_change, record_changes
+from members.domain.recipients import represents
 from members.models import Representative
-from members.recipients import represents
 from persian import clock
 from persian.jalali import format_day, today
 from persian.numbers import rial

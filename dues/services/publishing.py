@@ -10,7 +10,7 @@ from django.db.models import BigIntegerField, Case, F, OuterRef, Q, When
 from django.db.models.functions import Coalesce
 
 from dues.models import Charge, FeeSchedule, Payment, PublishedPayment, sum_of
-from members.batching import releasable
+from members.domain.surveys.batching import releasable
 
 
 @transaction.atomic

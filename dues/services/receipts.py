@@ -10,13 +10,13 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from dues import notifications
-from dues.balances import Account
+from dues.domain.balances import Account
+from dues.domain.settlement import next_debts, outstanding, payer_accounts
 from dues.models import Charge, Payment, Receipt
 from dues.services.accounts import lock_payer
 from dues.services.duplicates import entry_of, find_recorded
 from dues.services.payments import above_debt, check_payment, locked_account, required_reason
 from dues.services.surplus import record_transfer
-from dues.settlement import next_debts, outstanding, payer_accounts
 from filing.same_payment import Entry, Ledger, Match, ask_if_separate, similar_text
 from filing.services import move_row, record_change
 from filing.uploads import store_file

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from dues import notifications
-from dues.balances import Account, Subject
+from dues.domain.balances import Account, Subject
 from dues.models import Charge, Payment
 from dues.services.payments import locked_account, required_reason, same_reference
 from filing.services import record_change

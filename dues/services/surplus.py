@@ -1,4 +1,4 @@
-"""Recording a sum above the balance, and using credit. ``dues.settlement`` has the rule for both."""
+"""Recording a sum above the balance, and using credit. ``dues.domain.settlement`` has the rule for both."""
 
 import datetime as dt
 from collections.abc import Mapping
@@ -10,13 +10,13 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from compat.aliases import moved_names
-from dues.balances import Account, Subject, accounts_of_firms, course_accounts, course_accounts_of_firms
+from dues.domain.balances import Account, Subject, accounts_of_firms, course_accounts, course_accounts_of_firms
+from dues.domain.settlement import Move, itemise, net_changes, next_debts, offered_moves, outstanding, payer_accounts
 from dues.models import Payment
 from dues.services.accounts import lock_payer
 from dues.services.bulk import RELATIONS, new_entries, save_entries
 from dues.services.duplicates import find_recorded
 from dues.services.payments import above_balance, check_payment, earliest_payment_day, locked_account
-from dues.settlement import Move, itemise, net_changes, next_debts, offered_moves, outstanding, payer_accounts
 from filing.same_payment import ask_if_separate
 from persian.jalali import today
 from persian.numbers import rial

@@ -10,14 +10,14 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import User
 from core.admin.replaced_pages import ReplacedListAdmin
 from council.admin.base import CouncilAdmin
-from editions.closing.document import closing_document, programme_reports
+from editions.domain.closing.document import closing_document, programme_reports
 from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
 from editions.services import publish_closing_report
 from filing.data_checks import open_findings
 from filing.services import record_change
 from filing.versions import VersionedModelForm
-from reports.price_checks import PRICE_BREAKS
+from reports.domain.price_checks import PRICE_BREAKS
 
 
 class ClosingReportForm(VersionedModelForm):

@@ -9,16 +9,16 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from actionplans.measures import awaiting_totals
+from actionplans.registries.measures import awaiting_totals
 from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may, framed
 from council.models import ProgramYear
 from editions.admin.undoing import UNDO_PAGES, require_draft
-from editions.freezing_jobs import begin_freezing
+from editions.domain.todo import tasks_of
 from editions.models import EditionJob, EditionNote, YearEdition
 from editions.services import begin_edition, remove_note, write_note
+from editions.services.freezing_jobs import begin_freezing
 from editions.services.preparing import renewed
-from editions.todo import tasks_of
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from post.tasks.leases import page_of

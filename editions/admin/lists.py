@@ -13,8 +13,8 @@ from actionplans.forms import editable_proposals
 from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may, frame
 from core.admin.replaced_pages import ReplacedListAdmin, replaced_by
+from council.domain.proposal_links import proposal_url
 from council.models import Decision
-from council.proposal_links import proposal_url
 from editions.admin.desk import ProposeForm, edition_prepare
 from editions.models import YearEdition
 from editions.services import propose_edition, withdraw_edition

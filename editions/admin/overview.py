@@ -9,13 +9,13 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from core.sample_marks import sample_context
 from council.models import ProgramYear
 from editions.admin.year_rows import YearRow
-from editions.closing.document import programme_reports
-from editions.kinds import years_to_publish, years_without_edition
+from editions.domain.closing.document import programme_reports
+from editions.hooks.kinds import years_to_publish, years_without_edition
 from editions.models import ClosingReport, ClosingVersion, YearEdition
 from editions.models.edition import MAY_SEE
 from persian.digits import localised

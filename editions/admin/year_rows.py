@@ -6,13 +6,13 @@ from functools import cached_property
 from django.urls import reverse
 
 from accounts.models import User
-from actionplans.figures import default_day
+from actionplans.domain.progress.figures import default_day
 from actionplans.models.undecided import is_undecided
 from core.admin.cells import Link
 from core.admin.confirmation import refusals_from
 from core.governance import gettext as _
+from council.domain.proposal_links import proposal_url_for
 from council.models import ProgramYear
-from council.proposal_links import proposal_url_for
 from editions.admin.desk import FREEZE
 from editions.models import YearEdition
 from editions.models.edition import MAY_SEE

@@ -8,7 +8,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from accounts.models import User
 from core.db.constraints import always
 from council.models import ProgramYear
@@ -89,7 +89,7 @@ class ClosingVersionQuerySet(AppendOnlyQuerySet):
 
 
 class ClosingVersion(models.Model):
-    """What one publication fixed; ``editions.closing.document`` describes it. Append-only."""
+    """What one publication fixed; ``editions.domain.closing.document`` describes it. Append-only."""
 
     number = models.PositiveSmallIntegerField(_("version"), unique=True, editable=False)
     document = models.JSONField(_("document"), editable=False)

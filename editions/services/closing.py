@@ -3,8 +3,8 @@
 from django.db import transaction
 
 from accounts.models import User
-from council.documents.canonical import digest
-from editions.closing.document import closing_document
+from council.domain.minutes.canonical import digest
+from editions.domain.closing.document import closing_document
 from editions.models import ClosingReport, ClosingVersion
 from filing.services import record_change
 from persian import clock

@@ -7,17 +7,17 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from core.db.moment import one_moment
-from council.documents.canonical import canonical
+from council.domain.minutes.canonical import canonical
 from council.models import Cluster
 from council.services.brand import brand_at
-from editions.book import FrozenWords, files_digest
-from editions.document import edition_document
-from editions.document.building import edition_facts, note_rows
+from editions.documents.outputs import made_files
+from editions.domain.book import FrozenWords, files_digest
+from editions.domain.document import edition_document
+from editions.domain.document.building import edition_facts, note_rows
+from editions.domain.sums import sha256_of
+from editions.domain.todo import missing_of
 from editions.models import EditionFile, YearEdition
-from editions.outputs import made_files
 from editions.services.preparing import lock_draft, renewed
-from editions.sums import sha256_of
-from editions.todo import missing_of
 from filing.made import keep_made
 from filing.models import Seal
 from filing.services import record_change, seal_changes

@@ -3,7 +3,7 @@
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from actionplans.figures import default_day
+from actionplans.domain.progress.figures import default_day
 from core.governance import gettext as _
 from council.models import Decision, ProgramYear
 from editions.models import EditionNote, YearEdition

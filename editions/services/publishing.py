@@ -11,8 +11,8 @@ from core.governance import gettext as _
 from core.refusals import BlockedError
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
+from editions.domain.sums import sha256_of
 from editions.models import TakenBackEdition, YearEdition
-from editions.sums import sha256_of
 from filing.services import record_change
 from persian import clock
 from persian.text import normalise

@@ -14,17 +14,17 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
-from actionplans.desks.attachments import keep_files, kept_token
+from actionplans.admin.desks.attachments import keep_files, kept_token
 from core.admin.cells import badge
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in
 from filing.idempotency import claim
 from handover import services
 from handover.admin.forms import SCALE, AssessForm
+from handover.domain.standing import readiness_of
 from handover.models import Assessment, Criterion
-from handover.standing import readiness_of
 from persian.forms import JalaliDateField
 from persian.jalali import today
 from persian.numbers import number

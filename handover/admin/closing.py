@@ -11,13 +11,13 @@ from actionplans.forms import editable_proposals
 from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may, frame
 from core.admin.replaced_pages import ReplacedListAdmin
+from council.domain.proposal_links import back_to_proposal
 from council.models import Decision
-from council.proposal_links import back_to_proposal
 from filing.admin import ReadOnlyAdmin
 from handover import services
 from handover.admin.forms import ClosingForm
+from handover.admin.next_steps import next_steps
 from handover.models import HandoverClosing
-from handover.next_steps import next_steps
 from handover.services.closing import missing_for
 
 

@@ -13,9 +13,9 @@ from django.urls import path, reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
-from accounts.replaced_forms import lead_to
-from actionplans import measures
+from accounts.admin.replaced_forms import lead_to
 from actionplans.admin.base import FigureAdminMixin
+from actionplans.registries import measures
 from core.admin.actions import Action
 from core.admin.admin import column
 from core.admin.confirmation import confirm_step
@@ -25,10 +25,10 @@ from core.admin.replaced_pages import ReplacedListAdmin
 from core.admin.years import jalali_year_filter
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
-from council import subjects
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import WholeNumberField, WholeNumberInput
 from council.models import Decision
+from council.registries import subjects
 from filing.admin import ReadOnlyAdmin
 from filing.services import record_change
 from filing.versions import VersionedAdmin
@@ -37,9 +37,9 @@ from handover.admin.assessing import STALE, assess_list, result_badge
 from handover.admin.forms import ConfirmForm
 from handover.models import Assessment, AssessmentEvidence, Criterion
 from handover.models.criterion import CLOSES_HANDOVER
-from handover.public.reading import mark_visible, read_assessments
 from handover.services.assessing import ASSESS
 from handover.services.criteria import TO_CONFIRM, missing_defaults, terms_of
+from handover.views.public.reading import mark_visible, read_assessments
 from persian.jalali import format_day, today
 from persian.numbers import number
 from persian.pairs import in_language

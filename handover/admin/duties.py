@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import path, reverse
 from django.utils.translation import gettext_lazy
 
-from accounts.invitations import tell_appointed
+from accounts.notifications.invitations import tell_appointed
 from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, column
 from core.admin.confirmation import confirm_step

@@ -9,20 +9,20 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from actionplans.models.undecided import undecided
 from core import cluster_settings
 from core.admin.pages import frame
 from core.sample_marks import sample_context
+from council.domain.proposal_links import proposal_url_for
 from council.models import Decision
-from council.proposal_links import proposal_url_for
 from handover.admin.criteria import is_under_ballot
 from handover.admin.duties import WAITS
+from handover.domain.standing import missing_of, readiness_of
 from handover.models import BEST, Criterion, Duty, Export, HandoverClosing, RoleTransfer
 from handover.services import earlier_handover
 from handover.services.criteria import missing_defaults
-from handover.standing import missing_of, readiness_of
 from persian.jalali import today
 from post.tasks.leases import page_of
 

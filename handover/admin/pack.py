@@ -14,7 +14,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from accounts import roles, waiting
+from accounts.domain import roles
+from accounts.registries import waiting
 from core.admin.admin import column
 from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may, frame
@@ -22,9 +23,9 @@ from core.admin.years import jalali_year_filter
 from council.models import ActionItem, Seat
 from filing.admin import ReadOnlyAdmin
 from handover.admin.forms import PeopleForm, RolesForm
+from handover.documents.checklist import checklist_pdf
 from handover.models import NetworkOfficer, RoleTransfer
-from handover.pack.checklist import checklist_pdf
-from handover.pack.jobs import begin_export
+from handover.services.pack.jobs import begin_export
 from handover.services.roles import TRANSFER_ROLE, move_roles
 from persian.jalali import today
 

@@ -11,11 +11,11 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from actionplans import measures
+from actionplans.registries import measures
 from core.db.constraints import always
-from council import subjects
 from council.models import Decision
 from council.models.cluster import in_language
+from council.registries import subjects
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link

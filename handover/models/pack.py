@@ -6,7 +6,7 @@ from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts import roles
+from accounts.domain import roles
 from core.db.constraints import always
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile

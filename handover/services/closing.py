@@ -10,8 +10,8 @@ from core.refusals import BlockedError
 from council.models import Cluster, Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import record_change
+from handover.domain.standing import missing_of
 from handover.models import Criterion, Duty, HandoverClosing, RoleTransfer
-from handover.standing import missing_of
 from persian.jalali import today
 
 State = HandoverClosing.State

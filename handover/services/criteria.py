@@ -8,13 +8,14 @@ from django.db.models import Max
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from core.data_files import files
+from core.data_files.files import DataFile
 from core.refusals import require_reason
-from council.loading import DataFile, files
 from filing.services import record_change
 from handover.models import Criterion
 from persian.text import search_key
 
-DEFAULTS = Path(__file__).resolve().parent.parent / "defaults" / "criteria.toml"
+DEFAULTS = Path(__file__).with_name("criteria.toml")
 TO_CONFIRM, CONFIRMED = "to be confirmed", "confirmed"
 SCHEMA = files.columns(Criterion, "key text text_en? measure? measure_en? weight must_have threshold? counted?")
 

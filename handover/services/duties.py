@@ -5,7 +5,7 @@ from django.db import transaction
 from django.db.models import Max, Q
 from django.utils.translation import gettext as _
 
-from accounts.invitations import tell_appointed
+from accounts.notifications.invitations import tell_appointed
 from core.db.periods import in_force
 from core.refusals import require_reason
 from council.models import Seat
@@ -166,7 +166,7 @@ def require_networks_own(person, by):
 
 
 def end_offices(user):
-    """Of a person whose data is removed: who is a number acts for nobody. See ``accounts.personal_data``."""
+    """Of a person whose data is removed: who is a number acts for nobody. See ``accounts.registries.personal_data``."""
     day = today()
     held = NetworkOfficer.objects.select_for_update().filter(in_force(day, start=None, end_included=False), user=user)
     for officer in held:

@@ -6,12 +6,12 @@ from django.contrib.auth.models import Group
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 
-from accounts import roles
-from accounts.access import follow_roles
-from accounts.editing import role_words
-from accounts.invitations import tell_appointed
+from accounts.domain import roles
+from accounts.domain.access import follow_roles
 from accounts.middleware import FACTORS
+from accounts.notifications.invitations import tell_appointed
 from accounts.services import end_sessions
+from accounts.services.editing import role_words
 from core.governance import gettext as _
 from filing.services import record_change
 from handover.models import RoleTransfer

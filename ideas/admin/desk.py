@@ -19,9 +19,9 @@ from core.governance import gettext as _
 from ideas import services
 from ideas.admin import forms
 from ideas.admin.undoing import UNDO
+from ideas.domain.results import result_of
 from ideas.models import QUESTIONS, Idea, IdeaScore
-from ideas.notices.letters import outcome_of
-from ideas.results import result_of
+from ideas.notifications.letters import outcome_of
 from ideas.services.conflicts import conflict_of, has_other_screener
 from ideas.services.erasing import erase_submitter
 from persian.direction import reference

@@ -15,7 +15,7 @@ from django.utils.html import format_html
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from accounts import waiting
+from accounts.registries import waiting
 from actionplans.forms import FigureInput, ModelFigureField, editable_proposals
 from core.admin.admin import WorkingDaysAdmin, column, isolated
 from core.admin.confirmation import confirm_step
@@ -24,13 +24,14 @@ from core.admin.tabs import ALL, ChoiceTabs, period_tabs
 from core.governance import gettext as _
 from core.refusals import BlockedError
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
+from council.domain.proposal_links import proposal_url
 from council.models import Decision
-from council.proposal_links import proposal_url
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin, VersionedModelForm
-from ideas import queues, services
+from ideas import services
 from ideas.admin import desk, undoing
 from ideas.admin.forms import ProposeForm
+from ideas.hooks import queues
 from ideas.models import QUESTIONS, Idea, IdeaCall
 from persian.digits import localised
 from persian.direction import contact

@@ -5,7 +5,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from accounts.colleagues import staff_with
+from accounts.domain.colleagues import staff_with
 
 
 def reasons(idea):

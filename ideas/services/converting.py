@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from actionplans.defaults import fill_blanks, share_activities
+from actionplans.domain.defaults import fill_blanks, share_activities
 from actionplans.models import ActionPlan, Activity
 from actionplans.services.drafts import Draft, write_drafts
 from compat.aliases import moved_names

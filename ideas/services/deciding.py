@@ -12,7 +12,7 @@ from council.models import AgendaItem, Decision
 from council.services import hold_meeting, lock, raise_version, require_open
 from filing.services import move_row, record_change
 from ideas.models import Idea, IdeaProposal
-from ideas.notices.letters import tell_submitter
+from ideas.notifications.letters import tell_submitter
 from ideas.services.conflicts import refuse_handling
 from ideas.services.states import lock_idea, move_idea, require_words
 

@@ -6,14 +6,22 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-import accounts.drafts
-from accounts.contact_codes import CODE_LIVES, new_code, written_code
-from accounts.drafts import AT_ONCE, KEPT_FOR, AlreadySent, delete_papers, draft_token, forget_old_drafts, hold_draft
+import accounts.services.drafts
 from accounts.services import confirmed_addresses
-from council.documents.addresses import absolute_lazy
+from accounts.services.contact_codes import CODE_LIVES, new_code, written_code
+from accounts.services.drafts import (
+    AT_ONCE,
+    KEPT_FOR,
+    AlreadySent,
+    delete_papers,
+    draft_token,
+    forget_old_drafts,
+    hold_draft,
+)
+from council.domain.addresses import absolute_lazy
 from filing.uploads import store_file
-from ideas.message_kinds import DRAFT_CODE
 from ideas.models import IdeaAttachment, IdeaDraft
+from ideas.notifications.message_kinds import DRAFT_CODE
 from members.models import Firm
 from persian.digits import localised
 from post.services import send_letter
@@ -141,4 +149,4 @@ def forget_draft(pk, before):
 
 def delete_drafts(drafts):
     """With their files, under lock."""
-    accounts.drafts.delete_drafts(drafts, "attachments")
+    accounts.services.drafts.delete_drafts(drafts, "attachments")

@@ -9,12 +9,12 @@ from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from accounts.personal_data import addresses_of, blank_letters
+from accounts.registries.personal_data import addresses_of, blank_letters
 from filing.services import record_change
 from ideas.models import Idea, IdeaDraft, removed_contact
 from ideas.services.drafts import delete_attachments, delete_drafts
 from ideas.services.states import lock_idea
-from members.personal_records import PersonalRecord, Producer, by_contact, describe
+from members.registries.personal_records import PersonalRecord, Producer, by_contact, describe
 from persian.digits import localised
 from post.models import Message
 
@@ -42,7 +42,9 @@ def erase_submitter(*, idea, by):
 
 
 def erase_person(user):
-    """What ``accounts.personal_data`` calls for a user who is removed: also ideas that only bear their addresses."""
+    """What ``accounts.registries.personal_data`` calls for a user who is removed: also ideas that only bear their
+    addresses.
+    """
     addresses = addresses_of(user)
     delete_drafts(IdeaDraft.objects.filter(Q(user=user) | Q(contact__in=addresses), sent_at=None))
     for idea in Idea.objects.filter(Q(user=user) | Q(contact__in=addresses)).order_by("pk"):

@@ -8,11 +8,11 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.invitations import tell_appointed
-from accounts.role_terms import memberships_in_force
+from accounts.notifications.invitations import tell_appointed
+from accounts.registries.role_terms import memberships_in_force
 from filing.services import record_change, record_changes
 from ideas.models import QUESTIONS, Idea, IdeaScore
-from ideas.notices.letters import tell_released_scorer
+from ideas.notifications.letters import tell_released_scorer
 from ideas.services.conflicts import conflict_of, refuse_conflict, refuse_handling
 from ideas.services.states import lock_idea, move_idea, require_words
 

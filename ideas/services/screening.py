@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from core.governance import gettext as _
 from ideas.models import Idea
-from ideas.notices.letters import tell_submitter
+from ideas.notifications.letters import tell_submitter
 from ideas.services.conflicts import refuse_handling
 from ideas.services.scoring import reveal_when_complete
 from ideas.services.states import lock_idea, move_idea, require_step, require_words

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from filing.services import record_change
 from ideas.models import Idea, IdeaAttachment
-from ideas.notices.letters import tell_submitter
+from ideas.notifications.letters import tell_submitter
 from ideas.services.drafts import AlreadySent, hold_draft, require_representative
 from persian.jalali import today
 

@@ -10,7 +10,7 @@ from core.governance import gettext as _
 from core.refusals import BlockedError, require_reason
 from filing.services import move_row
 from ideas.models import Idea
-from ideas.notices.letters import outcome_of, tell_submitter
+from ideas.notifications.letters import outcome_of, tell_submitter
 from ideas.services.conflicts import refuse_handling
 from ideas.services.scoring import release_scorer
 from ideas.services.states import lock_idea

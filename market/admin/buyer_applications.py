@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from accounts.waiting import Kind, WaitingItem
+from accounts.registries.waiting import Kind, WaitingItem
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_told
 from council.models import Institution

@@ -18,12 +18,12 @@ from filing.corrections import CORRECTED
 from filing.versions import RowVersionField
 from market.admin.case_reopening import is_reopenable
 from market.admin.office_cases import is_correctable
-from market.cases import reading
-from market.cases.forms import CHOOSE
-from market.cases.letters import decision_outcome
+from market.domain.cases import reading
 from market.models import ProcurementCase
 from market.models.case import MOST_ABLE
+from market.notifications.letters import decision_outcome
 from market.services import cases as services
+from market.views.cases.forms import CHOOSE
 from persian.cities import city_name
 from persian.forms import NormalisedCharField
 from persian.jalali import format_moment

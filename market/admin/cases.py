@@ -12,6 +12,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from compat.aliases import moved_names
 from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
@@ -21,13 +22,13 @@ from filing.admin import ReadOnlyAdmin
 from market.admin import case_record
 from market.admin.case_reopening import case_reopen
 from market.admin.office_cases import office_case_edit, office_case_new
-from market.cases import reading
-from market.cases.counts import running_year
-from market.cases.periods import period_name, published_periods
-from market.cases.public import headline, tables
+from market.domain.cases import reading
+from market.domain.cases.counts import running_year
+from market.domain.cases.periods import period_name, published_periods
 from market.models import CaseFigures, CaseReason, ProcurementCase
 from market.services import cases as services
 from market.services.case_figures import publish_figures
+from market.views.cases.public import headline, tables
 from persian.jalali import format_moment
 from persian.numbers import number, rial
 
@@ -204,3 +205,6 @@ class CaseFiguresAdmin(ReadOnlyAdmin):
             is_final=True,
             context={"help_page": "market"},
         )
+
+
+__getattr__ = moved_names(__name__)

@@ -11,7 +11,7 @@ from django.utils.html import format_html
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from accounts import waiting
+from accounts.registries import waiting
 from actionplans.models import ActionPlan, IndicatorReading
 from core.admin.actions import Action
 from core.admin.admin import column, isolated, jalali_year_filter
@@ -29,7 +29,7 @@ from council.models.cluster import in_language
 from filing.audit.history import audit_events
 from filing.versions import VersionedAdmin
 from market.admin.mistakes import finding_mistake
-from market.findings.queues import JUDGE, QUEUES
+from market.hooks.findings.queues import JUDGE, QUEUES
 from market.models import Finding
 from market.services import findings as services
 from market.services.findings import add_finding

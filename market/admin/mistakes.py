@@ -7,9 +7,9 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
-from accounts.mistakes import confirm_deletion
+from accounts.registries.mistakes import confirm_deletion
 from core.admin.pages import for_who_may
-from market.findings.queues import JUDGE
+from market.hooks.findings.queues import JUDGE
 from market.models import Finding, Need
 from market.models.need import POST
 from market.services.need_deletion import delete_need, require_deletable

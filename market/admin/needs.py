@@ -16,12 +16,12 @@ from council.models import Cluster, Institution
 from filing.admin import ReadOnlyAdmin
 from market.admin.buyer_applications import buyer_applications
 from market.admin.mistakes import need_mistake
+from market.admin.status import request_status
+from market.importing.purchases import ABOUT, blank_purchases, purchases_importer
 from market.models import Need, NeedAnswer
 from market.models.need import POST
-from market.needs.mine.reading import with_activity, works_in_admin
-from market.needs.status import request_status
-from market.purchases.importing import ABOUT, blank_purchases, purchases_importer
-from members.name_order import FirmName
+from market.views.needs.mine.reading import with_activity, works_in_admin
+from members.domain.name_order import FirmName
 from persian.digits import localised
 from persian.numbers import DASH, number
 from spreadsheets.importing.admin import ImportingAdmin

@@ -12,10 +12,10 @@ from core.admin.confirmation import confirm_step
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.admin.record_parts import admin_url
 from filing.idempotency import new_key
-from market.cases import reading
-from market.cases.firm_views import correction, send
-from market.cases.forms import CaseForm
+from market.domain.cases import reading
 from market.models import ProcurementCase
+from market.views.cases.firm_views import correction, send
+from market.views.cases.forms import CaseForm
 
 FILE = "market.file_case"
 

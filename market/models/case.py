@@ -46,7 +46,7 @@ class CaseReason(models.Model):
 class CaseFigures(models.Model):
     """One publication of the figures: a document of whole numbers without a name, read by the page as it is.
 
-    Append-only (a trigger). See ``market.cases``.
+    Append-only (a trigger). See ``market.domain.cases``.
     """
 
     number = models.PositiveIntegerField(_("publication number"), unique=True, editable=False)

@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from core.db.constraints import always
 from market.models.need import Need
 from members.models import Firm

@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from core.db.constraints import always, once
 from market.models.need import WHOLE, NeedAnswer
 from members.models import Firm, Network

@@ -10,15 +10,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from accounts.personal_data import addresses_of
+from accounts.registries.personal_data import addresses_of
 from accounts.services import open_account
-from council.documents.addresses import absolute, absolute_lazy
+from council.domain.addresses import absolute, absolute_lazy
 from council.models import Institution
-from council.office.letters import tell_office
+from council.notifications.letters import tell_office
 from council.services.agents import appoint_agent
 from filing.services import record_change
-from market.message_kinds import BUYER_DECLINED, drop_unsent
 from market.models import BuyerApplication
+from market.notifications.message_kinds import BUYER_DECLINED, drop_unsent
 from persian import clock
 from post.models import Message
 from post.services import send_letter

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from django.db.models import QuerySet
 
-from market.cases.suppression import NewCase
+from market.domain.cases.suppression import NewCase
 from market.models import CaseReason, ProcurementCase
 
 

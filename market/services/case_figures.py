@@ -10,12 +10,12 @@ from django.utils.translation import gettext as _
 
 from compat.aliases import moved_names
 from filing.services import claim_key, record_change
-from market.cases.periods import combine, published_periods
-from market.cases.sums import figures_of
+from market.domain.cases.periods import combine, published_periods
+from market.domain.cases.sums import figures_of
 from market.models import CaseFigures, ProcurementCase
 from market.services.case_cells import cells_of, new_cases
 from market.services.disclosure import review_withheld_amounts
-from members.suppression import LEAST_FIRMS, LEAST_TOTAL
+from members.domain.surveys.suppression import LEAST_FIRMS, LEAST_TOTAL
 from persian.digits import localised
 from persian.jalali import today, year_bounds, year_of
 

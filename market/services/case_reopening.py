@@ -8,8 +8,8 @@ from accounts.models import User
 from core.refusals import require_reason
 from filing.models import StateChange
 from filing.services import move_row, record_change, require_step
-from market.cases.letters import tell_filer
 from market.models import Need, ProcurementCase
+from market.notifications.letters import tell_filer
 from market.services import cases
 from persian import clock
 

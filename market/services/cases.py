@@ -7,14 +7,14 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from accounts.colleagues import staff_with
+from accounts.domain.colleagues import staff_with
 from core.refusals import require_reason
 from council.models import Seat
 from filing.services import record_change, require_step
-from market.cases.letters import tell_filer
 from market.models import CaseEvidence, ProcurementCase
+from market.notifications.letters import tell_filer
 from market.services.disclosure import lock_batch, may_show_amount
-from members.matching import match_key
+from members.domain.matching import match_key
 from members.models import Firm
 from persian import clock
 from persian.codes import random_code

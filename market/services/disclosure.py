@@ -2,8 +2,8 @@
 
 from django.db.models import Q
 
-from market.cases.sums import has_firm_reports
-from market.cases.suppression import NewCase, Support
+from market.domain.cases.sums import has_firm_reports
+from market.domain.cases.suppression import NewCase, Support
 from market.models import ProcurementCase
 from market.services.case_cells import new_cases
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from filing.services import record_change
 from market.models import Need, NeedQuestion
-from market.notices.explaining import tell_asker, tell_of_question
+from market.notifications.explaining import tell_asker, tell_of_question
 from market.services.answers import require_able
 from market.services.needs import lock_need
 from members.models import Firm

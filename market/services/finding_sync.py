@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from council.models import Decision
-from council.redating import DateChange
+from council.registries.redating import DateChange
 from market.models import Finding, FindingPlan
 from market.services.findings import FOLLOWING_PLANS, expected_since, lock_finding, settle
 from persian.jalali import format_day

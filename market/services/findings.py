@@ -13,7 +13,7 @@ from core.governance import gettext as _
 from core.refusals import require_reason
 from filing.numbering import insert_numbered
 from filing.services import move_row, record_change, require_step
-from market.findings.coverage import addressed_since, last_addressed_since
+from market.domain.findings.coverage import addressed_since, last_addressed_since
 from market.models import Finding, FindingPlan
 from persian.jalali import format_day, today
 from persian.text import normalise

@@ -16,11 +16,11 @@ from accounts.models import User
 from filing.services import record_change
 from market.models import AnswerPartner, NeedAnswer
 from market.models.need import WHOLE
-from market.notices import joint as notices
+from market.notifications import joint as notices
 from market.services.answers import require_able, require_open
 from market.services.needs import lock_need
+from members.domain.neighbours import shared_network
 from members.models import Firm
-from members.neighbours import shared_network
 from members.services.states import lock_firm
 from persian.numbers import number, percent
 from persian.text import normalise

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from filing.corrections import CORRECTED
 from filing.services import record_change
 from market.models import Need, ProcurementCase
-from market.notices.needs import tell_cancelled, tell_restored
+from market.notifications.needs import tell_cancelled, tell_restored
 from market.services.cases import file_case
 from market.services.needs import check_day, lock_need
 from persian.text import search_key

@@ -4,10 +4,10 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from accounts.mistakes import delete_mistake
 from accounts.models import User
-from market.message_kinds import ANNOUNCEMENT, CANCELLATION
+from accounts.registries.mistakes import delete_mistake
 from market.models import Need
+from market.notifications.message_kinds import ANNOUNCEMENT, CANCELLATION
 from market.services.need_cases import has_case
 from post.audience import audience, messages_about
 from post.models import Message

@@ -11,7 +11,7 @@ from accounts.models import User
 from core.refusals import require_reason
 from filing.services import move_row, record_changes
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, ProcurementCase
-from market.notices.needs import tell_reopened, tell_restored
+from market.notifications.needs import tell_reopened, tell_restored
 from market.services.case_reopening import discard_case, require_reopenable
 from market.services.cases import lock_case
 from market.services.need_cases import has_case

@@ -12,11 +12,11 @@ from core.refusals import require_reason
 from filing import services
 from filing.numbering import insert_numbered
 from filing.services import record_change, record_changes
+from market.domain.needs.matching import matching_firms
+from market.domain.needs.people import involved_firms
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters
 from market.models.joint import with_partners
-from market.needs.matching import matching_firms
-from market.needs.people import involved_firms
-from market.notices import needs as notices
+from market.notifications import needs as notices
 from members.models import Firm
 from persian.jalali import format_moment, today
 from persian.text import normalise

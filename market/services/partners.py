@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from market.models import AnswerPartner, NeedAnswer
-from market.notices import joint as notices
+from market.notifications import joint as notices
 
 
 def ask_again(answer: NeedAnswer) -> None:

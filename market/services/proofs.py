@@ -6,7 +6,7 @@ from typing import NamedTuple
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import pgettext
 
-from actionplans.indicator_results import target_is_met, with_verified
+from actionplans.domain.indicators.indicator_results import target_is_met, with_verified
 from actionplans.models import Evidence, Indicator, IndicatorReading, ProgressEntry, Verification
 from core.governance import gettext as _
 from market.models import Finding, FindingPlan

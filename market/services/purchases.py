@@ -11,7 +11,7 @@ from accounts.models import User
 from filing.corrections import CORRECTED
 from filing.services import record_change
 from market.models import Need, NeedAddendum, ProcurementCase
-from market.notices.needs import tell_cancelled
+from market.notifications.needs import tell_cancelled
 from market.services.need_cases import OUTCOMES, report_need
 from market.services.needs import (
     check_day,

@@ -6,7 +6,7 @@ from django import template
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from market.needs.status import request_status
+from market.admin.status import request_status
 from persian.digits import localised
 from persian.jalali import day_and_month, today
 

@@ -1,4 +1,4 @@
-"""The list of members. A member's own page is ``members.staff``; the fieldsets show its earlier versions."""
+"""The list of members. A member's own page is ``members.admin.staff``; the fieldsets show its earlier versions."""
 
 from django.contrib import admin
 from django.db.models import Q
@@ -13,18 +13,18 @@ from core.admin.search import matches_translation
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
 from members.admin.city_filter import CityFilter
+from members.admin.exchange.admin import ExportFirmsMixin
 from members.admin.firm_list import FirmList, MemberTabs, SectorFilter, SizeFilter, TypeFilter, contact_cell, size_name
+from members.admin.reviewing import colleagues, views
+from members.admin.staff import merge_views
+from members.admin.staff import views as member
+from members.admin.staff.corrections import delete_page
+from members.admin.staff.first_account import account_page
+from members.admin.staff.status import status_badge
 from members.admin.survey_corrections import delete_response
-from members.exchange.admin import ExportFirmsMixin
-from members.matching import match_key
+from members.domain.matching import match_key
 from members.models import Firm
-from members.reviewing import colleagues, views
 from members.services.duplicates import spellings
-from members.staff import merge_views
-from members.staff import views as member
-from members.staff.corrections import delete_page
-from members.staff.first_account import account_page
-from members.staff.status import status_badge
 from persian.cities import city_name
 from persian.contacts import mobile_of
 from persian.digits import to_latin

@@ -15,7 +15,7 @@ from core.admin.record_parts import Row, RowList, admin_url, url_for_reader
 from core.admin.tabs import period_tabs
 from council.admin.base import CouncilAdmin, TypedAdmin
 from filing.versions import VersionedAdmin, VersionedInlineMixin
-from members.first_member import first_member_link
+from members.forms.first_member import first_member_link
 from members.models import Capability, Firm, JointAction, Network, NetworkMember, ReviewReason
 from members.services import publish_firms
 from members.services.directory import republishing

@@ -11,7 +11,7 @@ from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
-from accounts import mistakes
+from accounts.registries import mistakes
 from core.admin.actions import Action, Actions
 from core.admin.admin import column
 from core.admin.confirmation import confirm_step
@@ -22,15 +22,15 @@ from core.db.pagination import page_of
 from council.models import ProgramYear
 from filing.admin import ReadOnlyAdmin
 from members.admin.survey_corrections import PAGES, PERMISSION
+from members.domain.surveys.outliers import responses_to_check
+from members.domain.surveys.verdict import Question, verdict_of
+from members.domain.surveys.withdrawn import notice, withdrawn_of
 from members.models import Firm, ReturnRound
-from members.notices.returns import is_rung, late_firms, late_list, occasion_of
-from members.outliers import responses_to_check
+from members.notifications.returns import is_rung, late_firms, late_list, occasion_of
 from members.services.returns import close_round, move_due_day, open_round
 from members.services.snapshots import count_unpublished
 from members.services.survey_closing import closing_day
 from members.services.survey_corrections import withdrawable
-from members.verdict import Question, verdict_of
-from members.withdrawn import notice, withdrawn_of
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.holidays import warn_of_holidays

@@ -12,13 +12,13 @@ from django.urls import path, reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.mistakes import confirm_deletion
+from accounts.registries.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
+from members.domain.surveys.withdrawn import JOBS, SALES, withdrawn_of
 from members.models import FirmReturn, ReturnRound
-from members.notices.representatives import outcome_of
+from members.notifications.representatives import outcome_of
 from members.services import survey_corrections as services
-from members.withdrawn import JOBS, SALES, withdrawn_of
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.jalali import today

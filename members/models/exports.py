@@ -9,7 +9,7 @@ from django.utils.translation import pgettext_lazy
 
 from core.db.constraints import once
 from filing.models import StoredFile
-from members.exchange.lists import kinds_of, word_of
+from members.registries.lists import kinds_of, word_of
 from persian.fields import NormalisedCharField, optional_link
 from post.models import OrderedWork
 

@@ -16,7 +16,7 @@ from core.db.periods import in_force, is_in_force
 from core.db.subqueries import one_query_deeper
 from council.models import Cluster, Section
 from council.models.cluster import in_language
-from members.matching import match_key
+from members.domain.matching import match_key
 from members.models.capability import Capability
 from members.models.membership import MembershipGap
 from persian.contacts import mobile_of
@@ -104,7 +104,7 @@ class FirmQuerySet(models.QuerySet):
         return self.filter(is_member | models.Exists(answers), active_since__lte=year.end)
 
     def with_people(self):
-        """Prefetch ``people`` for staff's lists of whom to phone. Messages go by ``members.recipients``."""
+        """Prefetch ``people`` for staff's lists of whom to phone. Messages go by ``members.domain.recipients``."""
         people = Representative.objects.current().filter(user__is_active=True).select_related("user")
         return self.prefetch_related(models.Prefetch("representatives", people, to_attr="people"))
 

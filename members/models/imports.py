@@ -32,7 +32,7 @@ class ImportJob(OrderedWork):
 
     ``problems`` are lists of row, column and reason; ``preview`` the first rows as they were understood; ``counts`` how
     many are new, changed and unchanged. ``findings`` say what was found of the columns and what is asked, ``answers``
-    what the person said (``members.exchange.checking``). Thirty days after the end the file goes with what was said of
+    what the person said (``members.importing.checking``). Thirty days after the end the file goes with what was said of
     it; who sent it, when and the counts stay.
     """
 

@@ -11,7 +11,7 @@ from simple_history.models import HistoricalRecords
 from core.choice_lists import ChoiceList, ListField
 from core.db.constraints import always, once
 from council.models import ProgramYear
-from members import sales_bands
+from members.domain.surveys import sales_bands
 from members.models.firm import Firm
 from members.models.membership import Channel
 from persian.fields import user_link
@@ -28,10 +28,12 @@ class ReturnRound(models.Model):
     ``sums`` is updated by ``file_return()`` under this row's lock: for each set of sections and size, as
     ``FirmReturn.cell`` names it, the numbers of ``aggregates.MEASURES`` in their order. ``growth``: how many firms
     filed the year before too, and what they have more of ``aggregates.GROWING`` than then; empty for none. Both follow
-    every single return and are never public: public pages read ``published``, a ``members.snapshots.Snapshot``, with
-    the year itself. ``sections`` holds by id the names and order of the sections as they were when returns were filed.
+    every single return and are never public: public pages read ``published``, a
+    ``members.domain.surveys.snapshots.Snapshot``, with the year itself. ``sections`` holds by id the names and order of
+    the sections as they were when returns were filed.
 
-    ``verdict``: the counted answers of the members' verdict; show them only through ``members.verdict.verdict_of()``.
+    ``verdict``: the counted answers of the members' verdict; show them only through
+    ``members.domain.surveys.verdict.verdict_of()``.
     ``is_verdict_whole``: it was counted once, at closing. Releases before 0.5.0 counted batches and hid rare answers.
     ``sales_growth``: the same firms' change in percent, by amount, where it is public; None until both years closed.
     """
@@ -51,7 +53,7 @@ class ReturnRound(models.Model):
     verdict = models.JSONField(default=dict, db_default={}, editable=False)
     is_verdict_whole = models.BooleanField(default=False, db_default=False, editable=False)
     warned_on = models.DateField(null=True, editable=False)  # when staff were told that it will close by itself
-    jobs_withdrawn_on = models.DateField(null=True, editable=False)  # see members.withdrawn
+    jobs_withdrawn_on = models.DateField(null=True, editable=False)  # see members.domain.surveys.withdrawn
     sales_withdrawn_on = models.DateField(null=True, editable=False)
     sales_growth = models.JSONField(null=True, editable=False)
     is_sample = models.BooleanField(_("sample"), default=False, editable=False)

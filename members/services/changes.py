@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from council.models import Section
 from filing.services import record_change
 from members.models import Firm, FirmChange, FirmReview
-from members.notices.representatives import tell_representatives
+from members.notifications.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.review import refuse_own, require_letter, same_identifier
 from members.services.states import lock_firm

@@ -7,14 +7,14 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.personal_data import addresses_of
-from accounts.roles import FIRM_REPRESENTATIVE
+from accounts.registries.personal_data import addresses_of
 from accounts.services import give_role
 from filing.services import record_change
+from members.domain.recipients import represents
 from members.models import Firm, Representative
-from members.notices.colleagues import tell_of_change
-from members.recipients import represents
+from members.notifications.colleagues import tell_of_change
 from members.services.review import refuse_own, require_reason
 from members.services.states import lock_firm
 from post.models import Message

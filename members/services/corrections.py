@@ -10,9 +10,9 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from filing.models import StateChange, StoredFile
-from members import membership_changes
 from members.models import Firm, FirmChange, FirmReview
-from members.notices.corrections import tell_of_withdrawn_invitation
+from members.notifications.corrections import tell_of_withdrawn_invitation
+from members.registries import membership_changes
 from members.services.changes import decide
 from members.services.directory import publish_firm
 from members.services.membership import left_day, require_past

@@ -5,14 +5,14 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from accounts.mistakes import Delete, Refuse, count_only, delete_mistake, register
 from accounts.models import User
+from accounts.registries.mistakes import Delete, Refuse, count_only, delete_mistake, register
 from core.refusals import BlockedError
 from filing.made import remove_made
 from filing.models import StoredFile
 from members.models import Firm, JointAction
 from members.models.network import FEWEST_FIRMS
-from members.notices.corrections import firm_deleted
+from members.notifications.corrections import firm_deleted
 from members.services.directory import publish_firm
 from members.services.logos import logos_of
 from members.services.review import refuse_own

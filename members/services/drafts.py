@@ -10,8 +10,8 @@ from django.db.models import F
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
-from accounts.contact_codes import CODE_LIVES, new_code, written_code
-from accounts.drafts import (
+from accounts.services.contact_codes import CODE_LIVES, new_code, written_code
+from accounts.services.drafts import (
     AT_ONCE,
     KEPT_FOR,
     AlreadySent,
@@ -21,10 +21,10 @@ from accounts.drafts import (
     forget_old_drafts,
     hold_draft,
 )
-from council.documents.addresses import absolute
+from council.domain.addresses import absolute
 from filing.uploads import store_file
-from members import message_kinds as kinds
 from members.models import FirmDocument, RegistrationDraft
+from members.notifications import message_kinds as kinds
 from persian.contacts import read_email, read_phone, tidy
 from persian.digits import localised
 from post.channels import can_send_messages

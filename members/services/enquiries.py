@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from council.documents.addresses import absolute_lazy
-from members import message_kinds as kinds
+from council.domain.addresses import absolute_lazy
+from members.domain.recipients import Topic, recipients_of
 from members.models import Enquiry, EnquiryReply, Firm
-from members.recipients import Topic, recipients_of
+from members.notifications import message_kinds as kinds
 from persian.digits import localised
 from post.models import Message
 from post.outcome import can_reach

@@ -12,14 +12,13 @@ from django.db.models.functions import Replace
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
-from accounts.drafts import delete_papers
 from accounts.models import User
-from accounts.personal_data import blank_letters
+from accounts.registries.personal_data import blank_letters
+from accounts.services.drafts import delete_papers
 from filing.made import remove_made
 from filing.services import record_change
-from members import personal_records
-from members.exchange.firms import FIRMS
-from members.firm_fields import firm_field
+from members.domain.firm_fields import firm_field
+from members.importing.firms import FIRMS
 from members.models import (
     Enquiry,
     ExportJob,
@@ -30,6 +29,7 @@ from members.models import (
     RegistrationDraft,
     RepresentativeInvitation,
 )
+from members.registries import personal_records
 from members.services.changes import decide
 from members.services.directory import publish_firm
 from members.services.exports import take_back

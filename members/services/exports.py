@@ -9,9 +9,9 @@ from django.utils.translation import gettext as _
 from filing.made import forget_files_of, keep_made, remove_files
 from filing.services import record_change
 from filing.uploads import safe_name
-from members.exchange.lists import keys_of, open_list, texts_of
-from members.exchange.sheets import CONTENT_TYPES, made_file
+from members.importing.sheets import CONTENT_TYPES, made_file
 from members.models import ExportJob
+from members.registries.lists import keys_of, open_list, texts_of
 from persian.jalali import today
 from post.tasks.leases import OPEN, end, ordered, problem, run_oldest, tell
 

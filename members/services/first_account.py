@@ -7,11 +7,11 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.roles import FIRM_REPRESENTATIVE
 from accounts.services import give_role, open_account
 from filing.services import record_change
-from members.matching import match_key
+from members.domain.matching import match_key
 from members.models import Firm, Representative
 from members.services.states import lock_firm
 from post.channels import can_send_messages

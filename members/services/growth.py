@@ -5,7 +5,7 @@ Yearly totals cannot show growth, because different firms answer each year.
 
 from django.db.models import Count, F, OuterRef, Subquery, Sum
 
-from members.aggregates import GROWING, grown
+from members.domain.surveys.aggregates import GROWING, grown
 from members.models import Firm, FirmReturn, ReturnRound
 
 

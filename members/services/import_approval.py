@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from members.exchange.standing import by_number, identifier
+from members.importing.standing import by_number, identifier
 from members.models import Firm, FirmReview, ImportJob
 from members.models.firm import CONFIRMED_FOR
 from members.services.directory import publish_firms

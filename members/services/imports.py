@@ -13,12 +13,12 @@ from core.db.bulk_history import begin_histories
 from filing.content import forget_content
 from filing.services import record_change, record_changes
 from filing.uploads import store_list
-from members.codes import new_code
-from members.exchange import preview
-from members.exchange.checking import check_file
-from members.exchange.columns import LIST, LISTS
-from members.exchange.preview import findings_of, preview_of
-from members.exchange.undo import UndoFirms, former_values
+from members.domain.codes import new_code
+from members.importing import preview
+from members.importing.checking import check_file
+from members.importing.columns import LIST, LISTS
+from members.importing.preview import findings_of, preview_of
+from members.importing.undo import UndoFirms, former_values
 from members.models import Firm, FirmReview, ImportJob
 from members.models.firm import CONFIRMED_FOR
 from members.services.import_approval import APPROVED_AT_A_TIME, approve_batch, approve_imported, imported_by
@@ -63,7 +63,7 @@ def ask_again(*, job):
 def answer_import(*, job, answers=None, **said):
     """Keep what the person said of the file, for the next one too, and let the worker check it once more.
 
-    ``answers``: of the page of all lists; ``said``: what only firms are asked, see ``members.exchange.checking``.
+    ``answers``: of the page of all lists; ``said``: what only firms are asked, see ``members.importing.checking``.
     """
     known = (job.answers or {}) | said
     if answers:

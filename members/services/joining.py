@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from filing.services import record_change
 from members.models import Firm, FirmReview, Representative
-from members.notices.representatives import tell_of_joining
+from members.notifications.representatives import tell_of_joining
 from members.services.directory import publish_firms
 from members.services.duplicates import STANDING, standing_duplicates
 from members.services.merging import lock_pair, merge_records

@@ -10,10 +10,10 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from filing.services import record_change
-from members.merging import rules
-from members.merging.details import PRECEDENCE, merged_details, merged_state
+from members.domain.merging_details import PRECEDENCE, merged_details, merged_state
 from members.models import Firm, FirmReturn, FirmReview, MembershipGap, ReturnRound
 from members.models.firm import NO_MOBILE
+from members.registries import merging as rules
 from members.services.directory import publish_firms
 from members.services.membership import gaps_between, periods_of
 from members.services.review import refuse_own, same_identifier, told

@@ -9,15 +9,15 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.links import Claim, LinkRefusedError, PersonalLink, read_legacy
+from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, read_legacy
+from accounts.domain.roles import FIRM_REPRESENTATIVE
+from accounts.forms.sign_in_fields import refuse_unreachable
 from accounts.models import EarlierAddress, canonical_address
-from accounts.proof import give_up_claim
-from accounts.roles import FIRM_REPRESENTATIVE
 from accounts.services import give_role, open_account
-from accounts.sign_in_fields import refuse_unreachable
+from accounts.services.proof import give_up_claim
 from filing.services import record_change
 from members.models import Firm, Representative, RepresentativeInvitation
-from members.notices.representatives import send_invitation
+from members.notifications.representatives import send_invitation
 from members.services.states import lock_firm
 from persian.digits import localised
 from post.channels import can_send_messages

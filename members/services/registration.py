@@ -8,17 +8,17 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.drafts import AlreadySent
-from accounts.loading import DOMAIN
-from accounts.proof import give_up_claim, take_over
-from accounts.roles import FIRM_REPRESENTATIVE
+from accounts.domain.roles import FIRM_REPRESENTATIVE
+from accounts.domain.sample_addresses import DOMAIN
 from accounts.services import open_account
-from council.documents.addresses import absolute_lazy
-from members import message_kinds as kinds
-from members import unverified
-from members.codes import new_code
+from accounts.services.drafts import AlreadySent
+from accounts.services.proof import give_up_claim, take_over
+from council.domain.addresses import absolute_lazy
+from members.domain import unverified
+from members.domain.codes import new_code
+from members.domain.recipients import represents
 from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft
-from members.recipients import represents
+from members.notifications import message_kinds as kinds
 from members.services.drafts import StepChanged
 from members.services.people import represent
 from members.services.states import lock_firm, move_firm

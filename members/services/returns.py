@@ -7,9 +7,9 @@ from django.utils.translation import gettext as _
 from core.db.validation import validate
 from council.models import Section
 from filing.services import record_change
-from members.aggregates import cell_of, measured, moved
+from members.domain.surveys.aggregates import cell_of, measured, moved
 from members.models import Firm, FirmReturn, ReturnRound
-from members.notices.returns import tell_of_change
+from members.notifications.returns import tell_of_change
 from members.services.growth import count_growth, returns_around
 from members.services.sales_growth import publish_sales_growth
 from members.services.snapshots import publish_snapshot

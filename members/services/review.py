@@ -5,16 +5,16 @@ from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
 from core import refusals
-from members.checklist import CHECKS, OTHER_FIRM, RIGHT, found
-from members.conflicts import has_colleague, is_barred
+from members.domain.checklist import CHECKS, OTHER_FIRM, RIGHT, found
+from members.domain.conflicts import has_colleague, is_barred
+from members.domain.unverified import has_unverified_contact
 from members.models import Firm, FirmReview
 from members.models.firm import CONFIRMED_FOR
-from members.notices.representatives import tell_representatives
+from members.notifications.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.duplicates import standing_duplicates
 from members.services.membership import close_gap, require_past
 from members.services.states import lock_firm, move_firm
-from members.unverified import has_unverified_contact
 from persian.jalali import format_moment, today
 from post.channels import can_send_messages
 

@@ -4,11 +4,11 @@ from decimal import Decimal
 
 from django.db import transaction
 
-from members.aggregates import MEASURES
-from members.disclosure import Published
+from members.domain.surveys.aggregates import MEASURES
+from members.domain.surveys.disclosure import Published
+from members.domain.surveys.sales_growth import safe_change
+from members.domain.surveys.snapshots import MONEY, Version
 from members.models import FirmReturn, ReturnRound
-from members.sales_growth import safe_change
-from members.snapshots import MONEY, Version
 
 
 def publish_sales_growth() -> None:

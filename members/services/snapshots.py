@@ -1,4 +1,4 @@
-"""Publishing the sums of the annual surveys. ``members.snapshots`` has the rules."""
+"""Publishing the sums of the annual surveys. ``members.domain.surveys.snapshots`` has the rules."""
 
 import datetime as dt
 from dataclasses import asdict, replace
@@ -6,11 +6,9 @@ from dataclasses import asdict, replace
 from django.db import transaction
 
 from filing.services import record_change
-from members.aggregates import measured
-from members.disclosure import Published, reveals_people
-from members.models import FirmReturn, PublishedReturn, ReturnRound
-from members.services.sales_growth import publish_sales_growth
-from members.snapshots import (
+from members.domain.surveys.aggregates import measured
+from members.domain.surveys.disclosure import Published, reveals_people
+from members.domain.surveys.snapshots import (
     Snapshot,
     Version,
     next_batch,
@@ -21,6 +19,8 @@ from members.snapshots import (
     with_growth_moved,
     with_rows_moved,
 )
+from members.models import FirmReturn, PublishedReturn, ReturnRound
+from members.services.sales_growth import publish_sales_growth
 from persian.jalali import today
 
 BATCH_SIZE = 500

@@ -12,11 +12,11 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from filing.services import record_change
 from filing.versions import RowChanged
-from members.codes import new_code
-from members.firm_fields import firm_field
+from members.domain.codes import new_code
+from members.domain.firm_fields import firm_field
 from members.models import Channel, Firm, FirmReview, RepresentativeInvitation, ReturnRound
 from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
-from members.notices.representatives import tell_representatives
+from members.notifications.representatives import tell_representatives
 from members.services.directory import publish_firm
 from members.services.first_account import unrepresented
 from members.services.leaving import refuse_registered_again

@@ -5,7 +5,7 @@ import datetime as dt
 from django.db import transaction
 
 from members.models import ReturnRound
-from members.notices.survey_closing import warn_staff
+from members.notifications.survey_closing import warn_staff
 from members.services.returns import close_round
 from persian.jalali import today
 from post.tasks.failed_jobs import do_each

@@ -8,19 +8,19 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from accounts.mistakes import delete_mistake, describe
 from accounts.models import User
+from accounts.registries.mistakes import delete_mistake, describe
 from core.refusals import require_reason
 from filing.services import record_change
-from members import figure_changes
+from members.domain.surveys.snapshots import snapshot_of
+from members.domain.surveys.withdrawn import JOBS, SALES, withdrawn_of
 from members.models import FirmReturn, FirmReview, ReturnRound
-from members.notices.corrections import survey_deleted
-from members.notices.returns import tell_of_change
+from members.notifications.corrections import survey_deleted
+from members.notifications.returns import tell_of_change
+from members.registries import figure_changes
 from members.services.growth import grown_anew
 from members.services.returns import CLOSED, OPEN, lock_with_next, require_open, summed_anew
 from members.services.review import told
-from members.snapshots import snapshot_of
-from members.withdrawn import JOBS, SALES, withdrawn_of
 from persian.digits import localised
 from persian.jalali import today
 from post.outcome import Outcome, queue

@@ -8,9 +8,9 @@ from collections.abc import Mapping
 
 from django.db import transaction
 
+from members.domain.surveys.suppression import LEAST_TOTAL
+from members.domain.surveys.verdict import Answer, Question
 from members.models import Firm, ReturnRound, VerdictBallot
-from members.suppression import LEAST_TOTAL
-from members.verdict import Answer, Question
 
 BATCH_SIZE = 500
 

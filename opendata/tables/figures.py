@@ -6,13 +6,13 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
-from actionplans.facts import Status
-from actionplans.figures import year_progress
+from actionplans.domain.progress.facts import Status
+from actionplans.domain.progress.figures import year_progress
 from council.models import ProgramYear
 from editions.models import YearEdition
-from market.cases.periods import cell_share
-from market.cases.public import ORDER as CASE_TABLES
-from market.cases.public import newest, total_of, totals
+from market.domain.cases.periods import cell_share
+from market.views.cases.public import ORDER as CASE_TABLES
+from market.views.cases.public import newest, total_of, totals
 from opendata.addresses import page_of
 from opendata.fields import (
     DAY,
@@ -36,9 +36,9 @@ from opendata.table import NOBODY, Computed, Part, Stored, Table
 from opendata.tables.council import OF_YEAR, YEAR_FIELD, YEAR_PART
 from persian.jalali import today
 from persian.numbers import rounded_percent
-from reports.pages.firms import section_order, tables_of
-from reports.pages.words import STATUS_WORDS
-from reports.reading import read_years, round_of
+from reports.domain.reading.reading import read_years, round_of
+from reports.domain.wording.firms import section_order, tables_of
+from reports.domain.wording.words import STATUS_WORDS
 
 TWO = {"optional": True, "rule": "two_values"}
 HIDDEN = {"optional": True, "rule": "suppressed"}

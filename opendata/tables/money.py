@@ -8,8 +8,8 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
+from actionplans.domain.budget.reductions import reductions_of
 from actionplans.models import Funding, Payment
-from actionplans.services.reductions import reductions_of
 from opendata.fields import (
     ORDINAL,
     PLAN_KEY,

@@ -5,13 +5,13 @@ from typing import Any
 
 from django.utils.translation import gettext_noop
 
-from members.verdict import Answer, Question
+from members.domain.surveys.verdict import Answer, Question
 from opendata.addresses import page_of
 from opendata.fields import SAMPLE, YEAR, Field, Filter, code, decimal, flag, in_two_languages, page_link, rials, whole
 from opendata.table import NOBODY, Computed, Table
 from opendata.tables.council import OF_YEAR, YEAR_FIELD
 from persian.numbers import rounded_percent
-from reports.results.figures import AMOUNTS, Results, YearResults, read_results
+from reports.domain.results.figures import AMOUNTS, Results, YearResults, read_results
 
 Row = dict[str, Any]
 UNKNOWN: Row = {"optional": True}

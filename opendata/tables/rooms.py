@@ -6,11 +6,11 @@ from django.utils.translation import gettext_noop
 from actionplans.models import Verification
 from council.models import Meeting
 from market.models import Finding, FindingPlan
-from members.directory.asking import read_labels
-from members.directory.redirects import successor_of
-from members.directory.searching import listed_spellings
-from members.directory.views import RESERVED
 from members.models import Capability, DirectoryEntry, Firm
+from members.views.directory.asking import read_labels
+from members.views.directory.redirects import successor_of
+from members.views.directory.searching import listed_spellings
+from members.views.directory.views import RESERVED
 from opendata.fields import (
     DAY,
     NAME,
@@ -35,7 +35,7 @@ from opendata.fields import (
 )
 from opendata.table import NOBODY, Part, Stored, Table
 from opendata.tables.council import key_of_meeting
-from reports.measures import TRAINED
+from reports.domain.measures import TRAINED
 from trainings.models import Course, Enrolment
 
 CONSENT = {"rule": "consent"}

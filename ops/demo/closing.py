@@ -3,9 +3,9 @@
 from actionplans.models import Activity
 from actionplans.services import close_year
 from council.models import ProgramYear
+from editions.domain.todo import tasks_of
 from editions.models import EditionNote
 from editions.services import begin_edition, freeze_edition, write_note
-from editions.todo import tasks_of
 from ops.demo import dates
 from ops.demo.context import Demo
 

@@ -3,12 +3,12 @@
 from typing import Any
 
 from actionplans.models import Activity, Funding
+from core.data_files import files
 from core.paths import PROGRAM
-from council.loading import files
-from market.loading.needs import NEED
 from market.models import Finding
-from members.loading import FIRM
 from ops.demo.indicators import COUNTS
+from ops.loading.market.needs import NEED
+from ops.loading.members.loading import FIRM
 from reports.models import NewsItem
 
 TEXTS_FILE = PROGRAM / "samples" / "live-texts.toml"

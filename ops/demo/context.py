@@ -10,8 +10,8 @@ from zlib import crc32
 from django.utils import timezone
 
 from accounts.models import User
-from council.loading import Context, DataFile
 from council.models import ProgramYear
+from ops.loading.council import Context, DataFile
 from persian import clock
 from persian.digits import to_persian
 from persian.jalali import year_name

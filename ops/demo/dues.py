@@ -6,7 +6,7 @@ from core import modules
 from council.models import ProgramYear
 from council.services.modules import switch_modules
 from dues import services
-from dues.balances import Account, accounts_of, course_accounts
+from dues.domain.balances import Account, accounts_of, course_accounts
 from dues.models import Charge, FeeSchedule
 from members.models import Network
 from ops.demo import dates

@@ -10,13 +10,13 @@ from actionplans import services
 from actionplans.models import Indicator, IndicatorReading, ProgressEntry
 from council.models import ProgramYear
 from handover.models import Duty
-from market.findings.standing import gaps_closed_in
+from market.domain.findings.standing import gaps_closed_in
 from members.models import Network, NetworkMember
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from ops.demo.progress import RECORDED_AFTER, VERIFIED_AFTER, content_of, pace_of
 from persian import jalali
-from reports.results.figures import survey_of
+from reports.domain.results.figures import survey_of
 
 JOBS_ADDED = "jobs-added"
 

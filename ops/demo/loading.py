@@ -8,14 +8,14 @@ from django.db.models import Max
 from django.utils import translation
 from simple_history.signals import pre_create_historical_record
 
-from accounts.demo_sign_in import DEMO_CREATED, DEMO_REMOVED, demo_record
+from accounts.views.demo_sign_in import DEMO_CREATED, DEMO_REMOVED, demo_record
 from core.db.statistics import count_rows_anew
-from council.loading import Context, DataFile
 from council.models import Cluster, ProgramYear
 from filing.services import record_change
 from ops.demo import content, dates, steps
 from ops.demo.context import Demo
 from ops.demo.plans import open_sample_year
+from ops.loading.council import Context, DataFile
 from persian import clock, jalali
 
 SCHEMAS: dict[str, dict[str, Any]] = {"reported": {}, "sample": {}}

@@ -5,9 +5,8 @@ from contextlib import suppress
 
 from django.core.exceptions import ValidationError
 
-from council.loading.files import rows_of
+from core.data_files.files import rows_of
 from council.models import ProgramYear
-from market.loading import cases, needs
 from market.models import Need, ProcurementCase
 from market.services.case_figures import last_due_year, publish_figures
 from market.services.cases import CODE_GROUPS, check_case, count_case
@@ -15,6 +14,7 @@ from market.services.finding_sync import sync_findings
 from members.models import Capability, Firm
 from ops.demo import dates
 from ops.demo.context import Demo, pick
+from ops.loading.market import cases, needs
 from persian.codes import random_code
 from persian.jalali import year_bounds
 

@@ -3,16 +3,16 @@
 from typing import Any
 
 from council.models import ProgramYear, Section
-from members import loading
-from members.checklist import CHECKS, RIGHT
+from members.domain.checklist import CHECKS, RIGHT
+from members.domain.surveys.sales_bands import limits_of
 from members.models import Capability, Firm, FirmReturn, Network, NetworkMember, ReturnRound
 from members.models.firm import CONFIRMED_FOR
-from members.sales_bands import limits_of
 from members.services.returns import close_round, file_return, open_round
 from members.services.review import approve_firm
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from ops.demo.results import give_verdict
+from ops.loading.members import loading
 
 
 def survey_previous_year(demo: Demo, year: ProgramYear) -> None:

@@ -4,7 +4,7 @@ from actionplans.models import Evidence
 from council.models import Meeting
 from ops.demo.context import Demo
 from persian.jalali import to_jalali
-from reports.news.models import NewsItem
+from reports.models.news import NewsItem
 
 
 def write_news(demo: Demo) -> None:

@@ -4,17 +4,17 @@ import datetime as dt
 from typing import Any
 
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
-from actionplans.planning.beginnings import inherit
+from actionplans.registries.beginnings import inherit
 from actionplans.services import record_payment
 from actionplans.services.drafts import Draft, write_drafts
 from actionplans.services.opening import OF_PLAN, next_indicator
-from council.loading import Place
-from council.loading.files import made
+from core.data_files.files import made
 from council.models import ProgramYear
 from filing.services import record_change
 from ops.demo import dates
 from ops.demo.context import Demo, pick
 from ops.demo.progress import pace_of
+from ops.loading.council import Place
 from persian import jalali
 
 INSTALMENTS = {2: 20, 5: 25, 8: 25, 11: 25}  # percent of a commitment, by month

@@ -6,9 +6,9 @@ from council.models import ProgramYear
 from editions.models import ClosingReport, YearEdition
 from editions.models.closing import CRITERIA
 from editions.services import publish_closing_report
+from members.domain.surveys.verdict import Answer, Question
 from members.models import Firm, ReturnRound
 from members.services.verdict import record_verdict
-from members.verdict import Answer, Question
 from ops.demo.context import YEARLY_PRICE_RISE, Demo, pick
 from reports.models import PriceIndex
 

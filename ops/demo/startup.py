@@ -17,13 +17,13 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 from django.utils import timezone
 
-from accounts.demo_sign_in import demo_record
+from accounts.views.demo_sign_in import demo_record
 from core.db.validation import trusted_data
 from core.paths import IS_INSTALLED, data_folder
 from core.progress import progress_dots
 from council.models import Cluster
+from ops.loading.loading import is_empty
 from post.delivery import deliver_due
-from reports.loading import is_empty
 
 STATE = data_folder() / ".run"
 DOT_EVERY = 2  # seconds

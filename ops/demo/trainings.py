@@ -2,15 +2,15 @@
 
 from typing import Any
 
-from council.loading import Place
-from council.loading.files import rows_of
+from core.data_files.files import rows_of
 from council.models import ProgramYear, Section
 from members.models import Capability, Firm
 from ops.demo import dates
 from ops.demo.context import Demo
+from ops.loading import jobs
+from ops.loading.council import Place
+from ops.loading.trainings import loading
 from persian import jalali
-from trainings import loading
-from trainings.jobs import loading as jobs
 from trainings.models import Course, Learner, Vacancy
 from trainings.services.hires import publish_due_hires
 

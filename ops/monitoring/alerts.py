@@ -16,8 +16,8 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from accounts.domain.roles import ADMINISTRATOR
 from accounts.models import User
-from accounts.roles import ADMINISTRATOR
 from core import maintenance
 from ops.message_kinds import ALERT
 from ops.monitoring.readings import LOOKS, Reading

@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from accounts.waiting import Kind, WaitingItem
+from accounts.registries.waiting import Kind, WaitingItem
 from actionplans.models import ActionPlan
 from members.models import Firm
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher

@@ -6,11 +6,11 @@ from pathlib import Path
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
+from ops.loading.own_cluster import empty_cluster_text, template_text, write_new
 from ops.setup import bootstrap, mail, sms
 from ops.setup.database import Found, postgres_url, try_database
 from ops.setup.parsers import GATEWAYS, LOCAL, read_password
 from ops.setup.prompts import Talk
-from reports.own_cluster import empty_cluster_text, template_text, write_new
 
 Settings = dict[str, str]
 DEMO_PORT = "8000"

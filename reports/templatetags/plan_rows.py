@@ -5,12 +5,12 @@ from typing import Any
 
 from django import template
 
-from accounts.current_user import AnyUser
-from actionplans.figures import progress_of_years
+from accounts.domain.current_user import AnyUser
+from actionplans.domain.progress.figures import progress_of_years
 from actionplans.models import ActionPlan
-from reports.pages.addresses import Addresses
-from reports.pages.plan_list import columns, plan_row
-from reports.pages.words import Words
+from reports.domain.wording.addresses import Addresses
+from reports.domain.wording.words import Words
+from reports.views.pages.plan.plan_list import columns, plan_row
 
 register = template.Library()
 register.filter(columns)

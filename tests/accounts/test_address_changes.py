@@ -6,11 +6,11 @@ import pytest
 from django.core import mail
 from django.urls import reverse
 
-from accounts import address_changes
-from accounts.links import PersonalLink
-from accounts.message_kinds import APPOINTMENT
+from accounts.domain.links import PersonalLink
 from accounts.models import User
-from accounts.proof import note_earlier, settle_addresses
+from accounts.notifications.message_kinds import APPOINTMENT
+from accounts.registries import address_changes
+from accounts.services.proof import note_earlier, settle_addresses
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later

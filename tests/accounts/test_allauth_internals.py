@@ -5,7 +5,7 @@ from importlib.metadata import version
 
 import pytest
 
-from accounts.allauth_internals import PasswordResetVerificationProcess, ratelimit
+from accounts.domain.allauth_internals import PasswordResetVerificationProcess, ratelimit
 from tests.test_architecture import ROOT, code_of, rooms_files
 from tests.test_house import read
 
@@ -38,4 +38,4 @@ def test_one_module_imports_them():
         if module.startswith("allauth") and "internal" in [*module.split("."), *names]
     }
 
-    assert found == {"accounts/allauth_internals.py"}
+    assert found == {"accounts/domain/allauth_internals.py"}

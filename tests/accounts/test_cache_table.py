@@ -4,7 +4,7 @@ import pytest
 from django.core.cache import cache
 from django.db import connection
 
-from accounts import cache_table
+from accounts.domain import cache_table
 
 
 @pytest.mark.django_db

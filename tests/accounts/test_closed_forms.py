@@ -4,7 +4,7 @@ from django import forms
 from django.contrib.auth.models import AnonymousUser
 from django.test import Client
 
-from accounts.closed_forms import TypedValue, closed_form, typed_values
+from accounts.views.guards.closed_forms import TypedValue, closed_form, typed_values
 
 POSTED = {
     "text": "Two lines\n<b>of text</b>",

@@ -7,15 +7,15 @@ from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from django.contrib.auth import get_user
 from django.test import Client, RequestFactory
 
-from accounts import demo_sign_in
-from accounts.loading import load_accounts
 from accounts.models import User
+from accounts.views import demo_sign_in
 from core.cache.page_cache import place_of
 from council.models import Cluster
 from filing.services import record_change
-from members.loading import remove_firms
 from members.models import Firm
-from members.registration import sample
+from members.views.registration import sample
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.members.loading import remove_firms
 from post import printed
 from post.channels import PrintedSms
 from post.delivery import deliver_due

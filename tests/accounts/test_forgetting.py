@@ -12,9 +12,9 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.adapters import SecondFactorAdapter
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from accounts.services import remove_second_factors
+from accounts.views.sign_in.adapters import SecondFactorAdapter
 from council.models import Seat
 from ideas.models import IdeaDraft
 from members.models import Firm, RegistrationDraft, Representative

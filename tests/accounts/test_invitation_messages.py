@@ -4,8 +4,8 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
-from accounts.editing import account_words
-from accounts.invitations import tell_appointed, token_of
+from accounts.notifications.invitations import tell_appointed, token_of
+from accounts.services.editing import account_words
 from post.delivery import deliver_due
 from post.models import Message
 from tests import build

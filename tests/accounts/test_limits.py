@@ -10,7 +10,7 @@ import time_machine
 from django.test import Client
 from django.urls import reverse
 
-from accounts import waits, words
+from accounts.domain import waits, words
 from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
 from tests.responses import queued_messages

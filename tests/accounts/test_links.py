@@ -11,8 +11,9 @@ from django.test import Client
 from django.urls import path
 from django.utils import timezone
 
-from accounts.links import Claim, PersonalLink, PlainLink, Refusal, link_view, read_legacy
-from accounts.proof import note_earlier
+from accounts.domain.links import Claim, PersonalLink, PlainLink, Refusal, read_legacy
+from accounts.services.proof import note_earlier
+from accounts.views.guards.link_pages import link_view
 from cluster_portal import urls
 from post.models import Message
 from tests import build

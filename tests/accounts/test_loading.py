@@ -5,8 +5,8 @@ from django.contrib.auth import authenticate
 from django.core.exceptions import ValidationError
 from django.utils import translation
 
-from accounts.loading import load_accounts, remove_accounts
 from accounts.models import User
+from ops.loading.accounts.loading import load_accounts, remove_accounts
 from tests import build
 
 pytestmark = pytest.mark.django_db

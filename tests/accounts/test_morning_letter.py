@@ -7,8 +7,9 @@ import time_machine
 from django.test import Client
 from django.utils import timezone
 
-from accounts import morning, waiting
-from accounts.waiting import WaitingItem
+from accounts.notifications import morning
+from accounts.registries import waiting
+from accounts.registries.waiting import WaitingItem
 from post.delivery import deliver_due
 from post.models import Message
 from tests.forms import submit_form

@@ -4,7 +4,7 @@ import pytest
 from django.contrib.auth import get_user_model
 from django.urls import reverse
 
-from accounts.browsers import browser_words
+from accounts.domain.browsers import browser_words
 from accounts.services import describe_oneself
 from filing.models import StateChange
 from persian.text import sort_key

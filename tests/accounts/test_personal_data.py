@@ -14,10 +14,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts import personal_data
 from accounts.models import CacheRow, User
-from accounts.personal_data import pseudonymise_user
-from accounts.retention import forget
+from accounts.registries import personal_data
+from accounts.registries.personal_data import pseudonymise_user
+from accounts.services.retention import forget
 from actionplans.models import ProgressEntry
 from filing.models import StateChange
 from filing.services import record_change

@@ -11,10 +11,10 @@ from django.core.cache import cache
 from django.test import Client
 from django.urls import reverse
 
-from accounts.invitations import tell_appointed
-from accounts.proof import proved_addresses
-from accounts.roles import FIRM_REPRESENTATIVE, STAFF
-from accounts.words import EXPIRED
+from accounts.domain.roles import FIRM_REPRESENTATIVE, STAFF
+from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.words import EXPIRED
+from accounts.notifications.invitations import tell_appointed
 from council.services.agents import appoint_agent
 from filing.models import StateChange
 from handover.models import NetworkOfficer

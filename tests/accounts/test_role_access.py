@@ -8,7 +8,7 @@ from django.contrib.auth.models import Group, Permission
 from django.test import Client
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from accounts.services import give_role
 from filing import data_checks

@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import Group
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 
 pytestmark = pytest.mark.django_db
 

@@ -11,9 +11,9 @@ from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 from django.test import Client
 from django.urls import reverse
 
-from accounts import waits
-from accounts.adapters import SecondFactorAdapter
+from accounts.domain import waits
 from accounts.services import remove_second_factors
+from accounts.views.sign_in.adapters import SecondFactorAdapter
 from filing.models import StateChange
 from persian.digits import to_persian
 from tests import build

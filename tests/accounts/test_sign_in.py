@@ -8,7 +8,7 @@ import time_machine
 from django.test import Client
 from django.urls import reverse
 
-from accounts import waits, words
+from accounts.domain import waits, words
 from accounts.models import CacheRow
 from persian.digits import to_persian
 from tests import build

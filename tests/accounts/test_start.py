@@ -6,8 +6,8 @@ import re
 import pytest
 from django.urls import reverse
 
-from accounts.start import Ask, Offer, Panel, Place, on_start
-from accounts.waiting import Desk
+from accounts.registries.start import Ask, Offer, Panel, Place, on_start
+from accounts.registries.waiting import Desk
 from persian.jalali import today
 from tests import build
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from django.contrib.auth.models import Permission
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from tests import build
 from tests.addresses import address, named_addresses

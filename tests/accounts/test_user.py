@@ -7,9 +7,9 @@ from django.core.management import call_command
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from accounts import words
+from accounts.domain import words
+from accounts.domain.roles import ROLES, WORDS, apply_roles
 from accounts.models import User, canonical_address, canonical_mobile
-from accounts.roles import ROLES, WORDS, apply_roles
 from tests import build
 
 pytestmark = pytest.mark.django_db

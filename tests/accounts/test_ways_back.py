@@ -5,7 +5,7 @@ from django.contrib.admin.models import LogEntry
 from django.contrib.auth.models import Group
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from post.models import Message
 from post.services import send_later
 from tests.forms import submit_form

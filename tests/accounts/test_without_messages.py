@@ -9,14 +9,15 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.domain.verified_addresses import proved_addresses
 from accounts.models import User
-from accounts.morning import UNSUBSCRIBE
-from accounts.proof import proved_addresses, take_over
+from accounts.notifications.morning import UNSUBSCRIBE
+from accounts.services.proof import take_over
 from cluster_portal.message_gate import FOR_EVERYBODY, FOR_VISITORS
 from council.models import Cluster
 from filing.models import StateChange
-from market.needs import links as need_links
-from notices import links as notice_links
+from market.domain.needs import links as need_links
+from notices.domain import links as notice_links
 from post.channels import can_send_messages
 from post.delivery import deliver_due
 from post.services import send_later
@@ -24,7 +25,7 @@ from tests import build
 from tests.forms import submit_form
 from tests.members import build_firms
 from tests.trainings import build_trainings
-from trainings import links as course_links
+from trainings.domain import links as course_links
 
 pytestmark = pytest.mark.usefixtures("no_messages", "english", "cluster")
 PASSWORD = "a long phrase about carpets"

@@ -5,7 +5,7 @@ import json
 from decimal import Decimal
 from pathlib import Path
 
-from actionplans import arithmetic
+from actionplans.domain.progress import arithmetic
 
 DATA = Path(__file__).resolve().parent.parent / "data"
 

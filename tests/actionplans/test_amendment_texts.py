@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from actionplans.amendment_texts import requested_changes
+from actionplans.domain.amendments.amendment_texts import requested_changes
 from actionplans.models import PlanProposal
 from council.models import Decision
 from tests import build

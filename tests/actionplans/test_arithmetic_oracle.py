@@ -2,7 +2,7 @@
 
 import pytest
 
-from actionplans import arithmetic
+from actionplans.domain.progress import arithmetic
 from tests.actionplans import oracle
 
 

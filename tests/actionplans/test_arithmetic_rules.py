@@ -9,8 +9,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actionplans import arithmetic
-from actionplans.arithmetic import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Status, YearFacts
+from actionplans.domain.progress import arithmetic
+from actionplans.domain.progress.arithmetic import (
+    ActivityFacts,
+    BaselineFacts,
+    EntryFacts,
+    PlanFacts,
+    Status,
+    YearFacts,
+)
 from persian import jalali
 from persian.numbers import largest_remainder
 from tests.actionplans import oracle

@@ -6,7 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from actionplans import services
-from actionplans.budget.rows import Totals
+from actionplans.admin.budget.rows import Totals
 from actionplans.models import Payment
 from tests import build
 from tests.actionplans.build_desk import PDF

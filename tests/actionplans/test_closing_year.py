@@ -8,8 +8,11 @@ import time_machine
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from actionplans import leftovers, queues, services, year_guards
+from actionplans import services
+from actionplans.domain import leftovers
+from actionplans.hooks import queues
 from actionplans.models import ActionPlan, Activity, Funding
+from actionplans.registries import year_guards
 from council.models import ProgramYear
 from filing.models import StateChange
 from persian.jalali import to_gregorian

@@ -9,20 +9,21 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.waiting import Kind
-from actionplans import queues, services
-from actionplans.leading.awaited import awaiting_word
-from actionplans.leftovers import open_in
+from accounts.registries.waiting import Kind
+from actionplans import services
+from actionplans.domain.awaited import awaiting_word
+from actionplans.domain.leftovers import open_in
+from actionplans.domain.working_years import Backlog, running_years
+from actionplans.hooks import queues
 from actionplans.models import IndicatorReading, MonthLock, ProgressEntry
 from actionplans.services import leading, returns
 from actionplans.services.months import may_unlock
 from actionplans.services.taking_back import has_progress
-from actionplans.working_years import Backlog, running_years
 from council.models import ProgramYear
 from filing.models import ImportBatch
 from filing.withholding.registry import change_page
 from post.models import Message
-from reports.following import news_of_plans
+from reports.hooks.following import news_of_plans
 from tests import build
 from tests.forms import submit_form
 

@@ -8,11 +8,11 @@ import pytest
 from django.urls import reverse
 
 from actionplans import services
-from actionplans.data_checks import weightless
-from actionplans.desks.sheet import default_day, open_days
+from actionplans.admin.desks.sheet import default_day, open_days
+from actionplans.domain.shares import fitted
+from actionplans.hooks.data_checks import weightless
 from actionplans.models import BaselineActivity
 from actionplans.services.opening import take_along
-from actionplans.shares import fitted
 from council.models import Institution
 from council.services import revoke_decision
 from tests import build

@@ -5,7 +5,7 @@ from django.core.exceptions import ValidationError
 
 from actionplans import services
 from actionplans.models import ActionPlan, Baseline, ProgressEntry
-from actionplans.planning.dropping import drop_draft
+from actionplans.services.dropping import drop_draft
 from council.services import revoke_decision
 from ideas.services import convert_to_activity
 from tests import build

@@ -8,7 +8,7 @@ import pytest
 import time_machine
 from django.contrib.auth.models import AnonymousUser
 
-from actionplans import facts_kept, figures
+from actionplans.domain.progress import facts_kept, figures
 from actionplans.models import ActionPlan, Activity, ProgressEntry, Verification
 from council.models import Revocation
 from filing.models import ValueCorrection

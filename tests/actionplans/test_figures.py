@@ -7,7 +7,7 @@ import pytest
 import time_machine
 from django.contrib.auth.models import AnonymousUser
 
-from actionplans import arithmetic, figures
+from actionplans.domain.progress import arithmetic, figures
 from actionplans.models import (
     ActionPlan,
     Activity,

@@ -9,8 +9,8 @@ from django.core.exceptions import ValidationError
 from actionplans import services
 from actionplans.models import Funding
 from actionplans.services.funding import accept_funding
-from council import effects
 from council.models import Decision
+from council.registries import effects
 from council.services import adopt_decision, settle_decision
 from filing.models import StateChange
 from tests import build

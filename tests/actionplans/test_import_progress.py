@@ -11,7 +11,7 @@ from django.utils import translation
 from actionplans import services
 from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, Verification
 from actionplans.services.undoing import undo_plans
-from editions.document.records import Records
+from editions.domain.document.records import Records
 from filing.models import StateChange
 from tests import build
 from tests.actionplans import build_plans

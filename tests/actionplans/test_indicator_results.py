@@ -4,15 +4,15 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.desks.queue import Queue
-from actionplans.detail.selectors import indicator_rows
-from actionplans.figures import plan_progress
-from actionplans.indicator_results import meets_target, share_of_target, target_is_met, with_verified
+from actionplans.admin.desks.queue import Queue
+from actionplans.admin.detail.selectors import indicator_rows
+from actionplans.domain.indicators.indicator_results import meets_target, share_of_target, target_is_met, with_verified
+from actionplans.domain.indicators.next_indicators import next_start
+from actionplans.domain.progress.figures import plan_progress
 from actionplans.models import Indicator, Verification
-from actionplans.next_indicators import next_start
-from editions.interim.reading import state_document
-from reports.year_counts import counted_years
-from reports.year_results import read_plan_results
+from editions.documents.interim.reading import state_document
+from reports.domain.reading.year_results import read_plan_results
+from reports.registries.year_counts import counted_years
 from tests import build
 from tests.reports.build_year import day, small_year
 

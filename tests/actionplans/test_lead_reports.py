@@ -9,13 +9,14 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from actionplans import queues, services
-from actionplans.leading import letters
-from actionplans.loading.removal import remove_progress
+from actionplans import services
+from actionplans.hooks import queues
 from actionplans.models import Indicator, IndicatorReading, LeadReport, ProgressEntry
+from actionplans.notifications import letters
 from actionplans.services.leading import send_lead_value
 from council.models import InstitutionAgent
 from filing.models import StateChange, StoredFile
+from ops.loading.actionplans.removal import remove_progress
 from post.models import Message
 from tests import build
 from tests.actionplans import build_plans

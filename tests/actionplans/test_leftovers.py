@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.leftovers import unfinished_activities
+from actionplans.domain.leftovers import unfinished_activities
 from actionplans.models import ActionPlan, PlanProposal
 from tests import build
 from tests.actionplans import build_plans

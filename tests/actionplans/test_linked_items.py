@@ -10,8 +10,8 @@ from django.utils import timezone, translation
 
 from actionplans import services
 from actionplans.models import ActionPlan, PlanProposal
-from council import subjects
 from council.models import Decision, Meeting
+from council.registries import subjects
 from filing import data_checks
 from filing.corrections import correct
 from filing.services import record_change

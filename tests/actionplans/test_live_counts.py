@@ -9,7 +9,7 @@ import pytest
 from django.conf import settings
 from django.core.exceptions import ValidationError
 
-from actionplans.desks import live
+from actionplans.admin.desks import live
 from actionplans.models import Evidence, IndicatorReading, MonthLock
 from actionplans.services import take_reading
 from tests import build

@@ -94,7 +94,7 @@ def test_verifying_ignores_hidden_fields_and_links_to_the_public_page(client, su
 
 
 def test_pages_break_between_plans(client, supervisor, monkeypatch):
-    monkeypatch.setattr("actionplans.desks.queue_pages.PER_PAGE", 3)
+    monkeypatch.setattr("actionplans.admin.desks.queue_pages.PER_PAGE", 3)
     first, second = (approved_plan("50", "50")[1] for _plan in range(2))
     for activity in (second[0], *first, second[1]):
         waiting(activity)

@@ -9,22 +9,22 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from actionplans import services
+from actionplans.domain.amendments.past_values import amendments_after
+from actionplans.domain.paper.history import plan_corrections, struck_plans
+from actionplans.hooks.paper import waiting_items
 from actionplans.models import ActionPlan, PaperCorrection, ProgressEntry
-from actionplans.paper.history import plan_corrections, struck_plans
-from actionplans.paper.registration import waiting_items
-from actionplans.paper.services import confirm_correction, submit_correction, withdraw_correction
-from actionplans.past_values import amendments_after
-from actionplans.planning.dropping import drop_draft
+from actionplans.services.dropping import drop_draft
+from actionplans.services.paper import confirm_correction, submit_correction, withdraw_correction
 from actionplans.services.returns import withdraw_report
 from actionplans.services.taking_back import take_back_step
 from council.models import Decision, ProgramYear
 from council.services import revoke_decision
-from editions.document.records import Records
+from editions.domain.document.records import Records
 from editions.services import begin_edition, freeze_edition
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.services import record_change
 from persian.jalali import today
 from tests import build

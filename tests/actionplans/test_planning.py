@@ -6,8 +6,8 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from actionplans.hooks import planning_queues as queues
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.planning import queues
 from council.models import Cluster, Decision, Meeting, ProgramYear
 from tests import build
 from tests.actionplans import build_plans

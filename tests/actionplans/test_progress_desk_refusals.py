@@ -161,7 +161,7 @@ def test_a_locked_month_names_the_first_open_day(client, facilitator, staff):
 def test_a_month_that_is_locked_at_the_very_moment_is_refused_in_the_row(client, facilitator, staff, monkeypatch):
     plan, (activity,) = approved_plan()
     client.force_login(facilitator)
-    monkeypatch.setattr("actionplans.desks.plan_progress.open_days", lambda year: [(year.start, year.end)])
+    monkeypatch.setattr("actionplans.admin.desks.plan_progress.open_days", lambda year: [(year.start, year.end)])
     MonthLock.objects.create(year=plan.year, month=6, by=staff)
 
     response = save(client, row(activity, "60"))

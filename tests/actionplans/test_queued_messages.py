@@ -6,9 +6,10 @@ from decimal import Decimal
 import pytest
 import time_machine
 
-from actionplans import services, visits
-from actionplans.leading.letters import ask_for_reports
+from actionplans import services
 from actionplans.models import ActionPlan
+from actionplans.notifications import visits
+from actionplans.notifications.letters import ask_for_reports
 from council.models import Seat
 from post.delivery import deliver_due
 from post.models import Message

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 import time_machine
 
-from actionplans import queues
+from actionplans.hooks import queues
 from actionplans.models import PlanProposal, ProgressEntry
 from tests import build
 from tests.actionplans import build_plans

@@ -8,9 +8,9 @@ from fractions import Fraction
 
 import pytest
 
-from actionplans.arithmetic import series, year_figures
-from actionplans.facts import BaselineFacts, PlanFacts, Timing, YearFacts
-from actionplans.headline import headline_of
+from actionplans.domain.progress.arithmetic import series, year_figures
+from actionplans.domain.progress.facts import BaselineFacts, PlanFacts, Timing, YearFacts
+from actionplans.domain.progress.headline import headline_of
 from persian import jalali
 from tests.support.plan_facts import (
     END,

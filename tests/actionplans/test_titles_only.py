@@ -3,9 +3,9 @@
 import pytest
 
 from actionplans.models import ActionPlan, Activity
-from actionplans.paper.services import submit_correction
 from actionplans.services.drafts import Draft, write_drafts
 from actionplans.services.opening import take_along
+from actionplans.services.paper import submit_correction
 from filing.corrections import correct
 from filing.models import ValueCorrection
 from tests import build

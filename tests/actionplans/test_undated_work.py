@@ -5,9 +5,9 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.arithmetic import year_figures
-from actionplans.facts import BaselineFacts, PlanFacts, YearFacts
-from actionplans.headline import headline_of
+from actionplans.domain.progress.arithmetic import year_figures
+from actionplans.domain.progress.facts import BaselineFacts, PlanFacts, YearFacts
+from actionplans.domain.progress.headline import headline_of
 from tests.support.plan_facts import END, START, activity, amended, day, on, plan_of, random_plan, report
 
 UNDATED = activity(last=366)

@@ -7,8 +7,8 @@ import time_machine
 from django.core import mail
 from django.core.management import call_command
 
-from actionplans import visits
 from actionplans.models import SupervisionVisit
+from actionplans.notifications import visits
 from persian.jalali import to_gregorian
 from post.models import Message
 from tests import build

@@ -1,6 +1,6 @@
 """Clicking a button that loads a page."""
 
-from council.proposal_links import proposal_url
+from council.domain.proposal_links import proposal_url
 
 
 def press(page, button):

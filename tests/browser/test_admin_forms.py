@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from council.proposal_links import proposal_url
+from council.domain.proposal_links import proposal_url
 from tests import build
 from tests.actionplans.build_ballots import by_mail
 from tests.handover import build_handover

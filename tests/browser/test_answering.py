@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 
 from council import services
-from council.calling.guests import Guest
-from council.calling.links import answer_token
+from council.domain.calling.guests import Guest
+from council.domain.calling.links import answer_token
 from council.models import Invitation
 from persian.jalali import today
 from tests import build

@@ -7,8 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council import services
+from council.domain.signing import token_of
 from council.models import Ballot, BallotPaper, ProgramYear, Seat
-from council.signing import token_of
 from persian.jalali import format_day, today
 from tests import build
 from tests.council import voting_by_mail

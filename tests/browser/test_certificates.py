@@ -6,9 +6,9 @@ import pytest
 from django.core.management import call_command
 
 from tests.trainings.certifying import certificate, ended_course, taught
-from trainings.asking.views import feedback_token
 from trainings.models import Certificate, CourseFeedback
 from trainings.services.certificates import revoke_certificate
+from trainings.views.asking.views import feedback_token
 
 pytestmark = pytest.mark.usefixtures("empty_cache")
 PHONE = {"width": 360, "dark": True}

@@ -2,7 +2,7 @@
 
 from cluster_portal.navigation import FOOTER, MENU
 from core.db.validation import trusted_data
-from reports.loading import load_cluster
+from ops.loading.loading import load_cluster
 from tests.reports.shown import shown
 
 OTHERS = ["/", "/market/cases/", "/market/findings/", "/council/institutions/industrial-towns/"]

@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from members.confirmation_links import confirmation_token
+from members.domain.confirmation_links import confirmation_token
 from members.models import JointAction, Network, NetworkMember
 from persian.jalali import today
 from tests import build

@@ -8,8 +8,8 @@ from django.test import Client
 
 from actionplans.models import ActionPlan
 from council.models import Decision
-from editions.freezing_jobs import run_waiting
 from editions.models import YearEdition
+from editions.services.freezing_jobs import run_waiting
 from tests import build
 from tests.browser.buttons import adopt_by_consensus, press_first
 from tests.council.build_council import council, held_meeting

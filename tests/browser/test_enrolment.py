@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from tests import build
 from tests.trainings import build_trainings
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 
 PAGES = ["/trainings/", "/trainings/programming/", "/trainings/programming/enrol/", "/trainings/mine/"]
 

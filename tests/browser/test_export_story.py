@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.core.cache import cache
 from django.utils import timezone
 
-from members.exchange import sending
+from members.importing import sending
 from members.models import ExportJob
 from members.services import exports
 from post.tasks import leases

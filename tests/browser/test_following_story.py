@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from notices.following.links import mine_token, stop_token
+from notices.domain.following_links import mine_token, stop_token
 from notices.models import Follower
 from tests import build
 from tests.accounts.codes import code_sent_to

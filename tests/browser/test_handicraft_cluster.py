@@ -3,8 +3,8 @@
 from django.test import Client
 
 from accounts.models import User
-from editions.freezing_jobs import run_waiting
 from editions.models import YearEdition
+from editions.services.freezing_jobs import run_waiting
 from members.models import Firm
 from persian.jalali import today, year_of
 from post.models import Message

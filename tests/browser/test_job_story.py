@@ -6,15 +6,15 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from actionplans.measures import with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import with_live
 from post.models import Message
 from tests import build
 from tests.browser.buttons import press
 from tests.members import build_firms
 from tests.outbox import code_in
 from tests.trainings import build_jobs
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 from trainings.models import Learner, Vacancy
 from trainings.services.hires import publish_hires
 

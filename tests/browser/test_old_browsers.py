@@ -16,7 +16,7 @@ from tests.actionplans.build_desk import SHAHRIVAR_31, VERIFY, approved_plan
 from tests.browser.old.firefox import firefox, look
 from tests.reports.build_year import small_year
 from tests.trainings import build_trainings
-from trainings.links import teacher_token
+from trainings.domain.links import teacher_token
 
 ROOT = settings.BASE_DIR
 CHROME = Path(os.environ.get("CHROME_90") or ROOT / ".run" / "chrome90" / "bin" / "python")

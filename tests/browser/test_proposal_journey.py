@@ -4,7 +4,7 @@ from django.test import Client
 from django.urls import reverse
 
 from actionplans.models import Baseline, Funding
-from council.documents.check import faults
+from council.domain.minutes.check import faults
 from council.models import Decision, Meeting
 from persian.jalali import format_day
 from tests.browser.meeting_keys import Keyboard

@@ -7,14 +7,14 @@ import threading
 import pytest
 from playwright.sync_api import expect
 
-from accounts import demo_sign_in
-from accounts.loading import find
+from accounts.views import demo_sign_in
 from core.db.validation import trusted_data
 from members.models import Firm
+from ops.loading.accounts.loading import find
+from ops.loading.loading import load_cluster
 from persian.jalali import format_day
 from post import printed
 from post.delivery import deliver_due
-from reports.loading import load_cluster
 from tests.browser.counting import Hand
 
 SAMPLE = "samples/handicraft/cluster.toml"  # the smaller one

@@ -6,7 +6,7 @@ import time_machine
 from django.contrib.auth.models import Group
 from django.test import Client
 
-from accounts import roles
+from accounts.domain import roles
 from dues.models import Charge
 from dues.services import charge_new_members
 from persian.jalali import to_gregorian, today, year_of

@@ -17,8 +17,8 @@ from django.utils import translation
 
 from core.commands import TranslatedCommand
 from core.terminal import VARIABLES
+from ops.management.commands import grow, load_cluster, remove_sample
 from ops.upgrade.pending_migrations import rooms
-from reports.management.commands import grow, load_cluster, remove_sample
 from tests.live import database_url
 from tests.reports import build_files
 

@@ -6,8 +6,8 @@ import pytest
 from django.contrib import admin
 from django.http import HttpResponse
 
+from members.hooks.queues import firms_item
 from members.models import DirectoryEntry
-from members.queues import firms_item
 from ops.demo import startup
 from persian.sample_english import translate_sample_page
 from tests.ideas import build_ideas

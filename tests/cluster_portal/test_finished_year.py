@@ -7,7 +7,7 @@ from collections import Counter
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from actionplans.models import ActionPlan, Activity, ProgressEntry
 from tests.actionplans.build_desk import PDF

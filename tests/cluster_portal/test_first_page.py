@@ -8,9 +8,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts import waiting
-from accounts.demo_sign_in import DEMO_CREATED
-from accounts.waiting import Kind, WaitingItem
+from accounts.registries import waiting
+from accounts.registries.waiting import Kind, WaitingItem
+from accounts.views.demo_sign_in import DEMO_CREATED
 from cluster_portal.dashboard.recent import recent_actions
 from council import services
 from filing.services import record_change

@@ -9,7 +9,7 @@ from babel.messages import pofile
 from django.conf import settings
 from django.utils import translation
 
-from council.editor.capture import Kind, kind_of, split_head
+from council.admin.editor.capture import Kind, kind_of, split_head
 
 CATALOGUE = Path(settings.BASE_DIR) / "locale" / "fa" / "LC_MESSAGES" / "django.po"
 HELP = Path(settings.BASE_DIR) / "templates" / "admin" / "help"

@@ -10,16 +10,16 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from accounts.waiting import items_for
-from actionplans.desks import history
+from accounts.registries.waiting import items_for
+from actionplans.admin.desks import history
 from core.admin import autocomplete, deletion
 from core.admin.admin import ListedAdmin
 from council.admin.meetings import MeetingAdmin
+from council.domain.proposal_links import proposal_url
 from council.models import Decision, Seat
-from council.proposal_links import proposal_url
 from members.admin import returns
-from members.directory.confirming import RUNG_AFTER
-from members.reviewing import views as reviewing
+from members.admin.reviewing import views as reviewing
+from members.views.directory.confirming import RUNG_AFTER
 from persian.digits import localised
 from persian.jalali import today
 from tests import build

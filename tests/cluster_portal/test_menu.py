@@ -5,8 +5,8 @@ import re
 import pytest
 from django.urls import reverse
 
-from accounts import waiting
-from accounts.waiting import Kind, WaitingItem
+from accounts.registries import waiting
+from accounts.registries.waiting import Kind, WaitingItem
 from tests import build
 from tests.crawling import Crawl, Drawing, Visitor
 from tests.dead_ends import DeadEnds

@@ -16,10 +16,10 @@ from council.services.modules import switch_modules
 from filing.models import StateChange
 from ideas.models import Idea
 from market.models import Need
+from members.domain.surveys.verdict import Answer, Question
+from members.domain.surveys.verdict_links import VERDICT_LINK
 from members.models import VerdictBallot
-from members.verdict import Answer, Question
-from members.verdict_links import VERDICT_LINK
-from notices.following.subjects import offered_topics
+from notices.registries.subjects import offered_topics
 from post import kinds
 from post.delivery import deliver_due
 from post.models import Message
@@ -32,6 +32,7 @@ from tests.ideas import build_ideas
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.simulation.browser import Browser
+from tests.test_architecture import ROOT, rooms_files
 from tests.trainings import build_jobs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
@@ -55,6 +56,7 @@ def test_every_declared_name_matches_something():
         "urls": named_addresses(),
         "published": named_addresses(),
         "always_open": named_addresses(),
+        "code": [".".join(path.relative_to(ROOT).with_suffix("").parts) for path in rooms_files()],
         "message_kinds": kinds.registered(),
         "jobs": clock.jobs(),
         "search_kinds": Kind.values,

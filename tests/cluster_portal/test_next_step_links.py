@@ -10,7 +10,7 @@ from actionplans.services import propose_funding
 from cluster_portal.message_links import TARGETS
 from council import services
 from council.models import BallotPaper, Decision, ProgramYear
-from council.panels import decision_links
+from council.registries.panels import decision_links
 from members.models import Firm
 from persian.jalali import today
 from post.models import Message

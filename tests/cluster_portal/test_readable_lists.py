@@ -7,7 +7,7 @@ import pytest
 from django.contrib.auth.models import Group
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from council import services
 from tests import build
 from tests.members import build_firms

@@ -7,7 +7,7 @@ from lxml import html
 
 from accounts.models import User
 from actionplans.models import ActionPlan, Activity
-from actionplans.planning.beginnings import kinds_for
+from actionplans.registries.beginnings import kinds_for
 from core import modules
 from council.models import Cluster, ProgramYear
 from members.models import FirmReview, Network

@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from council.editor.cells import fingerprint
+from council.admin.editor.cells import fingerprint
 from council.models import Attendance, Decision, EditorDraft, Meeting, Minutes, Vote
 from filing.models import StateChange
 from tests import build

@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 
 from actionplans.models import ActionPlan, PlanProposal
-from council import subjects
 from council.models import Decision, Seat, SeatElection
+from council.registries import subjects
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from filing.models import StateChange
-from members.aggregates import measured, moved
+from members.domain.surveys.aggregates import measured, moved
 from members.models import FirmReturn, ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew

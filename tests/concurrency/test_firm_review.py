@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 from django.urls import reverse
 
-from accounts.roles import FACILITATOR, STAFF
+from accounts.domain.roles import FACILITATOR, STAFF
 from members.models import Firm, FirmReview
 from members.services.people import token_of
 from members.services.states import move_firm

@@ -9,10 +9,10 @@ import pytest
 from django.db import connection
 from django.utils import timezone
 
-from editions.freezing_jobs import begin_freezing, run_waiting
 from editions.models import EditionFile, EditionJob, YearEdition
 from editions.services import begin_edition, freezing
-from editions.verifying import faults
+from editions.services.freezing_jobs import begin_freezing, run_waiting
+from editions.services.verifying import faults
 from filing.models import StateChange
 from post.tasks.leases import LEASE
 from tests import build

@@ -7,9 +7,9 @@ import pytest
 from market.models import NeedAnswer
 from market.services.answers import file_answer
 from market.services.joint import ask_partner, confirm_partner
-from notices.buying.services import note_purchase
 from notices.models import Notice
 from notices.services import answer_notice
+from notices.services.buying import note_purchase
 from persian.jalali import today
 from post.models import Message
 from tests import build

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.db import connection
 
-from council.editor import drafts
+from council.admin.editor import drafts
 from council.models import EditorDraft
 from tests import build
 

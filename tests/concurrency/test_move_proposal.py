@@ -3,8 +3,9 @@
 import pytest
 
 from actionplans.models import Funding
-from council import services, subjects
+from council import services
 from council.models import AgendaItem, Decision
+from council.registries import subjects
 from council.services import decisions, moving
 from tests.concurrency.gate import Gate
 from tests.concurrency.test_revoke import race

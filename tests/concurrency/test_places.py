@@ -16,8 +16,8 @@ import pytest
 from django.db import IntegrityError, connection, transaction
 from django.urls import reverse
 
-from accounts.contact_codes import new_code
-from accounts.roles import STAFF
+from accounts.domain.roles import STAFF
+from accounts.services.contact_codes import new_code
 from spreadsheets.importing.spec import Answers
 from spreadsheets.importing.wizard import Sent
 from spreadsheets.reading.source import Source

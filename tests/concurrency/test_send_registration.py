@@ -5,8 +5,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.test import Client
 
-from accounts.contact_codes import confirm_contact
-from accounts.drafts import draft_token
+from accounts.services.contact_codes import confirm_contact
+from accounts.services.drafts import draft_token
 from members.models import Firm, FirmReview, RegistrationDraft, Representative
 from post.models import Message
 from tests import build

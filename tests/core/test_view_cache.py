@@ -19,8 +19,8 @@ from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.translation import get_language
 
-from accounts import waiting
 from accounts.models import User
+from accounts.registries import waiting
 from core.cache.caching import public_page
 from core.cache.view_cache import shared_between_pages
 from core.db.change_tracking import HOUSEKEEPING

@@ -6,9 +6,9 @@ from django.contrib.auth import get_user
 from django.contrib.auth.models import Permission
 from django.urls import reverse
 
-from council.editor.cells import base_of
-from council.editor.reading import Reader
-from council.editor.views import find_meeting
+from council.admin.editor.cells import base_of
+from council.admin.editor.reading import Reader
+from council.admin.editor.views import find_meeting
 from council.models import Seat
 from tests import build
 

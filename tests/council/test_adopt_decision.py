@@ -6,8 +6,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
-from council import effects, services
+from council import services
 from council.models import Attendance, CouncilRule, Decision, Meeting, Seat
+from council.registries import effects
 from filing.models import StateChange
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal, ready, stays_proposed

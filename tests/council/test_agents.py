@@ -5,7 +5,7 @@ from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from council.models import InstitutionAgent
 from council.services.agents import appoint_agent, dismiss_agent
 from filing.models import StateChange

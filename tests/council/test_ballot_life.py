@@ -8,12 +8,12 @@ from django.core import mail, signing
 from django.test import Client
 from django.urls import reverse
 
-from accounts import waiting
 from accounts.models import User
+from accounts.registries import waiting
 from council import services
-from council.loading.removal import remove_council
 from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Seat, SeatElection
 from filing import data_checks
+from ops.loading.council.removal import remove_council
 from persian.digits import localised
 from post.delivery import deliver_due
 from post.models import Message

@@ -6,8 +6,8 @@ import time_machine
 from actionplans import services as plan_services
 from actionplans.models import ActionPlan, PlanProposal
 from council import services
+from council.domain.proposal_links import proposal_url
 from council.models import AgendaItem, BallotPaper, Decision, Vote
-from council.proposal_links import proposal_url
 from tests import build
 from tests.council.build_minutes import FAR
 from tests.council.build_proposals import (

@@ -6,7 +6,7 @@ import pytest
 
 from council.models import CouncilRule, Meeting, Vote
 from council.services import adopt_decision, move_meeting
-from editions.document import edition_document
+from editions.domain.document import edition_document
 from editions.models import YearEdition
 from tests import build
 from tests.council.build_council import council, held_meeting, proposal

@@ -8,7 +8,7 @@ import pytest
 import time_machine
 
 from council.models import ActionItem, Decision, Remark
-from council.panels import decision_panels
+from council.registries.panels import decision_panels
 from persian.jalali import today
 from tests import build
 from tests.council.build_minutes import FAR, SECRET, SECRET_EN, SECRET_TASK, rich_meeting, secret_plan

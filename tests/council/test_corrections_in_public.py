@@ -2,7 +2,7 @@
 
 import pytest
 
-from actionplans.paper.services import submit_correction
+from actionplans.services.paper import submit_correction
 from search.indexing import refresh_entries
 from tests import build
 from tests.reports.shown import section, shown, texts

@@ -8,8 +8,8 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from council import services
+from council.domain.signing import token_of
 from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Seat, SeatElection
-from council.signing import token_of
 from post.models import Message
 from tests import build
 from tests.responses import shown_messages

@@ -17,15 +17,15 @@ from council.models import Cluster, Decision, Meeting, ProgramYear
 from council.services import revoke_decision
 from council.services.moving import move_to_meeting
 from council.services.paper_decisions import Paper
-from editions.document.handover import sign_off
-from editions.handover_text import handover_sentence
+from editions.domain.document.handover import sign_off
+from editions.domain.handover_text import handover_sentence
 from filing.models import ImportBatch
 from handover.services import earlier_handover, propose_closing, withdraw_closing
 from handover.services.earlier_handover import record_earlier_handover
 from persian.jalali import today
 from post.models import Message
-from reports import following
-from reports.pages.words import Words
+from reports.domain.wording.words import Words
+from reports.hooks import following
 from tests import build
 from tests.filing.sending import go_on, send
 from tests.forms import submit_form

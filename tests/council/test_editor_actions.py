@@ -8,8 +8,8 @@ from django.urls import reverse
 from lxml import html
 
 from actionplans.models import Funding
+from council.domain.proposal_links import proposal_url
 from council.models import AgendaItem, Decision, Meeting
-from council.proposal_links import proposal_url
 from persian.jalali import today
 from tests import build
 from tests.actionplans import editing

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from council.loading import files
+from core.data_files import files
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,9 @@ import time_machine
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from council import reminders, services
+from council import services
 from council.models import ActionItem
+from council.notifications import reminders
 from filing.models import StateChange
 from post.models import Message
 from tests import build

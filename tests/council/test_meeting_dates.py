@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from council import services
-from council.documents.check import faults
+from council.domain.minutes.check import faults
 from council.models import Decision, Meeting, Seat, SeatElection
 from filing.models import ValueCorrection
 from persian.jalali import format_day

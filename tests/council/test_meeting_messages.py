@@ -8,10 +8,10 @@ from django.urls import reverse
 from icalendar import Calendar
 
 from council import services
-from council.calling.guests import guests_of
-from council.calling.new_addresses import resend_invitations
+from council.domain.calling.guests import guests_of
 from council.models import Invitation, Meeting, Seat
 from council.services.invitations import REMINDER, write_to
+from council.services.new_addresses import resend_invitations
 from persian.jalali import format_day, today, year_of
 from post.delivery import deliver_due
 from post.models import Message

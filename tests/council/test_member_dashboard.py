@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 from django.contrib.auth.models import Group
 
-from accounts import roles
+from accounts.domain import roles
 from actionplans.models import PlanProposal
 from council import services
 from council.models import Invitation, Meeting, ProgramYear, Seat, Vote

@@ -11,7 +11,7 @@ from django.core.management import call_command
 from django.db import DatabaseError, connection, transaction
 
 from council import services
-from council.documents.canonical import canonical, digest, minutes_document
+from council.domain.minutes.canonical import canonical, digest, minutes_document
 from council.models import AgendaItem, Attendance, Correction, Decision, Institution, Meeting, Minutes, Seat
 from filing.append_only import AppendOnlyError
 from filing.models import StateChange

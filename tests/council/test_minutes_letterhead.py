@@ -8,13 +8,13 @@ from django.contrib.auth.models import AnonymousUser
 from django.utils import translation
 from pypdf import PdfReader
 
-from council.documents.check import faults
 from council.documents.minutes_word import minutes_word
 from council.documents.pdf import TEMPLATE, minutes_pdf, pdf_data
-from council.documents.reading import read_minutes
-from council.documents.signatures import signature_grids
+from council.domain.minutes.check import faults
+from council.domain.minutes.reading import read_minutes
+from council.domain.minutes.signatures import signature_grids
 from council.models import Cluster, Seat
-from council.subjects import Item, text
+from council.registries.subjects import Item, text
 from documents.typesetting import set_pdf
 from tests import build
 from tests.council.build_minutes import rich_meeting

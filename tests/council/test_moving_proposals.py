@@ -10,7 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from council import services
-from council.documents.check import faults
+from council.domain.minutes.check import faults
 from council.models import AgendaItem, Comment, Decision, Meeting, MeetingFile, Minutes, Remark, Seat
 from filing import data_checks
 from persian.jalali import format_day
@@ -236,7 +236,7 @@ def upgrade():
 
 
 def test_the_upgrade_closes_what_a_second_call_had_opened_and_tells_staff(first, facilitator, monkeypatch):
-    monkeypatch.setattr("council.documents.canonical.FORMAT", 1)
+    monkeypatch.setattr("council.domain.minutes.canonical.FORMAT", 1)
     item = build.agenda_item(first, state="postponed")
     paper = discuss(item, facilitator)
     middle = build.agenda_item(meeting_in(1, "published"), carried_from=item)

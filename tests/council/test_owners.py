@@ -7,8 +7,10 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 
-from council import queues, reminders, services
+from council import services
+from council.hooks import queues
 from council.models import ActionItem
+from council.notifications import reminders
 from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message

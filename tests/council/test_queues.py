@@ -5,9 +5,10 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
-from accounts import queues as post_queues
-from council import queues, services
-from council.papers import missing_papers
+from accounts.hooks import queues as post_queues
+from council import services
+from council.domain.papers import missing_papers
+from council.hooks import queues
 from persian.jalali import today
 from post.models import Message
 from tests import build

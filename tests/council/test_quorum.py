@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
 from council.models import Attendance, Meeting, Seat
 from tests import build
 from tests.council.build_council import council, held_meeting

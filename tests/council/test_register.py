@@ -5,9 +5,9 @@ import datetime as dt
 import pytest
 from django.db.models import Q
 
-from council import effects
 from council.models import Decision, Remark
-from council.register import PLAIN
+from council.registries import effects
+from council.views.public.register import PLAIN
 from tests import build
 
 pytestmark = pytest.mark.django_db

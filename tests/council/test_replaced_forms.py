@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 
 from actionplans.forms import decision_label
+from council.domain.proposal_links import item_url, proposal_url
 from council.models import Decision, Remark
-from council.proposal_links import item_url, proposal_url
 from filing.models import StateChange
 from tests.actionplans.build_ballots import by_mail, send
 from tests.council.build_council import ready

@@ -10,8 +10,9 @@ from django.urls import reverse
 
 from actionplans.models import ActionPlan, Baseline, PlanProposal
 from actionplans.services import approve_year, propose_funding, propose_plans, record_entry, record_payment, start_year
-from council import effects, services
+from council import services
 from council.models import ActionItem, Decision, Revocation, Seat, SeatElection
+from council.registries import effects
 from filing.models import StateChange
 from ideas.models import Idea
 from ideas.services import propose_ideas

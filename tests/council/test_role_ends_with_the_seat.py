@@ -6,7 +6,8 @@ import pytest
 from django.contrib.auth.models import Group
 from django.urls import reverse
 
-from accounts import roles, waiting
+from accounts.domain import roles
+from accounts.registries import waiting
 from filing import data_checks
 from ideas.services.scoring import scorers
 from persian.jalali import today

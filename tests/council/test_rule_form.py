@@ -5,8 +5,8 @@ import math
 import pytest
 from django.urls import reverse
 
+from council.domain.rule_sentences import OVER_HALF
 from council.models import CouncilRule, MailRule
-from council.rule_sentences import OVER_HALF
 from tests import build
 
 pytestmark = pytest.mark.django_db

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from council.models import Seat
 from tests import build

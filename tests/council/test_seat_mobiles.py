@@ -5,11 +5,11 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
-from accounts.address_changes import AddressChange, handlers
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.address_changes import AddressChange, handlers
+from accounts.registries.personal_data import pseudonymise_user
 from council import services
 from council.models import Meeting, Seat
-from council.reminders import address_of
+from council.notifications.reminders import address_of
 from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message

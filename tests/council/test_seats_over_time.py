@@ -9,10 +9,11 @@ from django.contrib.auth.models import AnonymousUser
 from django.core import mail
 from django.urls import reverse
 
-from accounts import address_changes
-from accounts.personal_data import pseudonymise_user
-from council import reminders, services
+from accounts.registries import address_changes
+from accounts.registries.personal_data import pseudonymise_user
+from council import services
 from council.models import ActionItem, Decision, Institution, Meeting, Seat, SeatElection
+from council.notifications import reminders
 from filing import corrections, data_checks
 from persian.jalali import today
 from post.delivery import deliver_due

@@ -5,8 +5,8 @@ import re
 import pytest
 from django.urls import reverse
 
+from council.domain.office_texts import as_html
 from council.models import Cluster, SitePage
-from council.office.texts import as_html
 from post.models import Message
 from tests import build
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from pytest_django.asserts import assertContains, assertNotContains
 
 from council import services
-from council.documents.check import faults
+from council.domain.minutes.check import faults
 from council.models import Decision, Meeting, Minutes, TakenBackMinutes
 from filing.models import StateChange
 from tests import build

@@ -7,7 +7,7 @@ from decimal import Decimal
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from council import subjects
+from council.registries import subjects
 
 
 def pledge(amount=400_000_000, title=("کمک", "Grant"), share="12.50", parts=()):

@@ -5,9 +5,9 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
-from accounts.waiting import items_for
+from accounts.registries.waiting import items_for
+from council.domain.vacancies import vacant_seats
 from council.models import Seat
-from council.vacancies import vacant_seats
 from tests import build
 from tests.forms import submit_form
 from tests.reports.shown import shown

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from council import services
-from council.documents.canonical import minutes_document
+from council.domain.minutes.canonical import minutes_document
 from council.models import AgendaItem, Comment, Decision, Interest, Meeting, Minutes, Remark, Seat
 from persian.jalali import today
 from tests import build

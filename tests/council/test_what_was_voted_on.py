@@ -7,10 +7,11 @@ from django.test import Client
 from django.urls import reverse
 
 from actionplans.models import ActionPlan, Funding
-from council import effects, services, subjects
-from council.documents.canonical import minutes_document
-from council.documents.check import faults
+from council import services
+from council.domain.minutes.canonical import minutes_document
+from council.domain.minutes.check import faults
 from council.models import AgendaItem, Decision, Meeting, Minutes, Seat
+from council.registries import effects, subjects
 from council.templatetags.council import approved_items
 from post.models import Message
 from tests import build
@@ -188,7 +189,7 @@ def test_the_minutes_list_what_was_approved_unless_it_is_confidential(desk, faci
 def test_minutes_confirmed_after_the_upgrade_list_what_was_adopted_before_it(desk, facilitator, monkeypatch, until):
     meeting = hold(meeting_in())
     with monkeypatch.context() as release_before:
-        release_before.setattr("council.subjects.for_minutes", lambda items: [])
+        release_before.setattr("council.registries.subjects.for_minutes", lambda items: [])
         adopt(desk, proposal_at(meeting, facilitator, confidential_until=until))
     assert "approved" not in Decision.objects.get().snapshot
     ActionPlan.objects.update(title="عنوان بعدی", weight=37)
@@ -206,8 +207,8 @@ def test_minutes_confirmed_after_the_upgrade_list_what_was_adopted_before_it(des
 def test_minutes_of_earlier_formats_still_pass_the_check_and_open(monkeypatch, number):
     Seat.objects.all().delete()
     with monkeypatch.context() as patch:
-        patch.setattr("council.documents.canonical.FORMAT", number)
-        patch.setattr("council.documents.canonical.heading_facts", lambda _meeting: {})
+        patch.setattr("council.domain.minutes.canonical.FORMAT", number)
+        patch.setattr("council.domain.minutes.canonical.heading_facts", lambda _meeting: {})
         meeting = rich_meeting(Meeting.State.PUBLISHED)
 
     assert (Minutes.objects.get().document["format"], faults()) == (number, [])

@@ -6,7 +6,7 @@ import re
 from django.contrib.auth.models import Group
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from council import services
 from council.models import BallotPaper, MailRule, SeatElection
 from post.models import Message

@@ -8,7 +8,7 @@ from members.models import Network
 from persian.jalali import to_gregorian, today, year_of
 from tests import build
 from tests.trainings import build_trainings
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 
 FEES = {"micro": 1_000_000, "small": 2_000_000, "medium": 4_000_000, "large": 8_000_000}
 

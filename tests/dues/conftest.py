@@ -6,7 +6,7 @@ from django.contrib.auth.models import Group
 from django.test import Client
 from django.utils import translation
 
-from accounts import roles
+from accounts.domain import roles
 from persian.jalali import to_gregorian
 from tests import build
 from tests.cluster_portal.importers import Wizard

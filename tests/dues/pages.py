@@ -3,7 +3,7 @@
 from django.urls import reverse
 from django.utils import translation
 
-from dues.balances import account_of
+from dues.domain.balances import account_of
 from dues.models import Charge
 from tests.simulation.browser import Browser, words_of
 

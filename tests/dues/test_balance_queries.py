@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from dues.balances import unsettled_counts
+from dues.domain.balances import unsettled_counts
 from dues.models import Charge
 from tests.dues import build_dues
 from tests.members import build_firms

@@ -12,7 +12,7 @@ from django.core.exceptions import ValidationError
 from django.db import connection
 
 from dues import services
-from dues.balances import joining_fees
+from dues.domain.balances import joining_fees
 from dues.models import Charge, Payment
 from dues.notifications import send_reminders
 from members.models import Firm, MembershipGap

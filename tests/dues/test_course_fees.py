@@ -9,11 +9,12 @@ from django.utils import timezone
 
 from council.services.modules import switch_modules
 from dues import services
-from dues.balances import course_accounts_of_firms, overpaid_enrolments
+from dues.domain.balances import course_accounts_of_firms, overpaid_enrolments
 from dues.models import Payment
 from filing.models import ImportBatch
 from ops.demo.context import Demo
 from ops.demo.dues import collect_course_fees, refund_course_fees
+from ops.loading.trainings.loading import remove_courses
 from persian.jalali import today
 from post.models import Message
 from tests import build
@@ -21,9 +22,8 @@ from tests.dues.build_dues import pay
 from tests.dues.pages import account, account_page, open_page, use
 from tests.members import build_firms
 from tests.trainings import build_trainings
+from trainings.domain.links import learner_token
 from trainings.importing.undo import UndoEnrolments
-from trainings.links import learner_token
-from trainings.loading import remove_courses
 from trainings.services import batches, places
 from trainings.services.changes import tell_changes
 from trainings.services.undo import reopen_course, restore_enrolment

@@ -10,10 +10,10 @@ from django.db import connection
 
 from council.services.modules import switch_modules
 from dues import services
-from dues.balances import accounts_of_firms
-from dues.data_checks import unpaid_courses
+from dues.domain.balances import accounts_of_firms
+from dues.hooks.data_checks import unpaid_courses
 from dues.models import Payment, Reversal
-from handover.pack.writing import table_lines
+from handover.documents.writing import table_lines
 from members.models import Firm
 from members.services.erasure import erase_record
 from members.services.merging import merge_firms

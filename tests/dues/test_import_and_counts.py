@@ -8,14 +8,15 @@ import pytest
 from django.apps import apps
 from django.urls import reverse
 
-from dues import sample, services
-from dues.balances import account_of
+from dues import services
+from dues.domain.balances import account_of
 from dues.importing import UndoDuesPayments
 from dues.models import Charge, FeeSchedule, Payment, Receipt
 from filing.models import ImportBatch
 from handover.models import Criterion
 from ops.demo.context import Demo
 from ops.demo.dues import collect_course_fees, leave_work_for_the_treasurer
+from ops.loading import dues as sample
 from persian.jalali import today
 from tests import build
 from tests.dues import build_dues

@@ -9,7 +9,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from dues import services
-from dues.erasing import erase_receipts
+from dues.hooks.erasing import erase_receipts
 from dues.importing import UndoDuesPayments
 from dues.models import Payment
 from dues.services import bulk

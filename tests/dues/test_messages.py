@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
 from dues import services
-from dues.balances import account_of
+from dues.domain.balances import account_of
 from dues.models import FeeSchedule
 from dues.notifications import send_reminders
 from members.models import Firm

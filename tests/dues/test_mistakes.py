@@ -3,14 +3,14 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from accounts.mistakes import delete_mistake
+from accounts.registries.mistakes import delete_mistake
 from dues import services
-from dues.balances import overpaid_enrolments
-from dues.message_kinds import DELETION, REJECTION, REOPENING, is_still_rejected
+from dues.domain.balances import overpaid_enrolments
+from dues.hooks.panels import waiting_items
 from dues.models import Charge, FeeSchedule, Payment, Receipt
-from dues.panels import waiting_items
+from dues.notifications.message_kinds import DELETION, REJECTION, REOPENING, is_still_rejected
 from dues.services.mistakes import delete_dues
-from members import membership_changes
+from members.registries import membership_changes
 from persian.jalali import to_gregorian, today
 from post.models import Message
 from tests.dues.build_dues import charge_of, fees, pay

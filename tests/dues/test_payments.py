@@ -9,10 +9,10 @@ from django.db import DatabaseError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts import roles
+from accounts.domain import roles
 from council.services.modules import switch_modules
 from dues import services
-from dues.balances import account_of
+from dues.domain.balances import account_of
 from dues.models import Charge, FeeSchedule, Payment, Receipt
 from filing.models import StateChange
 from members.models import Firm

@@ -7,15 +7,16 @@ from collections import defaultdict
 import pytest
 from django.urls import reverse
 
-from actionplans import measures
-from actionplans.editing.forms import RowForm
-from actionplans.editing.workspace import Mode
-from actionplans.snapshots import INDICATORS
+from actionplans.admin.editing.forms import RowForm
+from actionplans.admin.editing.workspace import Mode
+from actionplans.domain.amendments.snapshots import INDICATORS
+from actionplans.registries import measures
 from council.services.modules import switch_modules
-from dues import sample, services
+from dues import services
 from dues.models import PublishedPayment
 from handover.models import Criterion
 from members.services.merging import merge_firms
+from ops.loading import dues as sample
 from persian.jalali import to_gregorian, today
 from post.tasks import clock
 from tests import build

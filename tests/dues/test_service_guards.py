@@ -7,9 +7,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from accounts.mistakes import delete_mistake
 from accounts.models import User
-from dues.balances import account_of
+from accounts.registries.mistakes import delete_mistake
+from dues.domain.balances import account_of
 from dues.models import Charge, Payment, PublishedPayment, Receipt
 from dues.services import accounts, bulk, charges, mistakes, payments, publishing, receipts, refunds, surplus
 from filing.models import StateChange

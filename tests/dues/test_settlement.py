@@ -4,16 +4,16 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from dues import services
-from dues.exports import EXPORTS
-from dues.message_kinds import PAYMENT, REMINDER, REVERSAL, is_still_owed
+from dues.importing.exports import EXPORTS
 from dues.models import Payment, Receipt
 from dues.notifications import send_reminders
+from dues.notifications.message_kinds import PAYMENT, REMINDER, REVERSAL, is_still_owed
 from persian.jalali import today
 from post.models import Message
 from tests.dues.build_dues import charge_of, fees, pay
 from tests.dues.pages import account, account_page, choose_split, open_page, radios, use
 from tests.trainings import build_trainings as make
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 from trainings.services import places
 
 pytestmark = pytest.mark.usefixtures("english")

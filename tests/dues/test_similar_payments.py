@@ -5,7 +5,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from dues import services
-from dues.balances import account_of
+from dues.domain.balances import account_of
 from dues.models import Receipt
 from persian.jalali import today
 from tests.dues import build_dues

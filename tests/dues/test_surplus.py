@@ -3,7 +3,7 @@
 import pytest
 
 from dues import services
-from dues.balances import public_totals
+from dues.domain.balances import public_totals
 from dues.models import Payment, Receipt
 from persian.jalali import today
 from tests.dues.build_dues import charge_of, fees, pay

@@ -3,7 +3,7 @@
 import copy
 import hashlib
 
-from council.documents.canonical import canonical
+from council.domain.minutes.canonical import canonical
 
 SEAL = "5" * 64
 PREVIOUS = "a" * 64

@@ -2,8 +2,8 @@
 
 from actionplans.models import Verification
 from council.models import ProgramYear
+from editions.documents.outputs.making import Made, expected_files
 from editions.models import EditionNote, YearEdition
-from editions.outputs.making import Made, expected_files
 from editions.services import begin_edition, freeze_edition, propose_edition, run_publication, write_note
 from tests import build
 from tests.reports.build_year import small_year

@@ -9,7 +9,7 @@ from io import BytesIO, StringIO
 from openpyxl import load_workbook
 from pypdf import PdfReader
 
-from editions.outputs import made_files
+from editions.documents.outputs import made_files
 from tests.editions import build_document as build_here
 
 SHARES = ("planned", "reported", "verified")

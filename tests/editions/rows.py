@@ -4,13 +4,13 @@ from io import BytesIO
 
 from django.utils import timezone
 
-from council.documents.canonical import canonical
+from council.domain.minutes.canonical import canonical
 from council.models import Decision, ProgramYear
-from editions.closing.document import closing_document
-from editions.document import edition_document
+from editions.domain.closing.document import closing_document
+from editions.domain.document import edition_document
+from editions.domain.sums import sha256_of
 from editions.models import ClosingReport, ClosingVersion, EditionFile, YearEdition
 from editions.services import tail_of
-from editions.sums import sha256_of
 from filing.made import keep_made
 from reports.models import NewsItem, PriceIndex
 

@@ -8,7 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 
 from editions.models import EditionFile, YearEdition
-from editions.public import checking
+from editions.views.public import checking
 from filing.models import StoredFile
 from tests.editions import build_editions as build_here
 from tests.editions.test_marks import HASH, bomb, zipped

@@ -4,8 +4,8 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from actionplans import services
-from council import effects
 from council.models import ProgramYear
+from council.registries import effects
 from tests.editions import build_editions as build_here
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]

@@ -11,24 +11,24 @@ from django.urls import reverse
 from django.utils import translation
 
 from council.models import Cluster
-from editions.closing.content import Content
-from editions.closing.document import closing_document
-from editions.document import SCHEMA_7
-from editions.loading import remove_sample
+from editions.documents.closing.content import Content
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.report import parts
+from editions.documents.outputs.report.summary import summary
+from editions.documents.outputs.tables import tables_of
+from editions.domain.closing.document import closing_document
+from editions.domain.document import SCHEMA_7
+from editions.domain.result_lines import figure_lines
 from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
-from editions.outputs.reader import Reader
-from editions.outputs.report import parts
-from editions.outputs.report.summary import summary
-from editions.outputs.tables import tables_of
-from editions.public.changes import change_rows
-from editions.result_lines import figure_lines
 from editions.services import publish_closing_report
-from editions.verifying import faults
+from editions.services.verifying import faults
+from editions.views.public.changes import change_rows
 from filing.data_checks import open_findings
+from ops.loading.editions.loading import remove_sample
 from persian.jalali import format_day, today
+from reports.domain.wording.words import Words
 from reports.models import PriceIndex
-from reports.pages.words import Words
 from tests import build
 from tests.editions import build_editions
 from tests.editions.read_outputs import in_order

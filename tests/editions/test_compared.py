@@ -9,9 +9,9 @@ from django.contrib.auth.models import AnonymousUser
 
 from actionplans.models import ActionPlan
 from council.models import ProgramYear
-from editions.compared import figures_of
+from editions.hooks.compared import figures_of
 from editions.models import YearEdition
-from reports.comparing import read_comparison
+from reports.registries.comparing import read_comparison
 from tests import build
 from tests.editions import build_document
 from tests.editions import build_editions as build_here

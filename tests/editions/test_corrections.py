@@ -7,11 +7,11 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from council.services import revoke_decision
-from editions.document import SCHEMA_7
+from editions.domain.document import SCHEMA_7
 from editions.models import YearEdition
 from editions.services import begin_edition, propose_edition, run_publication, take_back_edition
 from editions.services.publishing import undo_publication
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.corrections import correct
 from tests import build
 from tests.editions import build_editions as build_here

@@ -8,9 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Decision
-from editions.freezing_jobs import begin_freezing, run_waiting
 from editions.models import EditionJob, EditionNote, YearEdition
 from editions.services import begin_edition, freeze_edition, run_publication
+from editions.services.freezing_jobs import begin_freezing, run_waiting
 from filing.models import StateChange
 from post.tasks.leases import LEASE, problem
 from tests import build

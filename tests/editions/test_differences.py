@@ -4,7 +4,7 @@ import copy
 
 import pytest
 
-from editions.differences import differences
+from editions.domain.differences import differences
 
 
 def row(key, **fields):

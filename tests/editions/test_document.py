@@ -7,9 +7,9 @@ from django.contrib.auth.models import Group
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from accounts import roles
+from accounts.domain import roles
 from actionplans.models import BaselineTarget, Indicator
-from editions.document import edition_document
+from editions.domain.document import edition_document
 from editions.models import YearEdition
 from editions.services import begin_edition, tail_of, write_note
 from market.models import Finding

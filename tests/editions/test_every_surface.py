@@ -14,10 +14,10 @@ from django.utils.html import strip_tags
 
 from actionplans.models import ActionPlan
 from council.models import Meeting, ProgramYear
+from editions.domain.todo import tasks_of
 from editions.services import begin_edition, freeze_edition, write_note
-from editions.todo import tasks_of
-from reports.figures_at_a_glance import plan_glance, year_glance
-from reports.pictures import picture_data
+from reports.documents.pictures import picture_data
+from reports.domain.figures_at_a_glance import plan_glance, year_glance
 from tests import build
 from tests.editions.build_editions import publish
 from tests.editions.read_outputs import book_of, words_of

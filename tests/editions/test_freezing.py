@@ -9,10 +9,10 @@ from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
 
 from council.models import Meeting
+from editions.domain.todo import missing_of
 from editions.models import EditionFile, EditionNote, YearEdition
 from editions.services import begin_edition, drop_edition, freeze_edition, propose_edition, write_note
 from editions.services.freezing import keep, newest_seal, read_document
-from editions.todo import missing_of
 from filing.append_only import AppendOnlyError
 from filing.models import Seal, StateChange
 from tests import build

@@ -10,19 +10,19 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from council.models import Cluster
-from editions.document.handover import sign_off, sign_off_for
-from editions.handover_text import handover_sentence
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.report import parts
+from editions.domain.document.handover import sign_off, sign_off_for
+from editions.domain.handover_text import handover_sentence
 from editions.models import ClosingReport
 from editions.models.closing import CRITERIA
-from editions.outputs.reader import Reader
-from editions.outputs.report import parts
-from editions.public.changes import change_rows
 from editions.services import publish_closing_report
 from editions.services.publishing import undo_publication
+from editions.views.public.changes import change_rows
 from filing.data_checks import open_findings
 from handover.models import HandoverClosing
 from handover.services.closing import copy_date_to_cluster
-from reports.pages.words import Words
+from reports.domain.wording.words import Words
 from tests import build
 from tests.editions import build_editions
 from tests.handover import build_handover
@@ -56,7 +56,9 @@ def test_annual_report_states_it(client, made, settings):
 
     document = json.loads(build_editions.publish(build_editions.frozen(made)).document)
 
-    jsonschema.validate(document, json.loads((settings.BASE_DIR / "editions/document/schema-7.json").read_text()))
+    jsonschema.validate(
+        document, json.loads((settings.BASE_DIR / "editions/domain/document/schema-7.json").read_text())
+    )
     assert SENTENCE in client.get("/en/progress/1403/editions/1/").text
     assert SENTENCE in str(list(parts.handover(Reader(document, "en"))))
     assert client.get("/en/progress/1403/editions/1/report.xlsx").getvalue().startswith(b"PK")

@@ -5,16 +5,16 @@ from datetime import date
 
 from django.utils import translation
 
-from actionplans.arithmetic import Status
+from actionplans.domain.progress.arithmetic import Status
 from council.models import ProgramYear
-from editions.compared import figures_of
+from editions.documents.outputs.pdf import report_data
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.tables import tables_of
+from editions.hooks.compared import figures_of
 from editions.models import YearEdition
-from editions.outputs.pdf import report_data
-from editions.outputs.reader import Reader
-from editions.outputs.tables import tables_of
-from editions.public.changes import change_rows
-from editions.public.content import content
-from reports.pages.words import Words
+from editions.views.public.changes import change_rows
+from editions.views.public.content import content
+from reports.domain.wording.words import Words
 from tests.editions import build_document as build_here
 
 KEYED = {"status", "pillar", "kind", "size", "state", "verdict", "about", "seat", "role", "level", "direction"}

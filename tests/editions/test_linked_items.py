@@ -6,11 +6,11 @@ import pytest
 from django.urls import reverse
 
 from actionplans.models import Baseline
-from council import subjects
 from council.models import Meeting
+from council.registries import subjects
 from editions.models import YearEdition
 from editions.services import propose_edition, take_back_edition
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.corrections import write
 from tests import build
 from tests.editions import build_editions

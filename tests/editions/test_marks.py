@@ -8,8 +8,8 @@ from functools import cache
 
 import pytest
 
-from editions.public.checking import typed_hash
-from editions.public.marks import END, MOST_MARKS, PIECE, marks_of
+from editions.views.public.checking import typed_hash
+from editions.views.public.marks import END, MOST_MARKS, PIECE, marks_of
 from tests.processes import MEGABYTE, peak_memory
 
 HASH = "ab" * 32

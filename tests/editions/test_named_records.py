@@ -3,11 +3,11 @@
 import pytest
 from django.utils import timezone, translation
 
-from actionplans.paper.services import strike
+from actionplans.services.paper import strike
 from council.services import revoke_decision
 from editions.models import ClosingVersion
 from editions.services import take_back_edition
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.frozen import reports_naming
 from tests import build
 from tests.editions import build_editions

@@ -7,23 +7,23 @@ from pathlib import Path
 import pytest
 from jsonschema import validate
 
-from actionplans.public_content import EVIDENCE, REPORT, VERDICT
+from actionplans.hooks.public_content import EVIDENCE, REPORT, VERDICT
 from council.models import ProgramYear
-from editions import document as schemas
-from editions.closing.content import Content
-from editions.closing.document import closing_document
-from editions.differences import differences
-from editions.interim.reading import state_document
+from editions.documents.closing.content import Content
+from editions.documents.interim.reading import state_document
+from editions.documents.outputs.pdf import report_data
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.tables import tables_of
+from editions.domain import document as schemas
+from editions.domain.closing.document import closing_document
+from editions.domain.differences import differences
+from editions.domain.todo import tasks_of
 from editions.models import ClosingReport
-from editions.outputs.pdf import report_data
-from editions.outputs.reader import Reader
-from editions.outputs.tables import tables_of
 from editions.services import begin_edition, freeze_edition
-from editions.todo import tasks_of
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.withholding.services import restore, withhold
+from members.domain.surveys.withdrawn import notice
 from members.models import ReturnRound
-from members.withdrawn import notice
 from tests import build
 from tests.editions import build_editions
 from tests.editions.rows import published

@@ -14,16 +14,16 @@ from django.utils import translation
 from django.utils.html import strip_tags
 from openpyxl import load_workbook
 
-from editions.outputs import made_files
-from editions.outputs.listing import listing
-from editions.outputs.making import expected_files
-from editions.outputs.mark import mark_of
-from editions.outputs.pdf import report_data
-from editions.outputs.reader import Reader
-from editions.outputs.workbook import workbook
-from editions.public.content import content
-from editions.public.marks import marks_of
-from reports.pages.words import Words
+from editions.documents.outputs import made_files
+from editions.documents.outputs.listing import listing
+from editions.documents.outputs.making import expected_files
+from editions.documents.outputs.mark import mark_of
+from editions.documents.outputs.pdf import report_data
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.workbook import workbook
+from editions.views.public.content import content
+from editions.views.public.marks import marks_of
+from reports.domain.wording.words import Words
 from tests.editions import build_document as build_here
 from tests.editions.read_outputs import SHARES, Files, grouped, in_billions, in_order, moved, plain, shown, turned
 

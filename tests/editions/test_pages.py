@@ -11,11 +11,11 @@ from django.core.management import CommandError, call_command
 from django.db import transaction
 
 from actionplans.models import ActionPlan
-from council.documents.canonical import canonical
+from council.domain.minutes.canonical import canonical
 from council.models import Cluster, Decision, Institution, ProgramYear, Seat
+from editions.domain.sums import sha256_of
 from editions.models import EditionFile, YearEdition
 from editions.services import freeze_edition
-from editions.sums import sha256_of
 from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
@@ -159,7 +159,7 @@ def test_the_hash_stands_on_the_page_in_one_piece_and_is_that_of_the_snapshot(cl
 def test_a_document_that_was_changed_behind_the_back_is_called_so_on_its_page(client, monkeypatch):
     assert 'role="alert"' not in client.get(TWO).text
 
-    monkeypatch.setattr("editions.public.pages.sha256_of", lambda _text: "0" * 64)
+    monkeypatch.setattr("editions.views.public.pages.sha256_of", lambda _text: "0" * 64)
     page = client.get(TWO).text
     assert page.index('role="alert"') < page.index('id="content"')
 
@@ -196,7 +196,7 @@ def test_a_superseded_edition_names_the_one_that_corrects_it_figure_by_figure(cl
 
 
 def test_an_erratum_is_shown_although_the_edition_that_it_corrects_was_never_published(client, monkeypatch):
-    monkeypatch.setattr("editions.public.reading.EditionRows.before", None)  # as everybody then finds it
+    monkeypatch.setattr("editions.views.public.reading.EditionRows.before", None)  # as everybody then finds it
 
     page = client.get(f"/en{TWO}")
 

@@ -10,18 +10,18 @@ from pypdf import PdfReader
 
 from actionplans.models import BaselineTarget
 from council.models import Cluster
-from editions.differences import differences
-from editions.document import SCHEMA_4, SCHEMA_5
-from editions.document.results import stored_results
-from editions.interim.reading import state_document
-from editions.outputs.pdf import report_data, report_pdf
-from editions.outputs.reader import Reader
-from editions.outputs.report.cover import people_tiles
-from editions.outputs.report.findings import findings, year_cards
-from editions.outputs.tables.summary import summary
-from editions.outputs.word import report_word
-from editions.public.facts import facts
-from reports.pages.words import Words
+from editions.documents.interim.reading import state_document
+from editions.documents.outputs.pdf import report_data, report_pdf
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.report.cover import people_tiles
+from editions.documents.outputs.report.findings import findings, year_cards
+from editions.documents.outputs.tables.summary import summary
+from editions.documents.outputs.word import report_word
+from editions.domain.differences import differences
+from editions.domain.document import SCHEMA_4, SCHEMA_5
+from editions.domain.document.results import stored_results
+from editions.views.public.facts import facts
+from reports.domain.wording.words import Words
 from tests import build
 from tests.editions import build_document
 from tests.editions.read_outputs import in_order
@@ -100,7 +100,7 @@ def test_a_new_schema_alone_is_no_difference_and_names_no_withheld_row():
 @pytest.mark.django_db
 @pytest.mark.parametrize("schema", [SCHEMA_4, SCHEMA_5])
 def test_only_the_page_of_an_older_report_warns_of_zeros(client, monkeypatch, schema):
-    monkeypatch.setattr("editions.document.building.SCHEMA_7", schema)
+    monkeypatch.setattr("editions.domain.document.building.SCHEMA_7", schema)
     made = small_year()
     published(made.one.year, 2, made.decision)
 

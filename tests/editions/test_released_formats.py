@@ -9,10 +9,10 @@ from django.template.loader import render_to_string
 from django.utils import translation
 from django.utils.html import strip_tags
 
-from editions.outputs.pdf import report_data
-from editions.outputs.reader import Reader
-from editions.public.content import content
-from reports.pages.words import Words
+from editions.documents.outputs.pdf import report_data
+from editions.documents.outputs.reader import Reader
+from editions.views.public.content import content
+from reports.domain.wording.words import Words
 
 STORED = Path(__file__).parents[1] / "data" / "annual-reports-0.5.0.json.gz"
 

@@ -4,9 +4,9 @@ from types import SimpleNamespace
 
 from django.utils.translation import override
 
-from editions.labels import status_label
-from editions.outputs.report import drawing
-from reports.pages.words import Words
+from editions.documents.outputs.report import drawing
+from editions.domain.labels import status_label
+from reports.domain.wording.words import Words
 
 
 def document(as_of):

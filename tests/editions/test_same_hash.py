@@ -8,14 +8,14 @@ import time_machine
 from django.contrib.auth.models import Group
 from django.utils import translation
 
-from accounts import roles
+from accounts.domain import roles
 from actionplans.models import BaselineTarget, Funding
-from council.documents.canonical import canonical
+from council.domain.minutes.canonical import canonical
 from council.models import Cluster, Seat
-from editions.document import edition_document
+from editions.domain.document import edition_document
+from editions.domain.sums import sha256_of
 from editions.models import EditionNote, YearEdition
 from editions.services import tail_of
-from editions.sums import sha256_of
 from tests import build
 from tests.reports.build_year import at, day, evidence, small_year
 

@@ -11,7 +11,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from openpyxl import load_workbook
 
 from editions.models import EditionFile
-from editions.public import resaved
+from editions.views.public import resaved
 from tests.editions import build_editions as make
 
 pytestmark = pytest.mark.django_db

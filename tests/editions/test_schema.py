@@ -13,12 +13,12 @@ from actionplans.services import close_year
 from actionplans.services.earlier_approval import record_earlier_approval
 from council.models import Meeting
 from council.services.paper_decisions import Paper
-from editions import document as document_package
-from editions import told
-from editions.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
+from editions.domain import document as document_package
+from editions.domain import told
+from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
 from editions.services import begin_edition, freeze_edition
-from editions.verifying import faults
-from reports.pages.words import Words
+from editions.services.verifying import faults
+from reports.domain.wording.words import Words
 from tests import build
 from tests.editions import build_document, read_outputs
 from tests.editions import build_editions as build_here

@@ -3,11 +3,11 @@
 from django.utils import translation
 from django.utils.html import strip_tags
 
-from editions.outputs.pdf import report_data
-from editions.outputs.reader import Reader
-from editions.outputs.tables.summary import summary
-from editions.public.content import content
-from reports.pages.words import Words
+from editions.documents.outputs.pdf import report_data
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.tables.summary import summary
+from editions.views.public.content import content
+from reports.domain.wording.words import Words
 from tests.editions import build_document as build_here
 
 

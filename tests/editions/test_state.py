@@ -9,12 +9,12 @@ from django.utils import translation
 from openpyxl import load_workbook
 
 from actionplans.models import ActionPlan
-from council.editor.acts import perform
-from council.editor.reading import Reader
-from council.editor.views import find_meeting
+from council.admin.editor.acts import perform
+from council.admin.editor.reading import Reader
+from council.admin.editor.views import find_meeting
 from council.models import AgendaItem, Meeting, ProgramYear
-from editions.interim.files import state_pdf
-from editions.interim.reading import state_document
+from editions.documents.interim.files import state_pdf
+from editions.documents.interim.reading import state_document
 from persian.digits import to_latin
 from persian.jalali import to_gregorian
 from tests import build

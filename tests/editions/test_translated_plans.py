@@ -3,7 +3,7 @@
 import pytest
 
 from actionplans.models import ActionPlan, BaselineWords
-from editions.verifying.histories import history_faults
+from editions.services.verifying.histories import history_faults
 from tests.actionplans.editing import amend
 from tests.editions import build_editions
 

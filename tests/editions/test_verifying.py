@@ -15,7 +15,7 @@ from django.db import connection
 
 from actionplans.models import Evidence, ProgressEntry, Verification
 from editions.models import EditionFile, YearEdition
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.made import keep_made
 from filing.models import Seal, StateChange
 from filing.services import record_change, seal_changes

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from actionplans.public_content import EVIDENCE, REPORT
-from editions.differences import differences
+from actionplans.hooks.public_content import EVIDENCE, REPORT
+from editions.domain.differences import differences
+from editions.domain.withheld import masked_note
 from editions.services import freeze_edition
-from editions.withheld import masked_note
 from filing.withholding.services import withhold
 from tests.editions import build_editions
 from tests.reports.build_year import evidence

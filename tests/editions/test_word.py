@@ -5,8 +5,8 @@ import re
 import pytest
 from django.utils import translation
 
-from editions.document import SCHEMA_4, SCHEMA_5
-from editions.outputs.word import report_word
+from editions.documents.outputs.word import report_word
+from editions.domain.document import SCHEMA_4, SCHEMA_5
 from tests.editions import build_document as build_here
 from tests.editions.read_outputs import SHARES, in_billions, in_order, moved, shown
 from tests.editions.rows import published

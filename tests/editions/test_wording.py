@@ -8,11 +8,11 @@ import pytest
 from django.utils import translation
 from django.utils.html import strip_tags
 
-from accounts import roles
-from editions import document as document_package
-from editions.public import changes
-from editions.public.changes import change_rows
-from reports.pages.words import Words
+from accounts.domain import roles
+from editions.domain import document as document_package
+from editions.views.public import changes
+from editions.views.public.changes import change_rows
+from reports.domain.wording.words import Words
 from tests.editions import build_document as build_here
 
 SCHEMA = json.loads(Path(document_package.__file__).with_name("schema-6.json").read_text(encoding="utf-8"))

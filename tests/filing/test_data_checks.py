@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from accounts import waiting
+from accounts.registries import waiting
 from council.models import Institution
 from filing import data_checks
 from filing.models import StateChange

@@ -4,7 +4,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
 
 from filing.idempotency import claim_post
-from market import once
+from market.services import once
 
 
 def test_only_the_same_person_form_address_and_content_make_a_repeat(rf, staff, facilitator):

@@ -8,7 +8,7 @@ from django.db import DatabaseError, transaction
 from django.urls import reverse
 
 from council import services
-from council.documents.check import faults
+from council.domain.minutes.check import faults
 from council.models import Decision, Meeting
 from filing.corrections import correct, corrections_of
 from filing.models import StateChange, ValueCorrection

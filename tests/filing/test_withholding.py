@@ -7,10 +7,10 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.test import Client
 from django.urls import reverse
 
-from actionplans.desks.sheet import Sheet
-from actionplans.leading.reading import led_plans
+from actionplans.admin.desks.sheet import Sheet
+from actionplans.hooks.public_content import EVIDENCE, READING, REPORT, VERDICT, VISIT
 from actionplans.models import Evidence, ProgressEntry
-from actionplans.public_content import EVIDENCE, READING, REPORT, VERDICT, VISIT
+from actionplans.views.leading.reading import led_plans
 from council.models import Agreement, BrandVersion, Cluster, MeetingFile, PaperMinutes
 from council.services.brand import brand_at
 from filing.models import StateChange, Withholding

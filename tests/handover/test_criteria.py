@@ -11,8 +11,8 @@ from django.db import DatabaseError, IntegrityError, transaction
 from filing.append_only import AppendOnlyError
 from filing.models import StateChange, StoredFile
 from handover import services
+from handover.domain.standing import readiness
 from handover.models import Assessment, AssessmentEvidence, Criterion
-from handover.standing import readiness
 from persian.jalali import today
 from tests import build
 from tests.handover import build_handover as build_here

@@ -7,7 +7,7 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from accounts import waiting
+from accounts.registries import waiting
 from council.models import Meeting
 from council.services import adopt_decision
 from filing.models import StateChange

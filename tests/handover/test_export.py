@@ -18,8 +18,9 @@ from django.utils import timezone
 
 from council.models import Institution
 from filing.models import IdempotencyKey, StateChange, StoredFile
+from handover.documents import writing
 from handover.models import Export
-from handover.pack import jobs, writing
+from handover.services.pack import jobs
 from members.models import RegistrationDraft
 from post.models import Message
 from post.tasks import leases

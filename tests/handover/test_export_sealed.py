@@ -8,7 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from filing.uploads import store_file
 from market.services.answers import file_answer
 from market.services.explaining import ask_question
-from market.uploads import retain_bid_file
+from market.views.uploads import retain_bid_file
 from tests import build
 from tests.handover.test_export import exported
 from tests.ideas import build_ideas

@@ -8,8 +8,8 @@ from django.apps import apps
 from django.urls import reverse
 from django.utils import translation
 
-from council import subjects
 from council.models import Decision, Meeting
+from council.registries import subjects
 from council.services import adopt_decision, revoke_decision
 from filing.corrections import correct, write
 from handover import services

@@ -3,13 +3,13 @@
 import pytest
 from django.core.management import CommandError, call_command
 
-from accounts.loading import load_accounts
-from council.loading import Context
 from filing.models import StateChange
-from handover import loading
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, NetworkOfficer
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context
+from ops.loading.handover import loading
+from ops.loading.loading import load_cluster, remove_sample
 from persian.jalali import parse_day
-from reports.loading import load_cluster, remove_sample
 from tests.handover import build_handover as build_here
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace

@@ -9,17 +9,17 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from accounts import waiting
 from accounts.models import User
-from actionplans.message_kinds import visit_is_still_due
+from accounts.registries import waiting
+from actionplans.notifications.message_kinds import visit_is_still_due
+from actionplans.notifications.visits import remind_of_visits
 from actionplans.services.opening import open_year
-from actionplans.visits import remind_of_visits
 from core import governance
 from council.models import Cluster, ProgramYear
-from council.redating import DateChange
+from council.registries.redating import DateChange
 from council.services import adopt_decision, revoke_decision
 from handover import services
-from handover.subjects import follow_date
+from handover.hooks.subjects import follow_date
 from post.models import Message
 from tests import build
 from tests.council.build_council import ready

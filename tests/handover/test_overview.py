@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import Group
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from council.models import Cluster, Decision
 from handover.models import Criterion
 from persian.jalali import today

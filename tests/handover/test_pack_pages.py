@@ -6,9 +6,9 @@ from django.urls import reverse
 from django.utils import translation
 
 from council.models import ActionItem
+from handover.documents.checklist import checklist_pdf, pdf_data
 from handover.models import Export
-from handover.pack.checklist import checklist_pdf, pdf_data
-from handover.pack.jobs import run_waiting
+from handover.services.pack.jobs import run_waiting
 from persian.jalali import today
 from tests import build
 from tests.council.pdf_text import text_of

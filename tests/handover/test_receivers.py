@@ -7,7 +7,8 @@ from allauth.mfa.models import Authenticator
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from accounts import roles, waiting
+from accounts.domain import roles
+from accounts.registries import waiting
 from handover import services
 from handover.models import NetworkOfficer
 from handover.services.roles import move_roles

@@ -7,8 +7,8 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import DatabaseError, IntegrityError, transaction
 from django.utils import timezone
 
-from accounts import roles
-from accounts.personal_data import pseudonymise_user
+from accounts.domain import roles
+from accounts.registries.personal_data import pseudonymise_user
 from filing.models import StateChange
 from handover.models import RoleTransfer
 from handover.services.roles import move_roles

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import translation
 
 from handover.models import BEST
-from handover.public.reading import points_of, trend
+from handover.views.public.reading import points_of, trend
 from persian.jalali import today
 from tests import build
 from tests.handover import build_handover as build_here

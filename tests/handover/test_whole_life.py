@@ -6,14 +6,14 @@ import pytest
 import time_machine
 from django.urls import reverse
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from actionplans.models import ActionPlan
 from council.models import Decision, Meeting, Seat
 from council.services.modules import switch_modules
 from editions.models import YearEdition
 from editions.models.closing import CRITERIA
-from editions.verifying import faults
+from editions.services.verifying import faults
 from persian.jalali import to_gregorian, today, year_bounds
 from post.models import Message
 from post.tasks.clock import works

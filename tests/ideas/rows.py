@@ -1,6 +1,6 @@
 """What the table of access needs of this part: one row of everything that an address can speak of."""
 
-from accounts.drafts import draft_token
+from accounts.services.drafts import draft_token
 from council.models import Decision
 from ideas.models import IdeaDraft
 from tests.ideas import build_ideas

@@ -4,7 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from accounts.roles import COUNCIL_MEMBER
+from accounts.domain.roles import COUNCIL_MEMBER
 from filing.models import StoredFile
 from ideas import services
 from ideas.models import Idea, IdeaAttachment, IdeaProposal, IdeaScore

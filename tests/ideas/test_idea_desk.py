@@ -5,8 +5,8 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.models import AnonymousUser
 from django.test import Client
 
-from accounts.personal_data import pseudonymise_user
-from accounts.waiting import items_for
+from accounts.registries.personal_data import pseudonymise_user
+from accounts.registries.waiting import items_for
 from council.models import Decision
 from council.services import adopt_decision
 from filing.models import StoredFile

@@ -3,12 +3,12 @@
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from filing.models import StoredFile
-from ideas.loading import remove_sample
 from ideas.models import IdeaAttachment, IdeaDraft
 from ideas.services.drafts import add_file
 from ideas.services.erasing import erase_submitter
+from ops.loading.ideas.loading import remove_sample
 from tests import build
 from tests.ideas import build_ideas
 from tests.papers import PDF

@@ -4,7 +4,7 @@ import pytest
 from django.core.cache import cache
 from django.db import connection
 
-from accounts.drafts import draft_token
+from accounts.services.drafts import draft_token
 from ideas.models import IdeaDraft
 from tests import build
 from tests.ideas import build_ideas

@@ -8,11 +8,11 @@ from django.test import Client
 from django.utils import timezone
 
 from accounts.models import User
-from council import subjects
 from council.models import Meeting
+from council.registries import subjects
 from ideas import services
 from ideas.models import Idea
-from ideas.notices.letters import tell_submitter
+from ideas.notifications.letters import tell_submitter
 from members.models import Representative
 from post.delivery import deliver_due
 from post.models import Message

@@ -5,14 +5,14 @@ import datetime as dt
 import pytest
 from django.core.management import CommandError, call_command
 
-from accounts.loading import load_accounts
-from council.loading import Context
 from filing.models import StateChange
-from ideas import loading
 from ideas.models import Idea, IdeaCall, IdeaProposal, IdeaScore
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context
+from ops.loading.ideas import loading
+from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import today
 from post.models import Message
-from reports.loading import SampleInUseError, load_cluster, remove_sample
 from tests.ideas import build_ideas
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace

@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from accounts.models import User
-from ideas.notices.letters import tell_submitter
+from ideas.notifications.letters import tell_submitter
 from ideas.services.drafts import begin_draft
 from post.delivery import deliver_due
 from post.models import Message

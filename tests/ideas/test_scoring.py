@@ -8,8 +8,8 @@ from django.db import IntegrityError, transaction
 
 from filing.models import StateChange
 from ideas import services
+from ideas.domain.results import result_of
 from ideas.models import EQUAL, Idea, IdeaScore
-from ideas.results import result_of
 from ideas.services.conflicts import conflict_of
 from ideas.services.scoring import withdraw_conflict
 from tests.forms import submit_form

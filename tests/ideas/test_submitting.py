@@ -13,13 +13,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.contact_codes import MOST_TRIES
-from accounts.drafts import draft_token
+from accounts.services.contact_codes import MOST_TRIES
+from accounts.services.drafts import draft_token
 from filing.models import StoredFile
-from ideas import throttle
 from ideas.models import Idea, IdeaAttachment, IdeaDraft
 from ideas.services.drafts import forget_drafts
 from ideas.services.submitting import submit_idea
+from ideas.views import throttle
 from persian.jalali import today
 from post.models import Message
 from tests.ideas import build_ideas

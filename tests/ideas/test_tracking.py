@@ -3,7 +3,7 @@
 import pytest
 from django.test import Client
 
-from ideas import throttle
+from ideas.views import throttle
 from tests.ideas import build_ideas
 from tests.members import build_firms
 from tests.reports.shown import shown

@@ -1,9 +1,9 @@
 """What the table of access needs of this part: one row of everything that an address can speak of."""
 
+from market.domain.needs.links import partner_token, start_token, stop_token
 from market.models import AnswerPartner
-from market.needs.links import partner_token, start_token, stop_token
+from members.domain.recipients import Topic, recipients_of
 from members.models import Capability, NetworkMember
-from members.recipients import Topic, recipients_of
 from persian.jalali import today
 from tests import build
 from tests.market import build_needs

@@ -5,7 +5,7 @@ from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 
 from accounts.models import User
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from council.models import Cluster, InstitutionAgent
 from council.services.agents import appoint_agent
 from market.admin.buyer_applications import waiting_items

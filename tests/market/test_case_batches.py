@@ -9,8 +9,8 @@ import pytest
 from django.apps import apps
 from django.db import connection
 
-from market.cases.periods import combine
-from market.cases.suppression import Cell, Support, hidden_keys
+from market.domain.cases.periods import combine
+from market.domain.cases.suppression import Cell, Support, hidden_keys
 from market.models import ProcurementCase
 from market.services.case_figures import publish_figures
 from members.models import Capability

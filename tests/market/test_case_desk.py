@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts import waiting
+from accounts.registries import waiting
 from market.models import CaseFigures, CaseReason, ProcurementCase
 from members.models import Firm
 from post.outcome import Outcome

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
 
-from market.cases.sums import figures_of
+from market.domain.cases.sums import figures_of
 from market.models import CaseFigures, ProcurementCase
 from market.services.case_figures import publish_figures
 from tests.market import build_cases

@@ -6,10 +6,10 @@ import io
 import pytest
 from django.urls import reverse
 
-from market.cases.public import quarter_words, share
 from market.models import ProcurementCase
 from market.services.case_figures import publish_figures
 from market.services.cases import release_case
+from market.views.cases.public import quarter_words, share
 from tests import build
 from tests.market import build_cases
 from tests.market.case_tables import write

@@ -11,12 +11,12 @@ import time_machine
 from django.core.exceptions import ValidationError
 from django.utils import translation
 
-from market.cases.periods import awards, period_name
-from market.cases.public import newest
+from market.domain.cases.periods import awards, period_name
+from market.domain.cases.purchases import summary_of
 from market.models import CaseFigures, ProcurementCase
-from market.overview.purchases import summary_of
 from market.services.case_figures import publish_figures, publish_nightly
 from market.services.cases import check_case, count_case
+from market.views.cases.public import newest
 from persian.jalali import to_gregorian, year_of
 from post.tasks import clock
 from tests import build

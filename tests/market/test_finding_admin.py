@@ -5,7 +5,7 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
-from accounts.waiting import items_for
+from accounts.registries.waiting import items_for
 from council.models import Meeting, Section
 from filing.audit.labels import number_of
 from filing.models import StateChange

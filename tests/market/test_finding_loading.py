@@ -5,11 +5,12 @@ import datetime as dt
 
 import pytest
 
-from council.loading import Context, DataFile, DataFileError, files
+from core.data_files import files
 from filing.models import StateChange
-from market.loading import findings
 from market.models import Finding, FindingPlan
-from reports.loading import SampleInUseError, load_cluster, remove_sample
+from ops.loading.council import Context, DataFile, DataFileError
+from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
+from ops.loading.market import findings
 from tests import build
 from tests.market import build_findings as make
 from tests.reports import build_files

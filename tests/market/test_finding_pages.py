@@ -9,8 +9,8 @@ from django.http import Http404
 
 from actionplans.models import Evidence
 from council.models import Meeting, Section, Statement
-from market.findings.views import Asked, asked_of
 from market.models import Finding
+from market.views.findings.views import Asked, asked_of
 from tests import build
 from tests.market import build_findings as make
 from tests.persian.hostile import HOSTILE

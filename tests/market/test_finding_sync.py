@@ -11,7 +11,7 @@ from actionplans.services import propose_plans
 from council.services import adopt_decision
 from council.services.meeting_dates import correct_meeting_date
 from council.services.revoking import revoke_decision
-from editions.document.year import gap_facts
+from editions.domain.document.year import gap_facts
 from market.models import Finding
 from market.services.finding_sync import sync_findings
 from market.services.findings import settle_decided_plans

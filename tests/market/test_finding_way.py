@@ -9,9 +9,9 @@ from django.db import IntegrityError
 from django.utils.translation import override
 
 from actionplans.models import ActionPlan, PlanProposal, Verification
-from council import effects
+from council.registries import effects
 from filing.models import StateChange
-from market.findings.standing import gaps_addressed_in, gaps_closed_in
+from market.domain.findings.standing import gaps_addressed_in, gaps_closed_in
 from market.models import Finding
 from market.services import findings as services
 from market.services.proofs import candidates_of, ready_to_close

@@ -7,19 +7,19 @@ import pytest
 from django.urls import reverse
 
 from actionplans.models import ActionPlan
-from actionplans.planning.dropping import drop_draft
+from actionplans.services.dropping import drop_draft
 from actionplans.services.opening import take_along
 from actionplans.services.predecessors import set_predecessor
 from actionplans.services.taking_back import take_back_step
 from council.models import ProgramYear
-from editions.document.year import gap_facts
-from market.findings.planning import unremedied_gaps
-from market.findings.standing import addressed_as_of, gaps_addressed_in
+from editions.domain.document.year import gap_facts
+from market.domain.findings.standing import addressed_as_of, gaps_addressed_in
+from market.hooks.planning import unremedied_gaps
 from market.models import Finding, FindingPlan
 from market.services.finding_sync import sync_findings
 from market.services.findings import close_finding, link_plan
 from market.services.proofs import ready_to_close
-from reports.year_counts import summarised_years
+from reports.registries.year_counts import summarised_years
 from tests import build
 from tests.market import build_findings as make
 

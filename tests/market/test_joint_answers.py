@@ -9,8 +9,8 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 
 from filing.models import StateChange
+from market.domain.needs.links import partner_token
 from market.models import AnswerPartner, NeedAnswer
-from market.needs.links import partner_token
 from market.services import joint
 from market.services.answers import file_answer, withdraw_answer
 from market.services.needs import decide_need

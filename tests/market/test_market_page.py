@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 from django.utils import translation
 
+from market.domain.cases.purchases import summary_of
 from market.models import CaseFigures
-from market.overview.purchases import summary_of
 from tests import build
 from tests.market import build_needs
 from tests.reports.shown import shown

@@ -5,9 +5,9 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from filing.models import StateChange
+from market.domain.needs.links import stop_token
+from market.domain.needs.matching import matching_firms, matching_needs
 from market.models import NeedLetters
-from market.needs.links import stop_token
-from market.needs.matching import matching_firms, matching_needs
 from market.services import needs
 from market.services.answers import set_letters
 from market.services.needs import open_need, write_letters

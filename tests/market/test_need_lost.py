@@ -11,7 +11,7 @@ from django.utils import timezone
 from filing.models import StoredFile
 from filing.uploads import store_file
 from market.models import Need, NeedAnswer
-from market.uploads import as_upload, remove_unsent_bid_files
+from market.views.uploads import as_upload, remove_unsent_bid_files
 from tests import build
 from tests.market import build_needs
 from tests.market.test_need_pages import MEHR_1, draft_data

@@ -6,12 +6,12 @@ import pytest
 import time_machine
 from django.core.exceptions import ValidationError
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from council.models import Institution
 from filing.models import IdempotencyKey
 from market.models import Need
-from market.needs.mine.forms import NeedForm
-from market.needs.mine.views import change_draft
+from market.views.needs.mine.forms import NeedForm
+from market.views.needs.mine.views import change_draft
 from persian import holidays
 from tests import build
 from tests.market import build_needs

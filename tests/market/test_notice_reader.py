@@ -5,7 +5,7 @@ import datetime as dt
 import pytest
 import time_machine
 
-from market.purchases.notice import read_notice
+from market.domain.purchases.notice import read_notice
 from persian.digits import to_latin
 
 N = "2005001234000017"

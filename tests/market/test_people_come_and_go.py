@@ -19,7 +19,7 @@ from market.services.explaining import ask_question
 from market.services.needs import add_to_need, close_needs, decide_need, write_letters
 from persian.jalali import today
 from post.models import Message
-from reports import joint_acts
+from reports.domain.reading import joint_acts
 from tests import build
 from tests.accounts.addresses import change_email, sign_in
 from tests.accounts.links import confirm_by_code

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from market.cases.counts import finished_years, headline_counts, running_year
+from market.domain.cases.counts import finished_years, headline_counts, running_year
 from market.services.case_figures import publish_figures
 from market.services.disclosure import may_show_amount
 from persian.jalali import to_gregorian, today, year_of

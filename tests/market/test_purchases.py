@@ -10,9 +10,9 @@ from django.test import Client
 from django.urls import reverse
 
 from council.models import Cluster
+from market.domain.needs.links import stop_token
+from market.domain.purchases.notice import read_notice
 from market.models import CaseReason, Need, NeedLetters, ProcurementCase
-from market.needs.links import stop_token
-from market.purchases.notice import read_notice
 from market.services.needs import write_letters
 from post.models import Message
 from tests import build

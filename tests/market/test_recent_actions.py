@@ -5,7 +5,7 @@ import pytest
 from cluster_portal.dashboard.recent import SHOWN, recent_actions
 from filing import hidden_rows
 from filing.services import record_change
-from market.needs.sealed import audit_entries
+from market.domain.needs.sealed import audit_entries
 from market.services.answers import file_answer
 from market.services.explaining import ask_question
 from tests import build

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.mistakes import Deletion, delete_mistake
+from accounts.registries.mistakes import Deletion, delete_mistake
 from filing.models import StateChange
 from market.models import Finding, Need, ProcurementCase
 from market.services import cases, findings, needs

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Cluster, Section
-from members.codes import new_code
+from members.domain.codes import new_code
 from members.models import Capability, DirectoryEntry, Firm, FirmReturn, Representative, ReturnRound
 from members.services.counts import add_to_counts
 from members.services.directory import cells_of, entry_of, is_overdue, may_be_listed, publish_firm, save_entries

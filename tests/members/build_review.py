@@ -6,7 +6,7 @@ from django.contrib.auth.models import Group
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from accounts.roles import STAFF
+from accounts.domain.roles import STAFF
 from filing.uploads import store_file
 from members.models import Firm, FirmDocument, FirmReview, ReviewReason
 from tests import build

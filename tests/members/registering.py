@@ -5,10 +5,10 @@ import re
 from django.urls import reverse
 from django.utils.datastructures import MultiValueDict
 
-from accounts.drafts import find_draft
+from accounts.services.drafts import find_draft
 from members.models import RegistrationDraft
-from members.registration.steps import BY_KEY, typed_in
 from members.services.drafts import mark_of
+from members.views.registration.steps import BY_KEY, typed_in
 from tests.members import build_firms
 from tests.outbox import code_in, last_message
 

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from members.directory import searching
+from members.views.directory import searching
 from persian.cities import FILE, canonical_city
 from search.indexing import refresh_entries
 from tests.members import build_firms

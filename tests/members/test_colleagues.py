@@ -8,14 +8,14 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.personal_data import pseudonymise_user
-from members.confirmation_links import confirmation_token
-from members.directory.confirming import ask_for_confirmations
+from accounts.registries.personal_data import pseudonymise_user
+from members.domain.confirmation_links import confirmation_token
+from members.domain.recipients import Topic, recipients_of, represents
+from members.domain.topics import OPTIONAL_TOPICS
 from members.models import Firm, Representative
-from members.recipients import Topic, recipients_of, represents
 from members.services import colleagues, leaving, people, review
 from members.services.enquiries import write_to_firm
-from members.topics import OPTIONAL_TOPICS
+from members.views.directory.confirming import ask_for_confirmations
 from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message

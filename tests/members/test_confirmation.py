@@ -10,15 +10,15 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.links import Refusal
-from accounts.waiting import items_for
+from accounts.domain.links import Refusal
+from accounts.registries.waiting import items_for
 from filing.data_checks import open_findings
 from filing.models import StateChange
-from members.confirmation_links import confirmation_token
-from members.directory import confirming
+from members.domain.confirmation_links import confirmation_token
 from members.models import DirectoryEntry, Firm
 from members.services.confirmation import confirm_firm
 from members.services.directory import rebuild_directory
+from members.views.directory import confirming
 from persian.jalali import today
 from post.models import Message
 from tests import build
@@ -53,7 +53,7 @@ def link_in(message):
 def on_day(monkeypatch, number):
     """The clock of this room goes by days."""
     day = today() + days(number)
-    for module in ("members.directory.confirming", "members.services.confirmation", "members.services.directory"):
+    for module in ("members.views.directory.confirming", "members.services.confirmation", "members.services.directory"):
         monkeypatch.setattr(f"{module}.today", lambda: day)
 
 

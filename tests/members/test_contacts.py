@@ -5,8 +5,8 @@ from django.apps import apps
 from django.db import models
 from django.urls import reverse
 
+from members.domain.recipients import Topic, recipients_of
 from members.models import DirectoryEntry, Firm, ImportJob
-from members.recipients import Topic, recipients_of
 from members.services import imports
 from post.delivery import deliver_due
 from post.services import send_later

@@ -6,11 +6,11 @@ from django.db import connection
 from django.db.models import Q
 from django.utils import timezone, translation
 
-from accounts import mistakes
+from accounts.registries import mistakes
 from filing import frozen
 from filing.models import StateChange, StoredFile
 from members.models import DirectoryCell, Firm, Network
-from members.notices.staff import write_to_member
+from members.notifications.staff import write_to_member
 from members.services.deletion import delete_firm
 from members.services.logos import set_logo
 from members.services.merging import merge_firms

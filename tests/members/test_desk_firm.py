@@ -5,7 +5,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from members.models import Firm, FirmDocument, FirmReview
-from members.panels import desk_panels
+from members.registries.panels import desk_panels
 from tests import build
 from tests.members import build_firms
 from tests.members.build_firms import account_url

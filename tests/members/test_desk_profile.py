@@ -98,7 +98,7 @@ def test_a_second_saver_sees_both_values_and_nothing_is_lost(client, firm):
 
 def test_a_save_never_brings_back_a_state_that_staff_changed_meanwhile(client, firm, staff, monkeypatch):
     """The firm is suspended between the form's check and its write."""
-    from members.desk import views  # noqa: PLC0415  (the module is patched, not its name here)
+    from members.views.desk import views  # noqa: PLC0415  (the module is patched, not its name here)
 
     real, raced = views.profile.save_profile, []
 

@@ -3,12 +3,12 @@
 import pytest
 
 from council.services.modules import switch_modules
-from members.directory import searching
-from members.directory.cards import fitting_tags, initials, monogram
-from members.directory.confirming import publish_what_expired
 from members.models import DirectoryEntry, Network, NetworkMember
+from members.views.directory import searching
+from members.views.directory.cards import fitting_tags, initials, monogram
+from members.views.directory.confirming import publish_what_expired
 from persian.jalali import today
-from reports.home_reading import read_partners
+from reports.domain.reading.home_reading import read_partners
 from tests import build
 from tests.members import build_firms
 from tests.reports.shown import section, sections, shown, texts

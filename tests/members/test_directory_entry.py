@@ -2,11 +2,11 @@
 
 import pytest
 
-from members.directory.pages import detail_context
-from members.directory.views import cells
-from members.exchange.columns import COLUMNS
+from members.importing.columns import COLUMNS
 from members.models import DirectoryCell, DirectoryEntry, Firm
 from members.services import publish_firm
+from members.views.directory.pages import detail_context
+from members.views.directory.views import cells
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db

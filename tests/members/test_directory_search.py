@@ -7,8 +7,8 @@ from itertools import product
 import pytest
 from django.urls import reverse
 
-from members.directory import searching
 from members.models import Firm
+from members.views.directory import searching
 from tests.members import build_firms
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]

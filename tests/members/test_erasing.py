@@ -3,7 +3,7 @@
 import pytest
 from django.utils import timezone
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from council.models import EditorDraft
 from members.models import FirmReturn, RegistrationDraft
 from tests import build

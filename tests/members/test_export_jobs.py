@@ -14,10 +14,11 @@ from django.db import IntegrityError, connection, transaction
 from django.utils import timezone, translation
 from openpyxl import load_workbook
 
-from accounts import personal_data
+from accounts.registries import personal_data
 from filing.models import StateChange, StoredFile
-from members.exchange import lists, sending
+from members.importing import sending
 from members.models import ExportJob, Firm
+from members.registries import lists
 from members.services import exports
 from post.tasks.leases import LEASE
 from tests.members import build_firms
@@ -241,7 +242,7 @@ def test_who_lost_the_lease_leaves_no_file(staff, firms, monkeypatch):
 def test_a_fault_is_told_leaves_nothing_and_can_be_ordered_again(client, staff, firms, ending, monkeypatch, tmp_path):
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     with monkeypatch.context() as broken:
-        broken.setattr("members.exchange.firms.texts", lambda *_args: 1 / 0)
+        broken.setattr("members.importing.firms.texts", lambda *_args: 1 / 0)
         job = made(staff, ending=ending)
     assert (job.state, StoredFile.objects.exists(), list(tmp_path.glob("openpyxl*"))) == (State.FAILED, False, [])
 

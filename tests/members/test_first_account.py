@@ -6,8 +6,8 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
+from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.roles import FIRM_REPRESENTATIVE
 from filing.models import StateChange
 from members.models import Firm, Representative
 from members.services.first_account import create_member_account

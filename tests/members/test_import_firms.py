@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from openpyxl import load_workbook
 
 from filing.models import StateChange
-from members.exchange import checking
+from members.importing import checking
 from members.models import DirectoryEntry, Firm, FirmReview, ImportJob
 from members.services import imports
 from persian.jalali import today

@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from members.exchange.checking import check_file
+from members.importing.checking import check_file
 from tests.members import build_firms
 from tests.spreadsheets.sheets import xlsx
 

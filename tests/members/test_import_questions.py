@@ -2,7 +2,7 @@
 
 import pytest
 
-from members.exchange import views
+from members.admin.exchange import views
 from members.models import Firm, ImportJob
 from members.services import imports
 from tests import build

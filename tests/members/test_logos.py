@@ -6,8 +6,8 @@ from django.test import Client
 from django.urls import reverse
 
 from filing.models import StoredFile
-from members.merging.details import merged_details
-from members.merging.forms import detail_fields
+from members.admin.staff.merge_forms import detail_fields
+from members.domain.merging_details import merged_details
 from members.models import Firm
 from members.services.erasure import erase_record
 from members.services.logos import set_logo

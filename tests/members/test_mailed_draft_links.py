@@ -4,7 +4,7 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
-from accounts.drafts import draft_token
+from accounts.services.drafts import draft_token
 from members.models import Firm
 from tests import build
 from tests.members.registering import EMAIL, address, link_in, send

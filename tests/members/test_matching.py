@@ -2,7 +2,7 @@
 
 import pytest
 
-from members.matching import match_key
+from members.domain.matching import match_key
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 
 from members.models import DirectoryEntry, Firm, FirmReturn
+from members.registries import staff_page as registry
 from members.services.returns import close_round
-from members.staff import registry
 from persian.jalali import today
 from tests import build
 from tests.members import build_firms

@@ -7,12 +7,12 @@ from django.utils import timezone
 
 from filing.models import StateChange
 from market.models import AnswerPartner, Need, NeedAnswer, NeedLetters
-from members.merging import rules
 from members.models import DirectoryEntry, Firm, FirmReturn, FirmReview, NetworkMember
+from members.registries import merging as rules
 from members.services.leaving import leave_cluster, reinstate_firm
 from members.services.merging import merge_firms
 from members.services.snapshots import count_unpublished
-from notices.links import stop_token
+from notices.domain.links import stop_token
 from notices.models import NoticeReply, NoticeStop
 from notices.services import write_letters
 from persian.jalali import today
@@ -58,14 +58,14 @@ def merge(office, keep, duplicate, choose=None):
 
 
 def test_every_relation_to_a_firm_has_a_rule_that_can_work():
-    """Register one for a new foreign key to Firm: see members/merging/rules.py."""
+    """Register one for a new foreign key to Firm: see members/registries/merging.py."""
     assert rules.problems() == []
 
 
 @pytest.mark.parametrize(
     ("label", "rule", "problem"),
     [
-        ("ideas.Idea.firm", None, "has no rule in members.merging.rules"),
+        ("ideas.Idea.firm", None, "has no rule in members.registries.merging"),
         ("members.FirmReturn.firm", rules.Move(), "needs OnePer(fields=('year',))"),
         ("notices.NoticeStop.firm", rules.Move(), "needs OnePer(fields=())"),
         ("members.FirmReview.firm", rules.Move(), "is append-only and must stay"),

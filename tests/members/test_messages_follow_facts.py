@@ -6,14 +6,14 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
-from accounts.personal_data import pseudonymise_user
-from members.confirmation_links import confirmation_token
-from members.directory.confirming import ask_for_confirmations
+from accounts.registries.personal_data import pseudonymise_user
+from members.domain.confirmation_links import confirmation_token
 from members.models import Enquiry, EnquiryReply, Firm, RegistrationDraft
-from members.notices.returns import remind
+from members.notifications.returns import remind
 from members.services import leaving, people, returns, review
 from members.services.confirmation import confirm_firm
 from members.services.enquiries import MOST_REPLIES, write_to_firm
+from members.views.directory.confirming import ask_for_confirmations
 from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message

@@ -6,9 +6,9 @@ import pytest
 from django.db import transaction
 from django.urls import reverse
 
-from council.loading import Context, DataFile, DataFileError
-from members.loading import SCHEMAS, Loading, load_network
 from members.models import JointAction, Network, NetworkMember
+from ops.loading.council import Context, DataFile, DataFileError
+from ops.loading.members.loading import SCHEMAS, Loading, load_network
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db

@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
+from members.domain.neighbours import firms_in, neighbours_of, networks_of
 from members.models import Firm, Network, NetworkMember
-from members.neighbours import firms_in, neighbours_of, networks_of
 from persian.jalali import today
 from tests.members import build_firms
 

@@ -5,11 +5,11 @@ import json
 import pytest
 from django.conf import settings
 
+from members.domain.surveys.verdict import Tally, verdict_of
 from members.models import PublishedReturn, ReturnRound
 from members.services.returns import close_round
 from members.services.snapshots import publish_snapshot
 from members.services.verdict import record_verdict
-from members.verdict import Tally, verdict_of
 from tests.members import build_firms
 
 pytestmark = pytest.mark.django_db

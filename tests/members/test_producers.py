@@ -7,10 +7,10 @@ import pytest
 from django.apps import apps
 from django.db import connection
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from council.models import Cluster
 from members.models import DirectoryEntry, Firm, FirmReview, Network
-from members.notices.returns import remind
+from members.notifications.returns import remind
 from members.services import imports
 from members.services.duplicates import possible_duplicates
 from members.services.erasure import erase_record

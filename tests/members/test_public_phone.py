@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 
 from members.models import Firm
-from members.registration.steps import payload_of
 from members.services.directory import publish_firm
+from members.views.registration.steps import payload_of
 from persian.jalali import format_day, today
 from tests import build
 from tests.members import build_firms, registering

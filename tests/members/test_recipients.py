@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 from django.utils import timezone
 
+from members.domain.recipients import Topic, audience_of, is_recipient, recipients_of, represents
 from members.models import Firm
-from members.recipients import Topic, audience_of, is_recipient, recipients_of, represents
 from tests import build
 from tests.members import build_firms
 

@@ -3,7 +3,7 @@
 import pytest
 
 from members.models import Firm
-from members.registration.steps import checked_forms, values_of
+from members.views.registration.steps import checked_forms, values_of
 from tests.members import build_firms, registering
 from tests.members.registering import address, begin, draft_of, fill, fill_all
 from tests.reports.shown import shown

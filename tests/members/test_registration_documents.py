@@ -8,8 +8,8 @@ from django.urls import reverse
 
 from filing.models import StoredFile
 from members.models import Firm, FirmDocument
-from members.registration import throttle
-from members.registration import views as documents
+from members.views.registration import throttle
+from members.views.registration import views as documents
 from tests.members.registering import address, begin, fill_all, send
 from tests.outbox import code_in, last_message
 

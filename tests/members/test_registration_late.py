@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from accounts.contact_codes import confirm_contact
+from accounts.services.contact_codes import confirm_contact
 from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft
 from members.services import drafts
 from members.services.drafts import AlreadySent, StepChanged

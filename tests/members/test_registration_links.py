@@ -11,13 +11,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.contact_codes import code_hash, confirm_by_code, confirm_contact
-from accounts.door import may_open, remember
-from accounts.drafts import draft_token
-from accounts.drafts import find_draft as find_in
+from accounts.services.contact_codes import code_hash, confirm_by_code, confirm_contact
+from accounts.services.drafts import draft_token
+from accounts.services.drafts import find_draft as find_in
+from accounts.views.guards.door import may_open, remember
 from members.models import Firm, FirmDocument, RegistrationDraft
-from members.registration import throttle
 from members.services.drafts import forget_drafts, send_code
+from members.views.registration import throttle
 from post.models import Message
 from tests.members import registering
 from tests.members.registering import EMAIL, address, begin, fill, fill_all, link_in, send

@@ -4,13 +4,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from accounts import door
-from accounts.contact_codes import confirm_contact
+from accounts.services.contact_codes import confirm_contact
+from accounts.views.guards import door
 from members.models import Firm, FirmReview, RegistrationDraft
-from members.registration import views as sending
 from members.services.drafts import AlreadySent, StepChanged
 from members.services.duplicates import possible_duplicates
 from members.services.registration import claim_draft, slug_for
+from members.views.registration import views as sending
 from post.models import Message
 from tests import build
 from tests.members import build_firms, registering

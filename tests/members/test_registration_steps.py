@@ -8,7 +8,7 @@ from django.utils import translation
 
 from filing.models import StateChange
 from members.models import Firm, FirmReview, RegistrationDraft
-from members.registration.steps import BY_KEY, TYPED
+from members.views.registration.steps import BY_KEY, TYPED
 from post.models import Message
 from tests.members import registering
 from tests.members.registering import EMAIL, address, begin, fill, fill_all, link_in, send

@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from members.codes import canonical_tracking_code
+from members.domain.codes import canonical_tracking_code
 from members.models import Firm, FirmReview, RegistrationDraft
-from members.registration import throttle
 from members.services.registration import FIELDS
 from members.services.states import lock_firm, move_firm
+from members.views.registration import throttle
 from tests.members import build_firms, registering
 from tests.members.registering import address, fill, send
 from tests.members.test_registration_documents import upload

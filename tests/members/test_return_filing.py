@@ -9,10 +9,10 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from accounts.waiting import items_for
+from accounts.registries.waiting import items_for
 from filing.models import StateChange
 from members.models import Firm, FirmReturn, ReturnRound
-from members.notices.returns import remind
+from members.notifications.returns import remind
 from members.services import returns
 from persian.jalali import to_gregorian
 from post.models import Message

@@ -8,9 +8,9 @@ import time_machine
 from django.contrib.auth.models import Permission
 from django.urls import reverse
 
-from accounts.waiting import items_for
+from accounts.registries.waiting import items_for
 from members.models import Firm, ReturnRound
-from members.notices import returns as notices
+from members.notifications import returns as notices
 from members.services import returns
 from persian import holidays
 from persian.jalali import format_day, to_gregorian

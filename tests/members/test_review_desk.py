@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from accounts.personal_data import pseudonymise_user
-from accounts.roles import STAFF
+from accounts.domain.roles import STAFF
+from accounts.registries.personal_data import pseudonymise_user
 from filing.models import StateChange
 from members.models import DirectoryEntry, Firm, FirmReview
 from persian.jalali import today

@@ -7,10 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from filing.models import StateChange
-from members.confirmation_links import confirmation_token
-from members.directory import confirming
+from members.domain.confirmation_links import confirmation_token
 from members.models import Firm, FirmDocument
 from members.services import changes, documents, people, review
+from members.views.directory import confirming
 from persian.jalali import today
 from post.models import Message
 from tests import build

@@ -10,8 +10,8 @@ import pytest
 from django.core.files.storage import default_storage
 from openpyxl import load_workbook
 
-from members.exchange.checking import check_file
-from members.exchange.columns import COLUMNS, GIVEN_ONLY, LISTS
+from members.importing.checking import check_file
+from members.importing.columns import COLUMNS, GIVEN_ONLY, LISTS
 from members.models import DirectoryEntry, Firm, FirmReview, ImportJob
 from members.services import exports, imports
 from tests.members import build_firms

@@ -4,9 +4,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from members.firm_fields import FoundingYearField
+from members.domain.firm_fields import FoundingYearField
 from members.models import Firm
-from members.registration.steps import payload_of
+from members.views.registration.steps import payload_of
 from persian.jalali import today, year_of
 from tests.dues import build_dues
 from tests.members import build_firms

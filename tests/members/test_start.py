@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.start import Ask, Panel, Place
+from accounts.registries.start import Ask, Panel, Place
 from filing.models import StateChange
+from members.hooks.start import firm_parts, firms_on_start
 from members.models import Enquiry, Firm, FirmReview
-from members.start import firm_parts, firms_on_start
 from persian.jalali import today
 from tests.members import build_firms
 from tests.members.build_firms import account_url

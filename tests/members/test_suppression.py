@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from members import suppression
-from members.suppression import hidden_cells
+from members.domain.surveys import suppression
+from members.domain.surveys.suppression import hidden_cells
 
 SIZES = ("micro", "small", "medium", "large")
 SECTIONS = ("A", "B", "C")

@@ -7,9 +7,9 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone, translation
 
-from members.message_kinds import survey_is_closing
+from members.hooks.return_queues import waiting_items
 from members.models import ReturnRound
-from members.return_queues import waiting_items
+from members.notifications.message_kinds import survey_is_closing
 from members.services.returns import move_due_day
 from persian.jalali import format_day, today
 from post.models import Message

@@ -7,9 +7,9 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from members.admin.returns import OpenForm
+from members.domain.surveys.outliers import is_threefold
 from members.models import Firm, FirmReturn, ReturnRound
-from members.notices.returns import remind_of
-from members.outliers import is_threefold
+from members.notifications.returns import remind_of
 from members.services import survey_corrections as services
 from members.services.returns import close_round
 from persian.jalali import today, year_of

@@ -8,12 +8,12 @@ from io import StringIO
 import pytest
 from django.apps import apps
 
-from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
-from editions.document.year import firm_facts
+from actionplans.registries.measures import breakdown_of, with_live
+from editions.domain.document.year import firm_facts
+from members.domain.surveys.snapshots import snapshot_of
 from members.models import FirmReturn, PublishedReturn, ReturnRound
 from members.services.returns import close_round, file_return
-from members.snapshots import snapshot_of
 from post.tasks import clock
 from tests import build
 from tests.members import build_firms

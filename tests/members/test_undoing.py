@@ -7,8 +7,8 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from filing.models import StateChange
-from members import membership_changes
 from members.models import DirectoryEntry, Firm
+from members.registries import membership_changes
 from members.services import changes, colleagues, corrections, leaving, rejoining, review
 from members.services.confirmation import confirm_firm
 from members.services.erasure import erase_record

@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
-from members.merging.details import merged_details
+from members.domain.merging_details import merged_details
+from members.domain.recipients import Topic, recipients_of
 from members.models import Firm, RegistrationDraft
-from members.recipients import Topic, recipients_of
 from members.services import drafts, review
 from members.services.registration import claim_draft
 from post.models import Message

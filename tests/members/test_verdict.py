@@ -4,12 +4,12 @@ import pytest
 from django.urls import reverse
 
 from filing.models import StateChange
-from handover.pack.writing import table_lines
+from handover.documents.writing import table_lines
+from members.domain.surveys.verdict import Tally, verdict_of
 from members.models import Firm, FirmReturn, ReturnRound, VerdictBallot
 from members.services.merging import merge_firms
 from members.services.returns import close_round
 from members.services.verdict import count_verdict, record_verdict
-from members.verdict import Tally, verdict_of
 from tests import build
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of, edit, messages_of, url

@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from members.exchange.checking import TAKEN_AS_PRODUCER, check_file
-from members.exchange.standing import is_undone
-from members.merging.details import merged_details
+from members.domain.merging_details import merged_details
+from members.importing.checking import TAKEN_AS_PRODUCER, check_file
+from members.importing.standing import is_undone
 from members.models import Firm, FirmReview, ImportJob
 from members.services.import_approval import approvable, approve_imported
 from members.services.leaving import leave_cluster

@@ -4,8 +4,9 @@ import datetime as dt
 
 from django.utils import timezone
 
-from notices.following import services, telling
 from notices.models import Follow, Follower
+from notices.services import following as services
+from notices.services import telling
 from post.models import Message
 
 READER = "reader@example.org"

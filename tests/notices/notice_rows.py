@@ -2,9 +2,9 @@
 together, and a follower.
 """
 
-from notices.following.links import code_token, mine_token
-from notices.following.links import stop_token as end_token
-from notices.links import read_token, stop_token
+from notices.domain.following_links import code_token, mine_token
+from notices.domain.following_links import stop_token as end_token
+from notices.domain.links import read_token, stop_token
 from notices.services import answer_notice
 from persian.jalali import today
 from tests.notices import build_notices

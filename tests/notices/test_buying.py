@@ -9,11 +9,11 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 
 from handover.models import NetworkOfficer
-from members.panels import panel_url
+from members.registries.panels import panel_url
 from notices import services
-from notices.buying import services as buying
-from notices.links import read_token
+from notices.domain.links import read_token
 from notices.models import Notice, NoticeReply
+from notices.services import buying
 from persian.jalali import format_day, today
 from post.models import Message
 from tests import build

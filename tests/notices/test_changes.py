@@ -11,13 +11,13 @@ from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from members.models import Firm, Network, NetworkMember, Representative
 from notices import services
-from notices.audience import notices_for
-from notices.buying.services import note_purchase, tell_askers
-from notices.links import read_token, stop_token
+from notices.domain.audience import notices_for
+from notices.domain.links import read_token, stop_token
 from notices.models import Notice
+from notices.services.buying import note_purchase, tell_askers
 from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message

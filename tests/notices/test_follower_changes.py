@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from notices.following.links import mine_token, stop_token
+from notices.domain.following_links import mine_token, stop_token
 from notices.models import Follow, Follower
 from post.delivery import deliver_due
 from tests import build

@@ -7,10 +7,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.personal_data import erasers
-from notices.following import services, subjects, telling
-from notices.following.links import id_of, mine_token, stop_token
+from accounts.registries.personal_data import erasers
+from notices.domain.following_links import id_of, mine_token, stop_token
 from notices.models import Follow, Follower
+from notices.registries import subjects
+from notices.services import following as services
+from notices.services import telling
 from persian.jalali import today
 from post.models import Message, SetAside
 from post.queue_stats import not_arrived

@@ -10,8 +10,8 @@ from django.utils import timezone
 from handover.models import NetworkOfficer
 from members.models import Network, NetworkMember
 from notices import services
-from notices.audience import firms_for, notices_for
-from notices.links import read_token, stop_token
+from notices.domain.audience import firms_for, notices_for
+from notices.domain.links import read_token, stop_token
 from notices.models import Notice, NoticeReply
 from persian.jalali import format_day, today
 from post.delivery import deliver_due, next_due

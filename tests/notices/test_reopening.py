@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from members.models import Firm, Network
 from notices import services
-from notices.buying.services import note_purchase
 from notices.models import Notice
-from notices.reopening import reopen_notice
+from notices.services.buying import note_purchase
+from notices.services.reopening import reopen_notice
 from persian.jalali import today
 from post.delivery import deliver_due
 from tests import build

@@ -4,11 +4,11 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from market.needs.links import stop_token as market_token
-from notices.following import services
-from notices.following.links import stop_token as follower_token
-from notices.links import stop_token as notice_token
+from market.domain.needs.links import stop_token as market_token
+from notices.domain.following_links import stop_token as follower_token
+from notices.domain.links import stop_token as notice_token
 from notices.models import Follower, NoticeStop
+from notices.services import following as services
 from post.delivery import WAITS, deliver_due
 from post.models import Message
 from tests import build
@@ -18,7 +18,7 @@ from tests.notices.test_following import course
 from tests.post import test_mail_servers
 from tests.post.mail_server import MailServer
 from tests.trainings import build_trainings
-from trainings.links import stop_token as learner_token
+from trainings.domain.links import stop_token as learner_token
 
 pytestmark = pytest.mark.django_db
 mail_to = test_mail_servers.mail_to

@@ -5,13 +5,13 @@ from types import SimpleNamespace
 
 import pytest
 
-from actionplans.arithmetic import planned_share
+from actionplans.domain.progress.arithmetic import planned_share
 from actionplans.models import ActionPlan
-from council.loading import DataFile
 from council.models import ProgramYear
 from ops.demo import content, dates
 from ops.demo.plans import activity_of
 from ops.demo.progress import ON_TIME, percent_done
+from ops.loading.council import DataFile
 from persian.jalali import month_ends, to_gregorian, to_jalali, year_bounds, year_of
 from tests.reports.build_files import KHUZESTAN
 

@@ -8,7 +8,7 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 from django.utils import timezone
 
-from accounts.demo_sign_in import demo_record
+from accounts.views.demo_sign_in import demo_record
 from actionplans.models import ActionPlan, Payment, ProgressEntry, Verification
 from core.db.statistics import count_rows_anew
 from core.db.validation import trusted_data
@@ -16,8 +16,8 @@ from council.models import Cluster, Meeting, ProgramYear
 from editions.models import YearEdition
 from filing.models import StateChange
 from ops.demo import steps
+from ops.loading.loading import remove_sample
 from persian.jalali import to_gregorian, to_jalali
-from reports.loading import remove_sample
 from tests import build
 from tests.conftest import taken_back
 from tests.reports.build_files import SMALL_SAMPLE, folder

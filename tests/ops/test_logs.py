@@ -74,7 +74,7 @@ def busy_hour(monkeypatch):
         raise IntegrityError(f"DETAIL: Key (name, email)=({', '.join(TYPED.values())}) already exists")
 
     with monkeypatch.context() as patch:
-        patch.setattr("members.registration.tracking.render", fail)
+        patch.setattr("members.views.registration.tracking.render", fail)
         client.get(f"/members/register/track/{TYPED['tracking']}/")
     monkeypatch.setitem(delivery.SENDERS, "mail", fail)
     deliver_due()

@@ -13,7 +13,7 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
-from accounts.roles import ROLES
+from accounts.domain.roles import ROLES
 from council.models import SitePage
 from ops.schema import snapshot
 from ops.schema.dump import dump_snapshot

@@ -10,13 +10,13 @@ from django.utils import translation
 
 from council.documents.minutes_word import minutes_word
 from council.documents.pdf import minutes_pdf
-from council.documents.reading import read_minutes
-from editions.document.building import SCHEMA_4
-from editions.outputs.listing import listing
-from editions.outputs.word import report_word
-from editions.outputs.workbook import workbook
-from members.exchange.columns import COLUMNS
-from members.exchange.kinds import Choice
+from council.domain.minutes.reading import read_minutes
+from editions.documents.outputs.listing import listing
+from editions.documents.outputs.word import report_word
+from editions.documents.outputs.workbook import workbook
+from editions.domain.document.building import SCHEMA_4
+from members.importing.columns import COLUMNS
+from members.importing.kinds import Choice
 from members.models import Firm
 from persian.wording import released
 from search.indexing import refresh_entries
@@ -29,7 +29,7 @@ from tests.editions.build_document import document
 from tests.persian.rewording import NEW, reworded
 from tests.spreadsheets.test_released_english import headings, labels
 from tests.word_text import Word
-from trainings.certifying.pdf import certificate_pdf
+from trainings.documents.pdf import certificate_pdf
 
 RELEASED = Path(__file__).parent.parent / "data" / "export_persian.json"
 HASH = "c" * 64

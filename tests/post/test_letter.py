@@ -7,7 +7,7 @@ from django.utils import translation
 from django.utils.translation import gettext_lazy
 
 from core import cluster_settings
-from council.documents.addresses import absolute_lazy
+from council.domain.addresses import absolute_lazy
 from post.services import letter
 
 READER = SimpleNamespace(address="reader@example.org", language="en", name="Reader", user=None)

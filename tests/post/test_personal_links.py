@@ -4,7 +4,7 @@ import pytest
 from django.urls import URLPattern, get_resolver, reverse
 from django.utils import translation
 
-from ideas.notices.letters import tell_submitter
+from ideas.notifications.letters import tell_submitter
 from ops.message_kinds import ALERT
 from post.models import Message
 from post.redaction import hide_links
@@ -12,7 +12,7 @@ from post.services import send_later
 from tests import build
 from tests.ideas import build_ideas
 from tests.trainings import build_trainings as make
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 from trainings.services.places import enrol
 
 pytestmark = pytest.mark.django_db

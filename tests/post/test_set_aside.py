@@ -12,8 +12,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.retention import forget
 from accounts.services import vouch_for
+from accounts.services.retention import forget
 from council.models import InstitutionAgent
 from post.models import Message, SetAside
 from post.services import message

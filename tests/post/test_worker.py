@@ -12,7 +12,7 @@ import time
 import pytest
 from django.utils import timezone
 
-from members.exchange.firms import FIRMS
+from members.importing.firms import FIRMS
 from members.models import ExportJob
 from members.services.exports import order_export
 from post.models import Message, SignOfLife

@@ -2,16 +2,16 @@
 
 import datetime as dt
 
-from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import breakdown_of, with_live
 from council.services.modules import switch_modules
 from members.models import Firm
 from members.services.merging import merge_firms
 from notices.models import Notice
 from ops.demo.context import pick
 from persian.jalali import today
-from reach.counts import firms_reached, members_not_reached
-from reach.sources import KINDS
+from reach.domain.counts import firms_reached, members_not_reached
+from reach.domain.sources import KINDS
 from tests import build
 from tests.market import build_joint, build_needs
 from tests.members import build_firms

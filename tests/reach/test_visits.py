@@ -4,16 +4,16 @@ import datetime as dt
 
 import pytest
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from filing.models import StateChange
 from members.models import Firm, JointAction
 from members.services.erasure import erase_record
 from members.services.merging import merge_firms
 from notices.models import Notice
+from ops.loading.loading import remove_sample
 from persian.jalali import today
-from reach.counts import firms_reached
+from reach.domain.counts import firms_reached
 from reach.models import Visit
-from reports.loading import remove_sample
 from tests import build
 from tests.members import build_firms
 from tests.notices import build_notices

@@ -15,7 +15,7 @@ def offered():
     for config in apps.get_app_configs():
         if "site-packages" in config.path or config.name.startswith("tests"):
             continue
-        for part in ("models", "services"):
+        for part in ("models", "services", "registries"):
             for module in modules_of(f"{config.name}.{part}"):
                 found |= {f"{module.__name__}.{name}": arguments_of(value) for name, value in names_of(module)}
         found |= {model._meta.label: fields_of(model) for model in config.get_models()}

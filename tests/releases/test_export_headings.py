@@ -10,9 +10,9 @@ import openpyxl
 import pytest
 from django.utils import translation
 
-from dues.exports import EXPORTS
-from editions.outputs.listing import listing
-from editions.outputs.workbook import workbook
+from dues.importing.exports import EXPORTS
+from editions.documents.outputs.listing import listing
+from editions.documents.outputs.workbook import workbook
 from opendata.tables import TABLES
 from tests.addresses import address, named_addresses
 from tests.editions.build_document import document

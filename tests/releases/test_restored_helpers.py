@@ -10,9 +10,9 @@ from django.db import connection
 
 from compat import first_release
 from compat.curve import curve
-from members.exchange.sheets import made_file
+from members.importing.sheets import made_file
 from persian.jalali import month_ends
-from reports.pages.words import Words
+from reports.domain.wording.words import Words
 from tests import build
 
 

@@ -10,7 +10,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from accounts import roles
+from accounts.domain import roles
 from accounts.models import User
 from filing.models import StateChange
 from tests.releases import stored

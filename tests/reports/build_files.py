@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from council.loading import DataFile, DataFileError
-from reports.loading import schema
+from ops.loading.council import DataFile, DataFileError
+from ops.loading.loading import schema
 
 KHUZESTAN = Path(__file__).resolve().parents[2] / "samples" / "khuzestan"
 

@@ -6,9 +6,9 @@ from types import SimpleNamespace
 import pytest
 from django.conf import settings
 
-from accounts.loading import load_accounts
 from core.db.statistics import count_rows_anew
-from reports.loading import load_cluster
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.loading import load_cluster
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, folder
 from tests.reports.counted import rows

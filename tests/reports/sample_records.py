@@ -2,8 +2,8 @@
 
 from decimal import Decimal
 
-from actionplans.measures import with_live
 from actionplans.models import Indicator, IndicatorReading, ProgressEntry
+from actionplans.registries.measures import with_live
 
 
 def verified(**filters):

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from editions.released.chart import ProgressChart, Totals
-from reports.pages.words import Words
+from editions.domain.released.chart import ProgressChart, Totals
+from reports.domain.wording.words import Words
 
 
 @pytest.mark.parametrize(

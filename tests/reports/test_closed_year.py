@@ -6,8 +6,8 @@ import pytest
 
 from actionplans.models import ActionPlan, Baseline, BaselineActivity, Indicator, Verification
 from council.models import ProgramYear, Revocation
-from editions.year_editions import notice
-from reports.pages.words import Words
+from editions.hooks.year_editions import notice
+from reports.domain.wording.words import Words
 from tests import build
 from tests.market.build_findings import closed, give_back
 from tests.reports.build_courses import ended

@@ -7,10 +7,10 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from actionplans.arithmetic import Status
+from actionplans.domain.progress.arithmetic import Status
 from council.models import ProgramYear
 from members.services.returns import close_round
-from reports import comparing
+from reports.registries import comparing
 from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year

@@ -8,19 +8,19 @@ import pytest
 from django.contrib.auth.models import AnonymousUser
 from django.db import transaction
 
-from actionplans.measures import with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import with_live
 from filing.models import StateChange
 from members.services.returns import close_round, file_return
-from reports import courses_kept, people_counts
-from reports.measures import MEASURES, TRAINED
-from reports.reading import ended_courses, read_years
+from reports.domain.measures import MEASURES, TRAINED
+from reports.domain.reading import courses_kept, people_counts
+from reports.domain.reading.reading import ended_courses, read_years
 from tests import build
 from tests.members import build_firms
 from tests.reports.build_courses import answer, certificate, ended
 from tests.reports.build_year import day, small_year
 from tests.trainings import build_trainings as make
-from trainings.distributions import Kind, read_distributions, summed
+from trainings.domain.distributions import Kind, read_distributions, summed
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, SessionAttendance
 from trainings.services.certificates import issue_batch, revoke_certificate
 from trainings.services.courses import close_course

@@ -5,7 +5,7 @@ from django.utils import translation
 
 from members.models import Firm
 from persian.jalali import today
-from reports.measures import of_sizes
+from reports.domain.measures import of_sizes
 from tests.members import build_firms
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from actionplans.measures import awaiting_totals
+from actionplans.registries.measures import awaiting_totals
 from members.models import ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew

@@ -5,7 +5,7 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from actionplans.figures import year_progress
+from actionplans.domain.progress.figures import year_progress
 from actionplans.models import ProgressEntry, Verification
 from council.models import Decision, Meeting, ProgramYear
 from filing.models import StateChange
@@ -13,7 +13,7 @@ from filing.services import line_hash
 from members.models import DirectoryCell, DirectoryEntry, Firm, ReturnRound
 from members.services.directory import rebuild_directory
 from members.services.returns import summed_anew
-from reports.loading import remove_sample
+from ops.loading.loading import remove_sample
 from tests.members import build_firms
 from tests.reports.build_files import SMALL_SAMPLE, folder
 from tests.reports.conftest import with_sample

@@ -18,7 +18,7 @@ from council.models import Cluster, Institution, Section
 from council.services.modules import switch_modules
 from editions.models import YearEdition
 from members.models import Firm
-from reports.loading import load_cluster, remove_sample
+from ops.loading.loading import load_cluster, remove_sample
 from tests.cluster_portal.test_brand import IMAGE
 from tests.reports.sample_records import miscounted, texts_shared_by_plans
 from tests.simulation.browser import Browser

@@ -6,16 +6,16 @@ import pytest
 from django.urls import reverse
 
 from accounts.models import User
-from actionplans import measures
 from actionplans.models import Indicator, IndicatorReading
+from actionplans.registries import measures
 from actionplans.services import take_reading
 from actionplans.services.returns import withdraw_report
 from council.models import ProgramYear
 from filing.data_checks import open_findings
-from members import figure_changes
 from members.models import ReturnRound
+from members.registries import figure_changes
 from members.services.survey_corrections import restore_figures, withdraw_figures
-from reports.results.figures import survey_of
+from reports.domain.results.figures import survey_of
 from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year

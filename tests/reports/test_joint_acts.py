@@ -5,14 +5,14 @@ import datetime as dt
 import pytest
 from django.urls import reverse
 
-from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import breakdown_of, with_live
 from handover.models import Criterion
 from market.models import NeedAnswer
 from members.models import JointAction, Network
 from notices.models import Notice, NoticeReply
 from persian.jalali import today
-from reports import courses_kept, joint_acts, people_counts
+from reports.domain.reading import courses_kept, joint_acts, people_counts
 from tests import build
 from tests.market import build_joint, build_needs
 from tests.reports.build_year import day, small_year

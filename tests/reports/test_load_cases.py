@@ -3,13 +3,13 @@
 import pytest
 from django.core.management import CommandError, call_command
 
-from accounts.loading import load_accounts
-from council.loading import Context
 from filing.models import StateChange
-from market.loading import cases
 from market.models import CaseEvidence, CaseFigures, ProcurementCase
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context
+from ops.loading.loading import load_cluster, remove_sample
+from ops.loading.market import cases
 from post.models import Message
-from reports.loading import load_cluster, remove_sample
 from tests.market import build_cases
 from tests.members import build_firms
 from tests.reports import build_files

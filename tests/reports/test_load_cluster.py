@@ -22,8 +22,8 @@ from council.models import (
     Statement,
 )
 from filing.models import StateChange
+from ops.loading.loading import load_cluster, remove_sample
 from persian.text import normalise
-from reports.loading import load_cluster, remove_sample
 from tests.reports import build_files
 
 pytestmark = pytest.mark.django_db

@@ -5,10 +5,10 @@ from django.core.management import CommandError, call_command
 from django.utils import translation
 
 from accounts.models import User
-from council.loading import DataFileError
 from council.models import Cluster, Institution, Source
 from filing.models import StateChange
-from reports.loading import load_cluster
+from ops.loading.council import DataFileError
+from ops.loading.loading import load_cluster
 from tests.reports import build_files
 from tests.reports.build_files import replace
 

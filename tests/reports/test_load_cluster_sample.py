@@ -8,8 +8,8 @@ from django.core.management import CommandError, call_command
 from accounts.models import User
 from actionplans.models import ActionPlan
 from council.models import Cluster, Decision, Meeting, ProgramYear
+from ops.loading.loading import load_cluster, remove_sample
 from persian.jalali import to_gregorian
-from reports.loading import load_cluster, remove_sample
 from tests.images import image
 from tests.reports.build_files import replace
 from tests.reports.counted import rows

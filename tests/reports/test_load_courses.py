@@ -8,17 +8,17 @@ from django.apps import apps
 from django.core.management import CommandError, call_command
 from django.utils import timezone
 
-from accounts.loading import load_accounts
-from council.loading import Context
 from filing.models import StateChange
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context
+from ops.loading.loading import load_cluster, remove_sample
+from ops.loading.trainings import loading
 from persian.jalali import today
 from post.models import Message
-from reports.loading import load_cluster, remove_sample
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, refuse_each
 from tests.reports.counted import rows
 from tests.trainings import build_trainings as make
-from trainings import loading
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]

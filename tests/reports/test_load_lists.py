@@ -2,9 +2,9 @@
 
 import pytest
 
-from council.loading import DataFileError
 from members.models import Capability, ReviewReason
-from reports.loading import load_cluster
+from ops.loading.council import DataFileError
+from ops.loading.loading import load_cluster
 from tests.reports import build_files
 
 pytestmark = pytest.mark.django_db

@@ -15,8 +15,8 @@ from actionplans.models import (
 from council.models import Decision, Institution, ProgramYear
 from filing.models import StateChange, StoredFile
 from filing.uploads import store_file
+from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import to_gregorian
-from reports.loading import SampleInUseError, load_cluster, remove_sample
 from tests import build
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE

@@ -5,13 +5,13 @@ from types import SimpleNamespace
 import pytest
 from django.core.management import CommandError, call_command
 
-from accounts.loading import load_accounts
-from actionplans import loading as plans_part
 from actionplans.models import ActionPlan, Funding, Payment, PaymentReversal, SupervisionVisit
-from council import loading as council_part
-from council.loading import Context, DataFile
 from filing.models import StoredFile
-from reports.loading import load_cluster, remove_sample, schema
+from ops.loading import actionplans as plans_part
+from ops.loading import council as council_part
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context, DataFile
+from ops.loading.loading import load_cluster, remove_sample, schema
 from tests.reports.build_files import refuse_each, replace
 from tests.reports.counted import rows, stored_bytes
 from tests.reports.test_load_money import with_money

@@ -6,16 +6,16 @@ import pytest
 from django.contrib.auth.models import AnonymousUser
 from django.core.management import CommandError, call_command
 
-from accounts.loading import load_accounts
 from accounts.models import User
-from council.loading import Context
 from filing.models import StateChange
-from market.loading import needs
 from market.models import Need, NeedAnswer, NeedLetters
 from market.services.needs import write_letters
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context
+from ops.loading.loading import load_cluster, remove_sample
+from ops.loading.market import needs
 from persian.jalali import today
 from post.models import Message
-from reports.loading import load_cluster, remove_sample
 from tests import build
 from tests.market import build_needs
 from tests.members import build_firms

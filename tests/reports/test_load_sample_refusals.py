@@ -3,9 +3,9 @@
 import pytest
 from django.utils import translation
 
-from council.loading import DataFileError
 from council.models import ProgramYear
-from reports.loading import load_cluster
+from ops.loading.council import DataFileError
+from ops.loading.loading import load_cluster
 from tests.reports import build_files
 from tests.reports.build_files import SMALL_SAMPLE, replace
 from tests.reports.counted import rows

@@ -4,11 +4,11 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.measures import breakdown_of, choices, with_live
 from actionplans.models import Indicator
-from dues.measures import MEASURES as DUES_MEASURES
-from reach.measures import MEASURES as REACH_MEASURES
-from reports.measures import MEASURES
+from actionplans.registries.measures import breakdown_of, choices, with_live
+from dues.hooks.measures import MEASURES as DUES_MEASURES
+from reach.hooks.measures import MEASURES as REACH_MEASURES
+from reports.domain.measures import MEASURES
 from tests import build
 from tests.members import build_firms
 from tests.reports.build_courses import answer, two_courses

@@ -17,10 +17,10 @@ import pytest
 import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from actionplans import money
+from actionplans.domain.budget import money
 from actionplans.models import Funding, PaymentReversal
 from council.models import Decision
-from council.panels import decision_panels, proposal_panels
+from council.registries.panels import decision_panels, proposal_panels
 from filing.uploads import store_file
 from tests import build
 from tests.reports.build_year import SHAHRIVAR, at, day, small_year

@@ -8,14 +8,14 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
+from council.domain.office_texts import as_plain_text
 from council.models import Meeting
-from council.office.texts import as_plain_text
 from filing.public_images import store_image
 from filing.withholding.registry import contents
 from filing.withholding.services import withhold
 from persian.jalali import today
+from reports.domain.prefill import escaped
 from reports.models import NewsItem
-from reports.news.prefill import escaped
 from search.indexing import refresh_entries
 from tests import build
 from tests.forms import submit_form

@@ -8,12 +8,12 @@ from django.core.management import CommandError, call_command
 from django.utils import translation
 
 from core.command_name import COMMAND
-from council.loading import DataFileError
 from council.models import Cluster, Institution, ProgramYear, Section, Source
 from members.models import Capability
+from ops.loading.council import DataFileError
+from ops.loading.loading import load_cluster
+from ops.loading.own_cluster import empty_cluster_text
 from persian import jalali
-from reports.loading import load_cluster
-from reports.own_cluster import empty_cluster_text
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "operations" / "cluster-file.md"

@@ -5,8 +5,8 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from lxml import html
 
+from council.domain.office_texts import as_html
 from council.models import SitePage
-from council.office.texts import as_html
 from filing.public_images import store_image
 from persian.text import normalise
 from reports.models import NewsItem

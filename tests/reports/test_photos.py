@@ -8,8 +8,8 @@ from django.test import Client
 from django.urls import reverse
 from PIL import Image
 
+from actionplans.hooks.public_content import EVIDENCE
 from actionplans.models import Evidence
-from actionplans.public_content import EVIDENCE
 from filing.uploads import keep_file
 from filing.withholding.services import withhold
 from tests import build

@@ -7,7 +7,7 @@ import pytest
 
 from actionplans.models import Baseline, BaselineActivity, IndicatorReading, Verification
 from council.models import Seat
-from reports.pages.units import unit_for
+from reports.domain.wording.units import unit_for
 from tests import build
 from tests.reports.build_year import at, day, evidence, small_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
@@ -237,7 +237,7 @@ def test_an_unknown_plan_is_not_found(client, number):
 
 
 def test_a_long_list_of_reports_begins_with_the_newest_and_keeps_those_that_count(client, monkeypatch):
-    monkeypatch.setattr("reports.plan_reading.REPORTS_SHOWN", 2)
+    monkeypatch.setattr("reports.domain.reading.plan_reading.REPORTS_SHOWN", 2)
     made = small_year()
     newest = f"entry-{build.entry(made.works, Decimal(85), day(7, 30)).pk}"
 
@@ -253,7 +253,7 @@ def reports(response):
 
 
 def test_reports_that_are_left_out_can_be_asked_for(client, monkeypatch):
-    monkeypatch.setattr("reports.plan_reading.REPORTS_SHOWN", 1)
+    monkeypatch.setattr("reports.domain.reading.plan_reading.REPORTS_SHOWN", 1)
     made = small_year()
     build.entry(made.milestone, Decimal(10), day(2, 30), returned="نادرست")
 

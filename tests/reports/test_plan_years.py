@@ -9,7 +9,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from actionplans import facts_kept, stale_indicators
+from actionplans.admin import stale_indicators
+from actionplans.domain.progress import facts_kept
 from actionplans.models import ActionPlan, Indicator, PaymentReversal
 from actionplans.services.predecessors import set_predecessor
 from tests import build
@@ -74,8 +75,8 @@ def test_reused_facts_give_the_same_years(client, monkeypatch):
     fresh = texts(section(page(client, 1404), "years"), "li")
     kept = facts_kept.KeptFacts()
     monkeypatch.setattr(facts_kept, "may_be_taken_back", lambda: False)
-    monkeypatch.setattr("reports.plan_years.KEPT", kept)
-    monkeypatch.setattr("actionplans.figures.KEPT", kept)
+    monkeypatch.setattr("reports.domain.reading.plan_years.KEPT", kept)
+    monkeypatch.setattr("actionplans.domain.progress.figures.KEPT", kept)
     assert texts(section(page(client, 1404), "years"), "li") == fresh
     assert len(kept.plans) == 3
 

@@ -6,8 +6,8 @@ from decimal import Decimal
 import pytest
 
 from filing.data_checks import open_findings
+from reports.domain.prices import Prices
 from reports.models import PriceIndex
-from reports.prices import Prices
 from tests import build
 from tests.reports.build_results import index
 

@@ -5,12 +5,12 @@ from decimal import Decimal
 import pytest
 from django.utils import translation
 
-from editions.outputs.report.findings import year_cards
-from members.aggregates import Sums
-from members.verdict import Tally
-from reports.prices import Prices
-from reports.results.figures import Results, Survey, YearResults
-from reports.results.programme import programme_cards
+from editions.documents.outputs.report.findings import year_cards
+from members.domain.surveys.aggregates import Sums
+from members.domain.surveys.verdict import Tally
+from reports.domain.prices import Prices
+from reports.domain.results.figures import Results, Survey, YearResults
+from reports.domain.results.programme import programme_cards
 
 
 @pytest.fixture(autouse=True)

@@ -11,14 +11,15 @@ from django.utils import translation
 
 from accounts.models import User
 from actionplans.models import ActionPlan, Baseline, Evidence, MonthLock, PlanProposal, ProgressEntry
-from council import reminders, services
+from council import services
 from council.models import Comment, Decision, Invitation, Meeting, ProgramYear, Seat
+from council.notifications import reminders
 from filing.models import StateChange, StoredFile
 from filing.services import line_hash
 from filing.uploads import store_file
+from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import today
 from post.models import Message
-from reports.loading import SampleInUseError, load_cluster, remove_sample
 from tests import build
 from tests.reports.counted import rows, stored_bytes
 

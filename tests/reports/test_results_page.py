@@ -11,8 +11,8 @@ from filing.models import StateChange
 from members.models import Firm, FirmReview, MembershipGap
 from members.services.leaving import leave_cluster
 from members.services.merging import merge_firms
+from ops.loading.loading import remove_sample
 from persian.jalali import today
-from reports.loading import remove_sample
 from reports.models import PriceIndex
 from tests import build
 from tests.members import build_firms

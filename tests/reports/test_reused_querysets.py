@@ -5,12 +5,12 @@ import datetime as dt
 import pytest
 import time_machine
 
-from actionplans import measures
+from actionplans.registries import measures
 from cluster_portal.context import clusters
 from market.services.proofs import _ready_to_close
-from reports.courses_kept import marks
-from reports.people_counts import counted_now
-from reports.year_counts import counted_years, summarised_years
+from reports.domain.reading.courses_kept import marks
+from reports.domain.reading.people_counts import counted_now
+from reports.registries.year_counts import counted_years, summarised_years
 
 
 def cluster_of_one_day():

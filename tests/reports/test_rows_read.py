@@ -11,8 +11,8 @@ from django.test.utils import CaptureQueriesContext
 from actionplans.models import ProgressEntry
 from council.models import Decision
 from filing.models import StateChange
-from reports.courses_kept import WINDOW, read_mark
-from reports.reading import read_obstacles
+from reports.domain.reading.courses_kept import WINDOW, read_mark
+from reports.domain.reading.reading import read_obstacles
 from search.indexing import refresh_entries
 from search.models import SearchEntry
 from tests import build

@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 
 from actionplans.models import ActionPlan
 from council.models import Meeting
-from reports import pictures
+from reports.documents import pictures
 from tests import build
 from tests.feeds import root_of
 from tests.reports.build_year import small_year

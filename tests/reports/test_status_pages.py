@@ -10,14 +10,14 @@ import time_machine
 from django.utils import timezone
 from lxml import html
 
-from actionplans import facts_kept, figures
+from actionplans.domain.progress import facts_kept, figures
 from actionplans.services.opening import open_year
 from council.models import ProgramYear
-from editions.differences import STATUS_FIELDS, differences
-from editions.interim.reading import state_document
-from editions.interim.words import sentences
-from editions.outputs.reader import Reader
-from reports.results.figures import read_results
+from editions.documents.interim.reading import state_document
+from editions.documents.interim.words import sentences
+from editions.documents.outputs.reader import Reader
+from editions.domain.differences import STATUS_FIELDS, differences
+from reports.domain.results.figures import read_results
 from tests import build
 from tests.actionplans import editing
 from tests.forms import submit_form

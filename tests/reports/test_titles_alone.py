@@ -10,18 +10,19 @@ import pytest
 import time_machine
 from jsonschema import validate
 
-from actionplans import queues, visits
+from actionplans.admin.stale_indicators import stale_indicators
+from actionplans.hooks import queues
 from actionplans.models import Activity
-from actionplans.paper.services import submit_correction
-from actionplans.stale_indicators import stale_indicators
+from actionplans.notifications import visits
+from actionplans.services.paper import submit_correction
 from council.models import ProgramYear
-from editions import document as schemas
-from editions.interim.reading import state_document
-from editions.outputs.pdf import report_data
-from editions.outputs.reader import Reader
-from editions.outputs.tables.plans import plans as plans_sheet
+from editions.documents.interim.reading import state_document
+from editions.documents.outputs.pdf import report_data
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.tables.plans import plans as plans_sheet
+from editions.domain import document as schemas
 from editions.services import begin_edition, freeze_edition
-from reports.comparing import read_comparison
+from reports.registries.comparing import read_comparison
 from tests import build
 from tests.actionplans import build_desk, build_plans, editing
 from tests.editions import build_editions

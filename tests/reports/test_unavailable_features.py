@@ -3,8 +3,8 @@
 import pytest
 from django.template.loader import render_to_string
 
-from market.cases.queues import waiting_items
-from members.registration.forms import WhatForm
+from market.hooks.cases.queues import waiting_items
+from members.views.registration.forms import WhatForm
 from tests.market import build_cases
 from tests.trainings import build_trainings
 

@@ -9,10 +9,10 @@ from functools import partial
 import pytest
 import time_machine
 
-from members.aggregates import size_of
+from members.domain.surveys.aggregates import size_of
+from members.domain.surveys.verdict import Answer, Question
 from members.services.returns import file_return, open_round
 from members.services.verdict import record_verdict
-from members.verdict import Answer, Question
 from persian.jalali import today
 from post.models import SetAside
 from post.tasks import clock
@@ -21,8 +21,8 @@ from tests.members import build_firms
 from tests.reports.build_results import members
 from tests.trainings import build_jobs
 from tests.trainings.certifying import ended_course, taught
-from trainings.asking.panels import feedback_panel
-from trainings.hires import hires_breakdown
+from trainings.domain.hires import hires_breakdown
+from trainings.hooks.panels import feedback_panel
 from trainings.models import CourseFeedback
 from trainings.services.feedback import receive_feedback
 from trainings.services.vacancies import close_vacancy

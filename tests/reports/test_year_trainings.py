@@ -7,7 +7,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from reports import views
+from reports.views.public import views
 from tests import build
 from tests.reports.build_courses import answer, two_courses
 from tests.reports.build_year import day, small_year

@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 
 from council.models import Decision, Meeting
 from market.models import Finding
-from members.directory.asking import MOST_WORDS, text_of
+from members.views.directory.asking import MOST_WORDS, text_of
 from persian.text import search_key
 from search.finding import find
 from search.indexing import refresh_entries

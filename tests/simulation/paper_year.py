@@ -7,9 +7,9 @@ from django.db.models import Sum
 from django.urls import reverse
 
 from actionplans import services
-from actionplans.figures import plan_progress
+from actionplans.domain.paper.rules import paper_approval
+from actionplans.domain.progress.figures import plan_progress
 from actionplans.models import ActionPlan, Activity, Funding, PaperCorrection, ProgressEntry
-from actionplans.paper.rules import paper_approval
 from actionplans.services.returns import withdraw_report
 from council.models import Cluster, Decision, ProgramYear
 from council.services import revoke_decision

@@ -12,21 +12,21 @@ import pytest
 from actionplans.importing import columns as plan_columns
 from actionplans.importing import payments, readings
 from actionplans.models import Activity
-from council.exports import decisions_csv
 from council.importing import seats
+from council.importing.exports import decisions_csv
 from council.models import Seat
-from editions.labels import LABELS
-from editions.outputs.listing import header
-from editions.outputs.reader import Reader
-from editions.outputs.tables import tables_of
-from market.cases.public import TITLES
+from editions.documents.outputs.listing import header
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.tables import tables_of
+from editions.domain.labels import LABELS
+from market.importing import purchases as tenders
 from market.models import ProcurementCase
-from market.purchases import importing as tenders
-from members.directory.views import heads
-from members.exchange import columns as firm_columns
-from members.exchange.kinds import Choice
+from market.views.cases.public import TITLES
+from members.importing import columns as firm_columns
+from members.importing.kinds import Choice
 from members.models import Firm
-from reports.exports import money_csv_response
+from members.views.directory.views import heads
+from reports.documents.exports import money_csv_response
 from spreadsheets.export.labels import RELEASED_LABELS, export_label
 from spreadsheets.importing.rows import words_of
 from spreadsheets.reading.columns import head_key

@@ -2,8 +2,8 @@
 
 import datetime as dt
 
-from market.purchases.notice_deadline import read_deadline
-from market.purchases.time_left import time_left
+from market.domain.purchases.notice_deadline import read_deadline
+from market.domain.purchases.time_left import time_left
 from persian.contacts import read_phone
 from spreadsheets.importing.inspection import is_ditto
 

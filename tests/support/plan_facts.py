@@ -6,8 +6,8 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
 
-from actionplans.arithmetic import plan_figures
-from actionplans.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing
+from actionplans.domain.progress.arithmetic import plan_figures
+from actionplans.domain.progress.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing
 from persian import jalali
 
 START, END = jalali.year_bounds(1403)

@@ -1,7 +1,7 @@
 """What the table of access needs of jobs: one row of everything that an address can speak of."""
 
 from tests.trainings import build_jobs, build_trainings
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 
 PAGES = ["job_detail", "job_apply", "job_apply_code", "job_desk", "job_edit", "job_prolong", "job_close", "job_reopen"]
 

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.db.models import Value
 from django.urls import reverse
 
-from accounts.addresses_to_mend import look_again
+from accounts.hooks.addresses_to_mend import look_again
 from members.models import Firm
 from post.models import SetAside
 from tests import build

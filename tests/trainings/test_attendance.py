@@ -11,8 +11,8 @@ from persian.jalali import format_day, today
 from tests import build
 from tests.members import build_firms
 from tests.trainings import build_trainings
-from trainings import queues
-from trainings.door.signature import pdf_data, signature_pdf
+from trainings.documents.signature import pdf_data, signature_pdf
+from trainings.hooks import queues
 from trainings.models import Certificate, Course, Enrolment, SessionAttendance
 from trainings.services.attendance import record_attendance
 

@@ -6,16 +6,16 @@ import pytest
 from django.core.management import call_command
 from django.db import connection
 
-from council.documents.canonical import digest
+from council.domain.minutes.canonical import digest
 from filing.models import StateChange
 from persian.codes import random_code
 from tests import build
 from tests.council.pdf_text import text_of
 from tests.trainings.certifying import certificate, ended_course
-from trainings import throttle
 from trainings.models import Certificate
 from trainings.services.certificates import revoke_certificate
 from trainings.services.learners import erase_learner
+from trainings.views import throttle
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 FROZEN = "trainings_certificate_no_update"
@@ -170,7 +170,7 @@ def test_after_thirty_guesses_nothing_is_shown_for_a_while(client, monkeypatch):
 
 
 def test_guesses_are_counted_in_the_database_for_all_processes(settings):
-    assert settings.CACHES["default"]["BACKEND"] == "accounts.cache_table.CacheTable"
+    assert settings.CACHES["default"]["BACKEND"] == "accounts.domain.cache_table.CacheTable"
 
 
 def test_the_check_asks_three_questions_and_those_of_the_rate(client, django_assert_num_queries):

@@ -21,9 +21,9 @@ from tests.council.pdf_text import text_of
 from tests.reports.shown import shown
 from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course, taught
-from trainings.certifying import jobs
 from trainings.models import Certificate, CertificateJob, Course, Enrolment
 from trainings.services.bundles import forget_bundles
+from trainings.services.certifying import jobs
 from trainings.services.learners import erase_learner
 
 pytestmark = pytest.mark.django_db

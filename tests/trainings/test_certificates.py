@@ -7,7 +7,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import IntegrityError, connection, transaction
 from django.utils import translation
 
-from council.documents.canonical import digest
+from council.domain.minutes.canonical import digest
 from council.models import Cluster
 from filing.models import StateChange
 from persian.codes import ALPHABET, canonical_code
@@ -17,7 +17,7 @@ from tests.council.pdf_text import text_of
 from tests.members import build_firms
 from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course, taught
-from trainings.certifying.pdf import certificate_pdf
+from trainings.documents.pdf import certificate_pdf
 from trainings.models import Certificate, Course, Enrolment, SessionAttendance
 from trainings.services.certificates import issue_certificate, revoke_certificate
 from trainings.services.learners import erase_learner

@@ -9,7 +9,7 @@ from filing.models import StateChange
 from post.models import Message
 from tests import build
 from tests.trainings import build_trainings as make
-from trainings.links import find_learner, learner_token
+from trainings.domain.links import find_learner, learner_token
 from trainings.services.learners import erase_learner
 from trainings.services.places import enrol
 

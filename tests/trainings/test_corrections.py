@@ -19,11 +19,11 @@ from tests.reports.shown import shown
 from tests.trainings import build_trainings as make
 from tests.trainings.certifying import certificate, ended_course, taught
 from tests.trainings.course_forms import day, page
-from trainings.feedback_period import is_closed
-from trainings.links import learner_token
-from trainings.message_kinds import is_place_as_described
+from trainings.domain.feedback_period import is_closed
+from trainings.domain.links import learner_token
 from trainings.models import Certificate, Course, Enrolment
-from trainings.notices.asking import due_after
+from trainings.notifications.asking import due_after
+from trainings.notifications.message_kinds import is_place_as_described
 from trainings.services import batches, changes, courses, places, undo
 from trainings.services.certificates import issue_certificate, revoke_certificate
 from trainings.services.learners import erase_learner

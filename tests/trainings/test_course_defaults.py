@@ -12,8 +12,8 @@ from post.models import Message
 from tests.dues.pages import open_page
 from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import day
-from trainings.message_kinds import TEACHER_NEWS
 from trainings.models import Course
+from trainings.notifications.message_kinds import TEACHER_NEWS
 from trainings.services import changes, courses, undo
 from trainings.services.attendance import record_attendance
 from trainings.services.series import add_series

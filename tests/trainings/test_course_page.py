@@ -12,7 +12,7 @@ from tests import build
 from tests.reports.shown import shown
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
-from trainings.public.views import course_panels
+from trainings.views.public.views import course_panels
 
 pytestmark = pytest.mark.django_db
 NOW = dt.datetime(2026, 9, 23, 8, tzinfo=dt.UTC)  # 1405/07/01

@@ -10,7 +10,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.contact_codes import MOST_TRIES
+from accounts.services.contact_codes import MOST_TRIES
 from persian.jalali import today
 from post.models import Message
 from tests import build
@@ -21,9 +21,9 @@ from tests.reports.shown import shown
 from tests.responses import error_summary
 from tests.trainings import build_trainings
 from tests.trainings.enrolling import EMAIL, begin, confirm, enrolled, form_of
-from trainings import throttle
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 from trainings.services.requests import forget_requests
+from trainings.views import throttle
 
 pytestmark = pytest.mark.django_db
 State = Enrolment.State

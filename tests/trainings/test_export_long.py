@@ -8,7 +8,7 @@ import pytest
 from django.conf import settings
 
 from filing.models import StateChange
-from members.exchange import sending
+from members.importing import sending
 from members.models import ExportJob
 from members.services import exports
 from tests import build

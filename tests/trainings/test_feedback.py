@@ -8,22 +8,22 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from actionplans.measures import with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import with_live
 from persian.jalali import today
 from post.models import Message
-from reports.courses_kept import KEPT
+from reports.domain.reading.courses_kept import KEPT
 from tests import build
 from tests.reports.build_year import small_year
 from tests.trainings import build_trainings
 from tests.trainings.certifying import ended_course, taught
-from trainings.asking.panels import feedback_panel
-from trainings.asking.views import ask, feedback_token
-from trainings.distributions import Kind, read_distributions, shown, summed
-from trainings.message_kinds import has_not_answered
+from trainings.domain.distributions import Kind, read_distributions, shown, summed
+from trainings.hooks.panels import feedback_panel
 from trainings.models import Course, CourseFeedback, Enrolment
+from trainings.notifications.message_kinds import has_not_answered
 from trainings.services.feedback import publish_due_feedback, receive_feedback
 from trainings.services.learners import erase_learner
+from trainings.views.asking.views import ask, feedback_token
 
 pytestmark = pytest.mark.django_db
 State = Enrolment.State

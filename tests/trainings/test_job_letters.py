@@ -10,9 +10,9 @@ from persian.jalali import today
 from post.models import Message
 from tests.members import build_firms
 from tests.trainings import build_jobs, certifying
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 from trainings.models import Learner, Vacancy
-from trainings.notices.places import certificate_letter
+from trainings.notifications.places import certificate_letter
 from trainings.services import vacancies
 from trainings.services.vacancies import ask_outcomes, write_letters
 

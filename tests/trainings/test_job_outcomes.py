@@ -9,8 +9,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.translation import pgettext
 
-from actionplans.measures import breakdown_of, with_live
 from actionplans.models import Indicator
+from actionplans.registries.measures import breakdown_of, with_live
 from actionplans.services.measures import take_reading
 from editions.services import begin_edition
 from persian.jalali import today

@@ -12,7 +12,7 @@ from post.models import Message
 from tests import build
 from tests.trainings import build_trainings as make
 from tests.trainings.enrolling import states
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 from trainings.models import Enrolment
 from trainings.services.places import EnrolmentRefused, accept_offer, enrol, settle_courses, withdraw
 

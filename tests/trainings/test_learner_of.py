@@ -5,14 +5,14 @@ from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.utils import timezone, translation
 
-from accounts.personal_data import pseudonymise_user
+from accounts.registries.personal_data import pseudonymise_user
 from post.models import Message
 from tests import build
 from tests.members import build_firms
 from tests.trainings import build_trainings as make
-from trainings.links import find_learner, learner_token
+from trainings.domain.links import find_learner, learner_token
+from trainings.domain.recipients import told_of_place
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, EnrolmentRequest, Learner
-from trainings.recipients import told_of_place
 from trainings.services import learners
 from trainings.services.learners import erase_learner, learner_of
 from trainings.services.places import enrol, withdraw

@@ -9,7 +9,7 @@ from filing.services import record_change
 from tests import build
 from tests.trainings import build_trainings as make
 from trainings.models import CourseTerms, Enrolment
-from trainings.notices.terms import untold_of
+from trainings.notifications.terms import untold_of
 
 pytestmark = pytest.mark.django_db
 State = Enrolment.State

@@ -17,7 +17,7 @@ from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
 from tests.reports.shown import shown
 from tests.trainings import build_trainings
-from trainings.links import learner_token
+from trainings.domain.links import learner_token
 from trainings.models import Certificate, Enrolment, Learner
 
 pytestmark = pytest.mark.django_db

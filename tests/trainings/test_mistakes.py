@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.utils import translation
 
-from accounts.mistakes import delete_mistake
+from accounts.registries.mistakes import delete_mistake
 from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message
@@ -14,11 +14,11 @@ from tests import build
 from tests.dues.pages import open_page
 from tests.trainings import build_jobs, certifying
 from tests.trainings import build_trainings as make
-from trainings.feedback_period import is_closed
-from trainings.links import learner_token
-from trainings.message_kinds import DELETION
+from trainings.domain.feedback_period import is_closed
+from trainings.domain.links import learner_token
 from trainings.models import Certificate, Course, CourseFeedback, PublishedHires, Vacancy
-from trainings.notices.asking import due_after
+from trainings.notifications.asking import due_after
+from trainings.notifications.message_kinds import DELETION
 from trainings.services import certificates, courses, places, undo, vacancies
 from trainings.services.feedback import publish_due_feedback
 from trainings.services.mistakes import delete_course

@@ -7,8 +7,8 @@ from django.utils import timezone
 from council.models import Cluster
 from tests.forms import submit_form
 from tests.trainings import build_trainings as make
+from trainings.hooks.queues import waiting_items
 from trainings.models import Enrolment
-from trainings.queues import waiting_items
 from trainings.services import places
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")

@@ -26,9 +26,9 @@ from tests.trainings import build_jobs, enrolling
 from tests.trainings import build_trainings as make
 from tests.trainings.certifying import ended_course, taught
 from tests.trainings.course_forms import day, page, typed
-from trainings.links import feedback_token, invitation_token, learner_token
+from trainings.domain.links import feedback_token, invitation_token, learner_token
 from trainings.models import Application, Learner
-from trainings.notices.reminders import remind
+from trainings.notifications.reminders import remind
 from trainings.services.addresses import correct_address
 from trainings.services.changes import GRACE, tell_due_changes
 from trainings.services.courses import cancel_course

@@ -11,7 +11,7 @@ from tests import build
 from tests.members import build_firms
 from tests.trainings import build_trainings
 from trainings.models import Course, CourseSession, Enrolment
-from trainings.notices.reminders import remind
+from trainings.notifications.reminders import remind
 from trainings.services.courses import refresh_days
 
 pytestmark = pytest.mark.django_db
@@ -82,7 +82,7 @@ def test_a_session_that_is_moved_is_told_again_on_the_day_before_its_new_day(mon
     assert reminders().count() == 1
 
     later = today() + dt.timedelta(days=4)
-    monkeypatch.setattr("trainings.notices.reminders.today", lambda: later)
+    monkeypatch.setattr("trainings.notifications.reminders.today", lambda: later)
     remind()
     assert set(reminders().values_list("key", flat=True)) == {
         f"reminder/{enrolment.pk}/{(later + dt.timedelta(days=move)).isoformat()}" for move in (-3, 1)

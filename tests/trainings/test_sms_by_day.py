@@ -7,7 +7,7 @@ import time_machine
 from django.core.management import call_command
 from django.urls import reverse
 
-from accounts.contact_codes import new_code
+from accounts.services.contact_codes import new_code
 from post.models import Message
 from tests import build
 from tests.trainings import build_trainings as make

@@ -10,9 +10,9 @@ from tests.forms import submit_form
 from tests.members import build_firms
 from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import page
-from trainings.links import teacher_token
-from trainings.message_kinds import is_teacher
+from trainings.domain.links import teacher_token
 from trainings.models import Course, SessionAttendance
+from trainings.notifications.message_kinds import is_teacher
 
 CONTACT = "teacher@example.org"
 

@@ -30,10 +30,10 @@ from post.outcome import can_reach
 from trainings.admin.forms import CancelForm, SeriesForm
 from trainings.admin.hours import HoursForm
 from trainings.admin.untold import remind_to_tell
+from trainings.domain.recipients import told_of_place
 from trainings.models import Course, Enrolment
-from trainings.notices.terms import open_invitations
-from trainings.payments import paid_for
-from trainings.recipients import told_of_place
+from trainings.notifications.terms import open_invitations
+from trainings.registries.payments import paid_for
 from trainings.services import courses, undo
 from trainings.services.series import add_series
 

@@ -10,8 +10,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.current_user import signed_in_user
-from accounts.sign_in_fields import AddressField
+from accounts.domain.current_user import signed_in_user
+from accounts.forms.sign_in_fields import AddressField
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from persian.templatetags.persian import contact

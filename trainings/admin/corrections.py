@@ -8,8 +8,8 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import signed_in_user
-from accounts.mistakes import confirm_deletion
+from accounts.domain.current_user import signed_in_user
+from accounts.registries.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
 from trainings.models import Certificate, Course, Enrolment, Vacancy

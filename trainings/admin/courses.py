@@ -9,7 +9,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
-from accounts import waiting
+from accounts.registries import waiting
 from core import modules
 from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, column, isolated, jalali_year_filter
@@ -20,7 +20,7 @@ from core.db.pagination import how_many
 from council.admin.base import ClosingAdmin, CouncilAdmin, ReadableHistoryAdmin, TypedAdmin
 from council.admin.meetings import RowsShownAdmin
 from council.forms import WholeNumberField, WholeNumberInput
-from council.institution_field import InstitutionField, drops_unsaved_institutions
+from council.forms.institution_field import InstitutionField, drops_unsaved_institutions
 from filing.services import record_change
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
@@ -29,11 +29,11 @@ from persian.holidays import warn_of_holidays
 from persian.jalali import format_day
 from persian.widgets import RialInput
 from post.outcome import if_sent
-from trainings import queues
 from trainings.admin import acts, corrections, desk, export, pattern, tabs
 from trainings.admin.forms import PATTERN_LINES, CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
-from trainings.fee_change import FeeChangeAdmin
+from trainings.forms.fee_change import FeeChangeAdmin
+from trainings.hooks import queues
 from trainings.importing import people as importing
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.services.changes import begin_change, finish_change

@@ -16,7 +16,7 @@ from persian.text import search_key
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.admin.overview import course_context
 from trainings.models import Course, Enrolment
-from trainings.payments import withdrawals
+from trainings.registries.payments import withdrawals
 from trainings.services import places, undo
 from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes

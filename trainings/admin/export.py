@@ -5,8 +5,8 @@ from django.http import Http404
 from django.urls import reverse
 from django.utils import timezone
 
-from members.exchange.lists import ENDINGS, Sheet
-from members.exchange.sending import send_list
+from members.importing.sending import send_list
+from members.registries.lists import ENDINGS, Sheet
 from persian.jalali import format_day, format_moment
 from persian.wording import gettext as _
 from persian.wording import released

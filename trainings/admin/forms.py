@@ -7,11 +7,11 @@ from django.utils.dates import WEEKDAYS_ABBR
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from accounts.sign_in_fields import AddressField
+from accounts.forms.sign_in_fields import AddressField
 from core.forms.reasons import reason_form
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
-from members.matching import match_key
+from members.domain.matching import match_key
 from members.models import Firm
 from persian.digits import to_latin
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
@@ -19,7 +19,7 @@ from persian.jalali import format_day
 from persian.numbers import number
 from persian.text import normalise
 from post.outcome import if_sent_lazy
-from trainings.fee_change import FeeChangeForm
+from trainings.forms.fee_change import FeeChangeForm
 from trainings.models import Course
 from trainings.services.fees import affected_by_fee
 from trainings.services.series import MOST

@@ -10,11 +10,11 @@ from django.utils.translation import gettext as _
 
 from core.admin.pages import frame
 from trainings.admin.acts import steps
+from trainings.domain.register import Register
+from trainings.hooks.queues import without_certificate
 from trainings.models import Course, Enrolment
-from trainings.notices.terms import untold_of
-from trainings.payments import accounts_for
-from trainings.queues import without_certificate
-from trainings.register import Register
+from trainings.notifications.terms import untold_of
+from trainings.registries.payments import accounts_for
 from trainings.services.courses import clashes
 
 State = Course.State

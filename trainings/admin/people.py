@@ -10,7 +10,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from accounts.erasure_page import confirm_erasure
+from accounts.admin.erasure_page import confirm_erasure
 from core.admin.actions import Action
 from core.admin.admin import column, isolated
 from core.admin.cells import badge

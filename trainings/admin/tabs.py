@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from core.admin.actions import Action, Actions
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may

@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 from persian.digits import localised
 from post.outcome import NOT_SENT, if_sent
 from trainings.models import Course
-from trainings.notices.terms import untold_of
+from trainings.notifications.terms import untold_of
 from trainings.services.changes import GRACE
 
 

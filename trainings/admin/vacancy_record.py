@@ -15,8 +15,8 @@ from core.admin.record_parts import Event, RowList, admin_url
 from filing.admin import ReadOnlyAdmin
 from filing.audit.history import audit_events
 from persian.jalali import format_day, today
-from trainings.jobs.mine import prolong
 from trainings.models.vacancy import CHANGE, Vacancy
+from trainings.views.jobs.mine import prolong
 
 
 class VacancyRecord(ReadOnlyAdmin):

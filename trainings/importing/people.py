@@ -15,12 +15,12 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from accounts.current_user import signed_in_user
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User, canonical_address
 from core.admin.pages import read_or_write
-from members.exchange.lists import ENDINGS
-from members.exchange.sending import file_response
+from members.importing.sending import file_response
 from members.models import Firm
+from members.registries.lists import ENDINGS
 from persian.digits import localised
 from persian.direction import contact
 from persian.identifiers import canonical_code

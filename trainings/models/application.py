@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from accounts.models import ContactProof
 from core.db.constraints import once
 from filing.models import StoredFile

@@ -21,7 +21,7 @@ class CourseFeedback(models.Model):
     """One answer of one learner: five grades after the course, or what came of it six months later.
 
     Tied to the enrolment so that nobody answers twice; never shown with a name, and below five answers not at all.
-    It is withheld until the course's feedback closes (``trainings.feedback_period``).
+    It is withheld until the course's feedback closes (``trainings.domain.feedback_period``).
     """
 
     class Kind(models.TextChoices):

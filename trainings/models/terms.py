@@ -8,7 +8,9 @@ from trainings.models.course import Course
 
 
 class CourseTerms(models.Model):
-    """Days, place and fee as a message gave them, never changed; ``facts`` come from ``trainings.notices.details``."""
+    """Days, place and fee as a message gave them, never changed; ``facts`` come from
+    ``trainings.notifications.details``.
+    """
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="terms", editable=False)
     facts = models.JSONField(editable=False)

@@ -7,7 +7,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 
-from accounts.current_user import AnyUser
+from accounts.domain.current_user import AnyUser
 from core.db.constraints import always
 from council.models import Institution, InstitutionAgent
 from council.models.cluster import in_language

@@ -6,12 +6,12 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.address_changes import AddressChange
 from accounts.models import User, canonical
+from accounts.registries.address_changes import AddressChange
 from filing.services import record_change
 from trainings.models import EnrolmentRequest, Learner
-from trainings.notices.addresses import tell_old_address
-from trainings.notices.places import tell
+from trainings.notifications.addresses import tell_old_address
+from trainings.notifications.places import tell
 from trainings.services.learners import lock_places
 
 

@@ -13,20 +13,20 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.address_changes import AddressChange
-from accounts.contact_codes import new_code
-from accounts.drafts import delete_papers
 from accounts.models import User
-from accounts.personal_data import addresses_of, blank_letters
+from accounts.registries.address_changes import AddressChange
+from accounts.registries.personal_data import addresses_of, blank_letters
+from accounts.services.contact_codes import new_code
+from accounts.services.drafts import delete_papers
 from filing.models import StoredFile
 from filing.uploads import safe_name, store_file
 from persian.jalali import today
 from post.models import Message
 from post.outcome import Outcome
 from post.tasks.failed_jobs import do_each
+from trainings.domain.recipients import employers_of
 from trainings.models import Application, Vacancy
-from trainings.notices import jobs as notices
-from trainings.recipients import employers_of
+from trainings.notifications import jobs as notices
 from trainings.services.vacancies import lock_vacancy
 
 UNPROVED = dt.timedelta(days=2)
@@ -168,5 +168,5 @@ def erase_applications(addresses: set[str]) -> None:
 
 
 def erase_person(user: User) -> None:
-    """What ``accounts.personal_data`` calls for a user who is removed."""
+    """What ``accounts.registries.personal_data`` calls for a user who is removed."""
     erase_applications(addresses_of(user))

@@ -10,7 +10,7 @@ from filing.services import record_change, record_changes
 from persian.jalali import today
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
-from trainings.notices.places import tell_many
+from trainings.notifications.places import tell_many
 from trainings.services.learners import learner_of
 from trainings.services.places import (
     EnrolmentRefused,

@@ -8,15 +8,15 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from core.refusals import require_reason
-from council.documents.addresses import host
-from council.documents.canonical import digest, in_nfc
+from council.domain.addresses import host
+from council.domain.minutes.canonical import digest, in_nfc
 from council.models import Cluster
 from filing.services import record_change, record_changes
 from persian.codes import random_code
 from persian.digits import localised
 from post.services import send_missing, written
 from trainings.models import Certificate, Course, Enrolment
-from trainings.notices.places import certificate_key, certificate_letter
+from trainings.notifications.places import certificate_key, certificate_letter
 from trainings.services.courses import result_of, with_attended
 
 FORMAT = 2  # 2: the signatory, and a place for the stamp

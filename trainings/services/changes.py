@@ -15,11 +15,11 @@ from persian.jalali import today
 from post.outcome import Outcome
 from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseTerms, Enrolment, EnrolmentRequest
-from trainings.notices.details import changes_between
-from trainings.notices.invitations import tell_invited_of_change
-from trainings.notices.places import CHANGED, tell_many
-from trainings.notices.teachers import changes_for_teacher, tell_teacher
-from trainings.notices.terms import open_invitations, own_fees, terms_of, untold_of
+from trainings.notifications.details import changes_between
+from trainings.notifications.invitations import tell_invited_of_change
+from trainings.notifications.places import CHANGED, tell_many
+from trainings.notifications.teachers import changes_for_teacher, tell_teacher
+from trainings.notifications.terms import open_invitations, own_fees, terms_of, untold_of
 from trainings.services.offers import first_day
 from trainings.services.places import lock_course
 

@@ -20,9 +20,9 @@ from persian.text import search_key
 from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
-from trainings.notices.invitations import tell_invited_of_end
-from trainings.notices.places import BEGUN, CANCELLED, NOT_COMPLETED, tell, tell_many
-from trainings.notices.teachers import tell_teacher
+from trainings.notifications.invitations import tell_invited_of_end
+from trainings.notifications.places import BEGUN, CANCELLED, NOT_COMPLETED, tell, tell_many
+from trainings.notifications.teachers import tell_teacher
 from trainings.services.guards import certified_ids, require_no_certificate
 from trainings.services.places import end, lock_course
 

@@ -7,8 +7,8 @@ from django.utils.translation import gettext as _
 
 from filing.services import record_change
 from post.tasks.failed_jobs import do_each
-from trainings.distributions import LEAST
-from trainings.feedback_period import is_closed
+from trainings.domain.distributions import LEAST
+from trainings.domain.feedback_period import is_closed
 from trainings.models import Course, CourseFeedback, Enrolment
 from trainings.services.places import lock_course
 

@@ -5,7 +5,7 @@ from django.db.models import QuerySet
 from accounts.models import User
 from filing.services import record_change
 from trainings.models import Course, Enrolment
-from trainings.payments import withdrawals
+from trainings.registries.payments import withdrawals
 
 
 def affected_by_fee(course: Course) -> QuerySet[Enrolment]:

@@ -7,7 +7,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Count, F, Max, Q, Sum
 
-from members.batching import releasable
+from members.domain.surveys.batching import releasable
 from persian.jalali import today, year_bounds, year_of
 from post.tasks.failed_jobs import do_each
 from trainings.models import PublishedHires, Vacancy

@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from accounts.models import canonical, canonical_address
-from accounts.personal_data import addresses_of, blank_letters, forget_letters, forget_log
+from accounts.registries.personal_data import addresses_of, blank_letters, forget_letters, forget_log
 from accounts.services import confirmed_addresses
 from filing.services import record_change
 from members.models import ExportJob
@@ -28,8 +28,8 @@ from trainings.models import (
     Learner,
 )
 from trainings.models.learner import removed_address
-from trainings.notices.addresses import learner_key
-from trainings.notices.places import certificate_key
+from trainings.notifications.addresses import learner_key
+from trainings.notifications.places import certificate_key
 from trainings.services.applications import erase_applications
 from trainings.services.bundles import remove_bundles
 from trainings.services.places import withdraw
@@ -191,7 +191,9 @@ def own_learners(user):
 
 
 def erase_person(user):
-    """What ``accounts.personal_data`` calls for a user who is removed: also rows that only bear their addresses."""
+    """What ``accounts.registries.personal_data`` calls for a user who is removed: also rows that only bear their
+    addresses.
+    """
     learners = own_learners(user)
     EnrolmentRequest.objects.filter(contact__in=addresses_of(user)).delete()
     lock_places(learners)

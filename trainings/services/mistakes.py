@@ -11,17 +11,17 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy
 
-from accounts.mistakes import Delete, Refuse, Unlink, count_only, delete_mistake, register
 from accounts.models import User
+from accounts.registries.mistakes import Delete, Refuse, Unlink, count_only, delete_mistake, register
 from filing.services import record_change, record_changes
 from persian.jalali import today
 from post.outcome import can_reach, queue
 from post.services import letter
-from trainings.message_kinds import DELETION, HELD
+from trainings.domain.recipients import told_of_place
 from trainings.models import Course, Enrolment, Vacancy
-from trainings.notices.places import CANCELLED, SUBJECTS
-from trainings.notices.terms import open_invitations
-from trainings.recipients import told_of_place
+from trainings.notifications.message_kinds import DELETION, HELD
+from trainings.notifications.places import CANCELLED, SUBJECTS
+from trainings.notifications.terms import open_invitations
 from trainings.services.places import lock_course, settle_course
 
 

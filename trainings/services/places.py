@@ -23,7 +23,7 @@ from persian.jalali import format_day, today
 from post.tasks.failed_jobs import do_each
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
-from trainings.notices.places import LEFT, OPEN, tell, tell_many
+from trainings.notifications.places import LEFT, OPEN, tell, tell_many
 from trainings.services.fees import let_fee_stand
 from trainings.services.guards import require_no_certificate
 from trainings.services.offers import first_day, is_for_all, is_last_call, offer_ends

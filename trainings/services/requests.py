@@ -7,12 +7,12 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from accounts.contact_codes import new_code
+from accounts.services.contact_codes import new_code
 from persian.jalali import today
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
-from trainings.notices.invitations import send_invitation, tell_invited_of_end
-from trainings.notices.places import send_own_link, send_request_code
-from trainings.notices.terms import terms_of
+from trainings.notifications.invitations import send_invitation, tell_invited_of_end
+from trainings.notifications.places import send_own_link, send_request_code
+from trainings.notifications.terms import terms_of
 from trainings.services.enrolling import enrol_person
 from trainings.services.places import lock_course, require_firm, require_registration
 

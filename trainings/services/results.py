@@ -14,7 +14,7 @@ from filing.models import StateChange
 from filing.services import record_change
 from persian.text import normalise
 from trainings.models import Certificate, Course, Enrolment
-from trainings.notices.places import CORRECTED, drop_unsent, tell
+from trainings.notifications.places import CORRECTED, drop_unsent, tell
 from trainings.services import attendance, places
 from trainings.services.bundles import remove_bundles
 from trainings.services.certificates import issue_certificate, lock_enrolments, revoke_certificate

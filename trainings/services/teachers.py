@@ -8,12 +8,12 @@ from django.db.models import F
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from council.documents.addresses import absolute
+from council.domain.addresses import absolute
 from filing.services import record_change
 from post.services import send_letter
-from trainings.links import teacher_token
-from trainings.message_kinds import HELD, TEACHER_LINK
+from trainings.domain.links import teacher_token
 from trainings.models import Course
+from trainings.notifications.message_kinds import HELD, TEACHER_LINK
 from trainings.services.places import lock_course
 
 

@@ -17,10 +17,10 @@ from members.models import Firm
 from persian.jalali import today
 from post.outcome import Outcome
 from trainings.models import Course, Enrolment, Learner
-from trainings.notices.invitations import tell_invited_of_reinstatement
-from trainings.notices.places import REINSTATED, REOPENED, drop_unsent, tell, tell_many
-from trainings.notices.teachers import tell_teacher
-from trainings.notices.terms import open_invitations, terms_of
+from trainings.notifications.invitations import tell_invited_of_reinstatement
+from trainings.notifications.places import REINSTATED, REOPENED, drop_unsent, tell, tell_many
+from trainings.notifications.teachers import tell_teacher
+from trainings.notifications.terms import open_invitations, terms_of
 from trainings.services import places
 
 State = Enrolment.State

@@ -19,10 +19,10 @@ from persian.jalali import today
 from post.models import Message
 from post.outcome import Outcome
 from post.tasks.failed_jobs import do_each
-from trainings.jobs.matching import fitting_learners
+from trainings.domain.job_matching import fitting_learners
 from trainings.models import Learner, Vacancy
 from trainings.models.vacancy import offered_on
-from trainings.notices import jobs as notices
+from trainings.notifications import jobs as notices
 from trainings.services.hires import lock_hires
 
 State = Vacancy.State

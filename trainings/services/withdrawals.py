@@ -10,7 +10,7 @@ from core import modules
 from core.refusals import require_reason
 from filing.services import record_change
 from trainings.models import Course, Enrolment
-from trainings.notices.places import FEE_DECIDED, drop_unsent, tell
+from trainings.notifications.places import FEE_DECIDED, drop_unsent, tell
 from trainings.services import places
 from trainings.services.guards import require_no_certificate
 

@@ -1,10 +1,10 @@
 from django.core.management.base import BaseCommand
 
-from accounts.roles import ROLES, apply_roles
+from accounts.domain.roles import ROLES, apply_roles
 
 
 class Command(BaseCommand):
-    help = "Give each group exactly the permissions listed in accounts/roles.py. Safe to run again."
+    help = "Give each group exactly the permissions listed in accounts/domain/roles.py. Safe to run again."
 
     def handle(self, *args, **options):
         apply_roles()

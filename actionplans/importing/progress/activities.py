@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
+from actionplans.domain.report_date import ReportDate
 from actionplans.importing.references import PlanIndex, reference_text
 from actionplans.importing.rows import PlanRow
 from actionplans.importing.summaries import SUMMARY
 from actionplans.models import ActionPlan, Activity
-from actionplans.report_date import ReportDate
 from persian.digits import localised
 from persian.pairs import in_language
 from persian.text import plain

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
+from actionplans.domain.report_date import ReportDate
 from actionplans.importing.columns import ACTIVITIES, ACTIVITY, OUTLINE, PLAN, PROJECTS, ROWS
-from actionplans.report_date import ReportDate
 from persian.pairs import in_language
 from persian.wording import gettext_lazy as _
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet

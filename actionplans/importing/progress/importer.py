@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from accounts.models import User
+from actionplans.domain.report_date import ReportDate
 from actionplans.importing.progress.activities import ActivityIndex, label
 from actionplans.importing.progress.columns import KINDS, TEXT_COLUMNS
 from actionplans.importing.progress.percentages import COLUMN, Percentages, percent_text
@@ -16,7 +17,6 @@ from actionplans.importing.progress.year_figure import year_before_and_after
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import Activity, ProgressEntry
-from actionplans.report_date import ReportDate
 from actionplans.services import record_entries
 from council.models import ProgramYear
 from persian.digits import localised

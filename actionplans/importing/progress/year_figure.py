@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from actionplans.arithmetic import year_figures
-from actionplans.facts import EntryFacts, YearFacts
-from actionplans.figures import facts_of
+from actionplans.domain.progress.arithmetic import year_figures
+from actionplans.domain.progress.facts import EntryFacts, YearFacts
+from actionplans.domain.progress.figures import facts_of
+from actionplans.domain.report_date import ReportDate
 from actionplans.models import ProgressEntry
-from actionplans.report_date import ReportDate
 from persian.numbers import DASH, percent, with_percent_sign
 
 

@@ -1,6 +1,6 @@
 from django.core.management.base import BaseCommand
 
-from council.documents.check import faults
+from council.domain.minutes.check import faults
 from council.models import Minutes
 from council.services import freeze_missing
 

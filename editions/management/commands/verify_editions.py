@@ -1,7 +1,7 @@
 from django.core.management.base import BaseCommand, CommandError
 
 from editions.models import YearEdition
-from editions.verifying import faults
+from editions.services.verifying import faults
 from filing.storage import StorageError
 
 

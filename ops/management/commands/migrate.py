@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib.auth.models import Group
 from django.core.management.commands import migrate
 
-from accounts.roles import apply_roles
+from accounts.domain.roles import apply_roles
 from ops.schema.snapshot import load_snapshot
 
 PARTIAL_RUN_OPTIONS = ("app_label", "check_unapplied", "fake", "plan", "prune")

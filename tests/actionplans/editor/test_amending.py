@@ -9,10 +9,10 @@ from django.test import Client
 from django.urls import reverse
 
 from actionplans import services
+from actionplans.domain.amendments.snapshots import snapshot_of
 from actionplans.models import ActionPlan, Funding, PlanProposal
-from actionplans.snapshots import snapshot_of
-from council import subjects
 from council.models import Decision, Institution, Meeting
+from council.registries import subjects
 from council.services import revoke_decision
 from filing.models import ValueCorrection
 from tests import build

@@ -8,10 +8,10 @@ from django.core.exceptions import ValidationError
 from actionplans import services
 from actionplans.models import Funding, Verification
 from actionplans.services.redating import follow_date
-from council import effects, subjects
+from council.domain.proposal_links import proposal_url, revocation_url
 from council.models import Decision, ProgramYear
-from council.proposal_links import proposal_url, revocation_url
-from council.redating import DateChange
+from council.registries import effects, subjects
+from council.registries.redating import DateChange
 from council.services import revoke_decision, settle_decision
 from filing.data_checks import open_findings
 from tests import build

@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from actionplans import measures
-from actionplans.indicator_links import confirm_links
+from actionplans.domain.indicators.indicator_links import confirm_links
 from actionplans.models import Indicator, PlanProposal
+from actionplans.registries import measures
 from actionplans.services.opening import take_along
-from council import subjects
+from council.registries import subjects
 from council.services import revoke_decision
 from filing.data_checks import open_findings
 from tests import build

@@ -7,10 +7,10 @@ from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from actionplans.domain.budget.money import funding_lines
 from actionplans.models import Funding, PlanProposal
-from actionplans.money import funding_lines
-from council import subjects
 from council.models import Institution, Meeting
+from council.registries import subjects
 from council.services import revoke_decision
 from tests import build
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, pending

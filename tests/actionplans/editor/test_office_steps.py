@@ -9,8 +9,8 @@ from django.urls import reverse
 from actionplans import services
 from actionplans.models import IndicatorReading
 from actionplans.services.returns import change_verdict, withdraw_report
-from editions.document.records import Records
-from editions.verifying.histories import author_faults
+from editions.domain.document.records import Records
+from editions.services.verifying.histories import author_faults
 from filing.services import record_change
 from tests.actionplans.approved_plan import START
 from tests.actionplans.editing import url

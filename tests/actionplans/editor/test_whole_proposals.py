@@ -11,8 +11,8 @@ from django.utils import translation
 
 from actionplans import services
 from actionplans.models import PlanProposal
-from council import subjects
 from council.models import Decision, Institution, Meeting
+from council.registries import subjects
 from council.services import move_to_meeting, send_ballot, settle_decision
 from filing import data_checks
 from tests import build

@@ -3,7 +3,7 @@
 import pytest
 from django.contrib.auth.models import Permission
 
-from accounts import roles
+from accounts.domain import roles
 from actionplans.models import ActionPlan, Activity, Funding
 from council.models import Institution, ProgramYear
 from tests.actionplans.editing import amend, edit, groups, submit, text_of, url

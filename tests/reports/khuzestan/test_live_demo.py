@@ -15,32 +15,32 @@ from django.test import override_settings
 from django.utils import translation
 from django.utils.html import strip_tags
 
-from accounts import waiting
-from accounts.loading import load_accounts
 from accounts.models import User
-from actionplans.figures import year_progress
+from accounts.registries import waiting
+from actionplans.domain.progress.figures import year_progress
 from actionplans.models import ActionPlan, Evidence, IndicatorReading, PlanProposal, ProgressEntry
 from actionplans.services import propose_plans
 from council import services
-from council.loading import Context
 from council.models import AgendaItem, Agreement, Decision, Meeting, ProgramYear
 from editions.models import YearEdition
 from editions.services import publish_closing_report
 from filing import data_checks
 from handover.models import Assessment, Criterion, Duty
 from ideas.models import Idea
-from market.cases.periods import awards
-from market.cases.public import newest
+from market.domain.cases.periods import awards
 from market.models import Finding
+from market.views.cases.public import newest
 from members.models import DirectoryEntry, Firm, Network, NetworkMember, ReturnRound
 from ops.demo import loading
+from ops.loading.accounts.loading import load_accounts
+from ops.loading.council import Context
+from ops.loading.loading import read_all, remove_sample
 from persian.jalali import to_gregorian, year_bounds, year_of
 from persian.numbers import rial_in_words
 from persian.sample_english import sample_english
-from reports import joint_acts
-from reports.loading import read_all, remove_sample
+from reports.domain.reading import joint_acts
 from reports.models import PriceIndex
-from reports.year_counts import summarised_years
+from reports.registries.year_counts import summarised_years
 from tests.conftest import taken_back
 from tests.editions.read_outputs import book_of, shown, words_of
 from tests.reports.counted import rows

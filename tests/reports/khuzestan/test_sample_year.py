@@ -11,9 +11,9 @@ from django.contrib.auth.models import AnonymousUser
 from django.db.models import F
 
 from accounts.models import User
-from actionplans import money
-from actionplans.arithmetic import weights_in_force
-from actionplans.figures import facts_of, year_progress
+from actionplans.domain.budget import money
+from actionplans.domain.progress.arithmetic import weights_in_force
+from actionplans.domain.progress.figures import facts_of, year_progress
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -29,17 +29,17 @@ from actionplans.models import (
     SupervisionVisit,
     Verification,
 )
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
 from council.models import ActionItem, Agreement, Decision, Institution, Meeting, ProgramYear, Seat
-from editions.document import edition_document
+from editions.domain.document import edition_document
 from editions.models import YearEdition
 from filing.models import StateChange, StoredFile
 from filing.services import line_hash
-from market.findings.standing import gaps_closed_in
+from market.domain.findings.standing import gaps_closed_in
 from market.models import AnswerPartner, Finding
 from market.services.findings import require_proof
+from ops.loading.loading import remove_sample
 from persian.jalali import to_gregorian
-from reports.loading import remove_sample
 from tests.editions.test_schema import LATEST
 from tests.reports.counted import rows
 

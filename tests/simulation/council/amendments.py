@@ -10,8 +10,9 @@ from django.core.exceptions import ValidationError
 from django.db.models import Sum
 
 from actionplans.models import Funding, IndicatorReading, PlanProposal
-from council import services, subjects
+from council import services
 from council.models import Decision, Meeting
+from council.registries import subjects
 from persian.jalali import format_day
 from persian.numbers import rial_in_words
 from tests import build

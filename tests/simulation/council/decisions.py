@@ -4,11 +4,11 @@ from decimal import Decimal
 
 from actionplans.models import ActionPlan, Baseline, Funding
 from council import services
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
+from council.domain.voters import voters_of
 from council.models import Ballot, BallotPaper, Decision, Meeting, ProgramYear, Seat
 from council.services import ballots
 from council.services.revoking import revoke_decision
-from council.voters import voters_of
 from filing import corrections
 from tests.simulation.browser import RefusedError
 from tests.simulation.council.records import Matter, admin_url, changes, decided_values, frozen_terms, terms_of

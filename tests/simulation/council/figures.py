@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 from django.urls import resolve
 
-from actionplans import facts_kept, figures
+from actionplans.domain.progress import facts_kept, figures
 from actionplans.models import ActionPlan, Baseline, Funding, Indicator, IndicatorReading, ProgressEntry
 from council.models import Ballot, Decision, ProgramYear, Seat
 from filing import data_checks

@@ -5,8 +5,8 @@ from decimal import Decimal
 
 from django.db.models import QuerySet
 
-from actionplans import facts_kept
 from actionplans import services as plan_services
+from actionplans.domain.progress import facts_kept
 from council import services
 from council.models import Meeting
 from tests import build

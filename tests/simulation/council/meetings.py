@@ -5,7 +5,7 @@ import datetime as dt
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from council import services
-from council.electorate import quorum_of
+from council.domain.electorate import quorum_of
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark, Seat
 from council.services.early_start import hold_today
 from council.services.meeting_dates import correct_meeting_date

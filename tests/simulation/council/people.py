@@ -4,11 +4,11 @@ from django.apps import apps
 from django.contrib.auth import get_user_model
 from django.db import models
 
-from accounts import roles
-from accounts.personal_data import pseudonymise_user
+from accounts.domain import roles
+from accounts.registries.personal_data import pseudonymise_user
 from council import services
+from council.domain.vacancies import vacant_seats
 from council.models import Institution, Seat, SeatElection
-from council.vacancies import vacant_seats
 from post.models import Message
 from tests import build
 from tests.accounts.addresses import change_email, sign_in

@@ -8,8 +8,8 @@ from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, 
 from actionplans.services import opening, taking_back
 from council.models import Decision, Meeting, ProgramYear
 from editions import services as editions
+from editions.domain.todo import tasks_of
 from editions.models import YearEdition
-from editions.todo import tasks_of
 from filing import corrections
 from filing.frozen import reports_naming
 from tests import build

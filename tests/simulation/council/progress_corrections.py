@@ -4,8 +4,8 @@ from django.db.models import Q
 from django.urls import reverse
 
 from actionplans import services
+from actionplans.hooks.public_content import REPORT, VISIT
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, SupervisionVisit
-from actionplans.public_content import REPORT, VISIT
 from actionplans.services import returns
 from filing.withholding.services import restore, withhold
 from tests.simulation.machine import action, invariant

@@ -7,8 +7,8 @@ from django.core.exceptions import ValidationError
 
 from actionplans.models import ActionPlan, Funding
 from actionplans.services import opening
-from council import subjects
 from council.models import Decision, Institution, ProgramYear
+from council.registries import subjects
 from council.services import revoke_decision
 from filing.data_checks import open_findings
 from filing.models import StateChange

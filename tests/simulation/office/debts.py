@@ -5,7 +5,7 @@ import datetime as dt
 from django.contrib.auth.models import Group
 from django.db.models import Sum
 
-from accounts.roles import TREASURER
+from accounts.domain.roles import TREASURER
 from council.services.modules import switch_modules
 from dues.models import PublishedPayment
 from dues.services.publishing import unpublished

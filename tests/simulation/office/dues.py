@@ -4,9 +4,9 @@ import datetime as dt
 from collections import Counter
 from dataclasses import dataclass, field
 
-from dues.balances import overpaid_charges, year_totals
-from dues.message_kinds import REMINDER
+from dues.domain.balances import overpaid_charges, year_totals
 from dues.models import Charge, FeeSchedule, Payment, Receipt
+from dues.notifications.message_kinds import REMINDER
 from members.models import Firm
 from persian.jalali import to_gregorian, to_jalali, year_bounds
 from persian.numbers import rial

@@ -6,7 +6,7 @@ from persian.jalali import year_bounds
 from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import Office, url
 from tests.trainings import build_jobs
-from trainings.hires import hires_breakdown
+from trainings.domain.hires import hires_breakdown
 
 FEWEST, WAITING_DAYS = 5, 90
 

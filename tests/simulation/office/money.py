@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
-from dues.balances import course_accounts, course_accounts_of_firms, overpaid_enrolments
-from dues.exports import EXPORTS
+from dues.domain.balances import course_accounts, course_accounts_of_firms, overpaid_enrolments
 from dues.importing import UndoDuesPayments
+from dues.importing.exports import EXPORTS
 from filing.models import ImportBatch
 from persian.jalali import format_day
 from persian.numbers import rial

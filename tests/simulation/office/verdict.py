@@ -4,9 +4,9 @@ import datetime as dt
 import re
 from collections import Counter, defaultdict
 
+from members.domain.surveys.verdict import Answer, Question
 from members.models import Firm, ReturnRound, VerdictBallot
 from members.services.returns import close_round, open_round
-from members.verdict import Answer, Question
 from tests import build
 from tests.members import build_firms
 from tests.simulation.machine import action, invariant

@@ -4,7 +4,7 @@ import datetime as dt
 from dataclasses import dataclass
 
 from persian.jalali import year_bounds
-from reach.counts import firms_reached
+from reach.domain.counts import firms_reached
 from reach.models import Visit
 from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import Member, Office, url

@@ -9,7 +9,7 @@ from random import Random
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.roles import FIRM_REPRESENTATIVE
+from accounts.domain.roles import FIRM_REPRESENTATIVE
 from council.models import InstitutionAgent
 from members.models import Network
 from persian.jalali import format_day

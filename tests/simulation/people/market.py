@@ -6,10 +6,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from council.models import InstitutionAgent
 from council.services.agents import appoint_agent, dismiss_agent
-from market.cases.counts import finished_years
+from market.domain.cases.counts import finished_years
 from market.models import Need, NeedAnswer, ProcurementCase
 from market.services.cases import check_case, count_case
-from members.topics import Topic
+from members.domain.topics import Topic
 from persian.jalali import year_of
 from tests.market import build_cases
 from tests.simulation.machine import action, invariant

@@ -2,12 +2,12 @@
 
 import datetime as dt
 
+from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.roles import FIRM_REPRESENTATIVE
-from members.checklist import CHECKS, RIGHT
+from members.domain.checklist import CHECKS, RIGHT
+from members.domain.topics import OPTIONAL_TOPICS
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services import changes, returns, review
-from members.topics import OPTIONAL_TOPICS
 from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.simulation.machine import action

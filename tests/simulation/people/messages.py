@@ -7,7 +7,7 @@ from django.conf import settings
 from django.core import mail
 from django.utils import timezone
 
-from accounts.link_tokens import TOKEN, read_token
+from accounts.domain.link_tokens import TOKEN, read_token
 from market.models import NeedAnswer
 from members.models import Firm, RepresentativeInvitation
 from notices.models import Follower

@@ -2,7 +2,7 @@
 
 import datetime as dt
 
-from members.topics import Topic
+from members.domain.topics import Topic
 from notices.models import Notice
 from tests.simulation.machine import action
 from tests.simulation.people.base import typed, url

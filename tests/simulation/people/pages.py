@@ -4,7 +4,7 @@ from collections import Counter
 
 from django.contrib import admin
 
-from accounts.waiting import items_for
+from accounts.registries.waiting import items_for
 from market.models import NeedAnswer
 from members.models import Firm
 from post.models import Message

@@ -4,10 +4,10 @@ import datetime as dt
 from collections import Counter
 
 from market.models import NeedAnswer
-from members.aggregates import MEASURES
-from members.checklist import CHECKS, RIGHT
-from members.merging import rules
+from members.domain.checklist import CHECKS, RIGHT
+from members.domain.surveys.aggregates import MEASURES
 from members.models import Firm, FirmReturn, ReturnRound
+from members.registries import merging as rules
 from members.services import review
 from post.models import Message
 from tests.members import build_firms

@@ -1,7 +1,7 @@
 from django.core.management.base import BaseCommand
 
-from trainings.certifying.checking import Verdict, verdict_on
 from trainings.models import Certificate
+from trainings.services.certifying.checking import Verdict, verdict_on
 
 WORDS = {
     Verdict.ALTERED: ("has changed since it was issued: its record, hash and audit log entry do not match"),

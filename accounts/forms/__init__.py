@@ -1,0 +1,150 @@
+"""The user forms of administrators. The pages of the account itself have theirs in ``sign_in_forms``."""
+
+from django import forms
+from django.contrib.auth.forms import AdminPasswordChangeForm
+from django.contrib.auth.models import Group
+from django.core.exceptions import ValidationError
+from django.utils.text import capfirst
+from django.utils.translation import gettext
+
+from accounts.domain import roles
+from accounts.domain.access import is_last_administrator
+from accounts.models import User
+from accounts.notifications.letters import notify
+from accounts.services.sessions import end_sessions
+from core.governance import gettext_lazy as _
+from persian.forms import NormalisedCharField
+from persian.text import search_key
+from post.channels import can_send_messages
+
+VERBS = {"add": _("add"), "change": _("change"), "delete": _("delete"), "view": _("view")}
+
+
+class RoleField(forms.ModelMultipleChoiceField):
+    """The roles in the user's language, each with what it is for."""
+
+    widget = forms.CheckboxSelectMultiple
+
+    def label_from_instance(self, group):
+        name = capfirst(roles.word(group.name))
+        about = roles.DESCRIPTIONS.get(group.name)
+        return f"{name}: {about}" if about else name
+
+
+class UserForm(forms.ModelForm):
+    """Name, contact and roles. Only the roles in the field's queryset can be given or removed."""
+
+    class Meta:
+        model = User
+        fields = ["full_name", "email", "mobile", "groups"]
+        field_classes = {"groups": RoleField}
+        widgets = {"groups": forms.CheckboxSelectMultiple}
+        labels = {"groups": _("Role")}
+        help_texts = {
+            "mobile": _("For example, 09123456789."),
+            "groups": _(
+                "The “council member” role stops giving access when the person’s seat ends. For someone who has never "
+                "held a seat, it lasts until you remove it."
+            ),
+        }
+
+    def clean_groups(self):
+        offered = self.fields["groups"].queryset
+        others = self.instance.groups.exclude(pk__in=offered) if self.instance.pk else []
+        return [*self.cleaned_data["groups"], *others]
+
+    def clean(self):
+        cleaned, user = super().clean(), self.instance
+        has_role = user.is_superuser or any(group.name == roles.ADMINISTRATOR for group in cleaned.get("groups", ()))
+        if (
+            user.pk
+            and not self.errors
+            and not (has_role and cleaned.get("is_active", True))
+            and is_last_administrator(user)
+        ):
+            raise ValidationError(
+                _("This is the only administrator. Add another one, and let them sign in first."),
+                code="last_administrator",
+            )
+        return cleaned
+
+
+class UserAddForm(UserForm):
+    """The new user has no password: their invitation signs them in."""
+
+    def save(self, commit=True):
+        self.instance.set_unusable_password()
+        return super().save(commit)
+
+
+class PermissionField(forms.ModelMultipleChoiceField):
+    """Permissions in the reader's language: Django keeps their names in English."""
+
+    def label_from_instance(self, permission):
+        return f"{permission.content_type.app_labeled_name} | {permission_words(permission)}"
+
+
+def permission_words(permission):
+    """«view: meeting» for Django's four, else the words that the model's Meta gives."""
+    verb, _rest, name = permission.codename.partition("_")
+    if verb in VERBS and name == permission.content_type.model:
+        return VERBS[verb]
+    model = permission.content_type.model_class()
+    labels = dict(model._meta.permissions) if model else {}  # the stored name is that of the release that created it
+    return gettext(str(labels.get(permission.codename, permission.name)))
+
+
+class GroupForm(forms.ModelForm):
+    class Meta:
+        model = Group
+        fields = ["name", "permissions"]
+        field_classes = {"permissions": PermissionField}
+
+    def clean_permissions(self):
+        """Without this permission, administrators could not take the change back."""
+        chosen = self.cleaned_data["permissions"]
+        if self.instance.name == roles.ADMINISTRATOR and not chosen.filter(codename="change_group").exists():
+            raise ValidationError(_("Administrators must keep the permission to change roles."), code="locked_out")
+        return chosen
+
+
+class PasswordByAdministratorForm(AdminPasswordChangeForm):
+    """A password that somebody else set ends all sessions, and the owner is told."""
+
+    usable_password_help_text = _(
+        "Without a password, they will sign in with a code. Their current password will be deleted."
+    )
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if not can_send_messages():  # nobody can sign in with a code
+            self.fields.pop("usable_password", None)
+
+    def save(self, commit=True):
+        user = super().save(commit)
+        end_sessions(user)
+        notify(user, _("An administrator changed your password."))
+        return user
+
+
+class PseudonymiseForm(forms.Form):
+    """The name is typed, because nothing brings the data back."""
+
+    name = NormalisedCharField(
+        label=_("Type the person’s full name to continue"),
+        max_length=120,
+        error_messages={"required": _("Type the person’s full name to continue")},
+    )
+
+    def __init__(self, *args, person, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.person = person
+
+    def clean_name(self):
+        """Spaces and ZWNJ, ي and ی do not count: the letters do."""
+        typed, wanted = (
+            search_key(text).replace(" ", "") for text in (self.cleaned_data["name"], self.person.full_name)
+        )
+        if typed != wanted:
+            raise ValidationError(_("This does not match the person’s name."))
+        return self.cleaned_data["name"]

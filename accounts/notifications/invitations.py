@@ -1,0 +1,130 @@
+"""Notify people of a new role or task.
+
+Users without a verified address get a one-time link that verifies it and signs them in.
+"""
+
+import datetime as dt
+import uuid
+from collections.abc import Callable
+
+from django.conf import settings
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone, translation
+from django.utils.translation import gettext as _
+
+from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, read_legacy
+from accounts.domain.verified_addresses import proved_addresses
+from accounts.models import User
+from accounts.notifications.message_kinds import APPOINTMENT, INVITATION
+from accounts.services.proof import needs_password, take_over
+from filing.services import record_change
+from post.channels import can_send_messages
+from post.models import Message
+from post.services import send_letter
+
+OPEN_FOR = dt.timedelta(days=14)
+SALT = "accounts.invitation"  # of the links of release 0.2.0
+
+
+def legacy_claim(token: str) -> Claim | None:
+    found = read_legacy(token, SALT, max_age=OPEN_FOR, is_json=True)
+    return Claim(str(found[0]), user_id=found[0], address=found[1]) if found else None
+
+
+LINK = PersonalLink(
+    purpose="account",
+    lifetime=OPEN_FOR,
+    find=lambda key: User.objects.filter(pk=key).first(),
+    holders=lambda user: [] if proved_addresses(user) else [user],
+    legacy=legacy_claim,
+)
+
+
+@transaction.atomic
+def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:home") -> Message | None:
+    """Notify a user of an appointment. ``what()`` returns a full sentence and runs in their language.
+
+    ``page`` names the page to link to. Sample users get nothing, because their addresses are invented.
+    """
+    if user.is_sample or not user.is_active:
+        return None
+    proved = proved_addresses(user)
+    to = next((address for address in (user.email, user.mobile) if address in proved), user.email or user.mobile)
+    is_invited = not proved
+    if is_invited and (can_send_messages() or not needs_password(user)):
+        user.invited_at = timezone.now()
+        user.save(update_fields=["invited_at"])
+    with translation.override(user.language):
+        context = {
+            "person": user,
+            "what": what(),
+            "url": settings.SITE_URL + reverse(page),
+            "link": invitation_url(user, to) if is_invited else "",
+            "site": settings.SITE_URL.rpartition("/")[2],
+        }
+        return send_letter(
+            to,
+            "accounts/email/appointed",
+            context,
+            subject=_("Your invitation to the portal")
+            if is_invited
+            else _("You have been assigned a task in the portal"),
+            key=f"appointed/{uuid.uuid4()}",
+            kind=INVITATION if is_invited else APPOINTMENT,
+            about=user,
+            owner=user,
+            secret_until=timezone.now() + OPEN_FOR if is_invited else None,
+        )
+
+
+def copy_obstacle(user: User) -> str:
+    """Why staff may not see this person's invitation link; empty if they may."""
+    if can_send_messages():
+        return _("The portal sends invitations itself. Resend this one from the list of users.")
+    if not user.is_active:
+        return _("This account is closed.")
+    if user.last_login or proved_addresses(user):
+        return _("This account is already activated. If its password is lost, set a new one.")
+    if not (user.invited_at or user.groups.exists()):
+        return _("Give this person a role first.")
+    return ""
+
+
+@transaction.atomic
+def copy_invitation(*, user: User, by: User) -> str:
+    """The link, for an administrator to pass on. Raises ValidationError."""
+    if obstacle := copy_obstacle(user):
+        raise ValidationError(obstacle)
+    user.invited_at = timezone.now()
+    user.save(update_fields=["invited_at"])
+    record_change(user, by=by, old="", new="invitation link copied")
+    return invitation_url(user, user.get_username())
+
+
+def invitation_url(user: User, address: str) -> str:
+    return f"{settings.SITE_URL}{reverse('accounts:invitation', args=[token_of(user, address)])}"
+
+
+def token_of(user: User, address: str) -> str:
+    return LINK.token(user.pk, user=user, address=address)
+
+
+def find_invited(token: str) -> tuple[User, str] | None:
+    """The invited user and address; None once the address is verified or changed, or the link has expired."""
+    try:
+        link = LINK.open(token)
+    except LinkRefusedError:
+        return None
+    return link.subject, link.address
+
+
+@transaction.atomic
+def accept(token: str) -> User | None:
+    """Verify the invited address. Only one of two concurrent requests succeeds."""
+    found = find_invited(token)
+    try:
+        return found[0] if found and take_over(*found) else None
+    except ValidationError:  # changed concurrently
+        return None

@@ -1,0 +1,177 @@
+"""The start page after sign-in, built from the tasks and panels of each app.
+
+An app calls ``on_start.register(order, provider)`` in ``AppConfig.ready()``. ``provider(user)`` returns any of ``Ask``,
+``Panel`` and ``Place``, in a number of queries that does not grow with its rows. What is empty is not shown.
+"""
+
+import datetime as dt
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from accounts.domain.access import can_open_admin
+from accounts.domain.lookups import sharing_lookups
+from accounts.models import User
+from accounts.registries.waiting import Desk, Kind, items_for, own_pages_for
+from core import modules
+from persian.jalali import today
+
+WAYS, WAITING_SHOWN = "accounts/start_ways.html", 6
+HASTE = [Kind.PERSON, Kind.LATE, Kind.MEETING, Kind.REST]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Offer:
+    """A row that links to one thing. ``facts``: short texts below its title; ``button`` replaces them.
+
+    ``state``: a status and its word. ``icon``: a name in ``core.icons``.
+    """
+
+    title: str
+    url: str
+    button: str = ""
+    facts: Sequence[str] = ()
+    state: tuple[str, str] | None = None
+    is_sample: bool | None = None  # None: a plain link, which is neither sample nor real content
+    icon: str = "task"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Ask(Offer):
+    """A task for the user, sorted by its ``due`` date or else by ``since``. ``place``: the key of its ``Place``."""
+
+    due: dt.date | None = None
+    since: dt.date | None = None
+    place: str = ""
+
+    @property
+    def is_late(self) -> bool:
+        return self.due is not None and self.due < today()
+
+
+@dataclass(frozen=True, kw_only=True)
+class Panel:
+    """A list of rows with links below it. Empty panels are hidden.
+
+    A ``template`` with its ``context`` takes the place of the rows. ``is_aside``: after the others. ``is_first``:
+    before the tasks. Rows of panels with the same title and place are shown together.
+    """
+
+    title: str
+    rows: Sequence[Offer] = ()
+    links: Sequence[Desk] = ()
+    template: str = ""
+    context: Mapping[str, Any] = field(default_factory=dict)
+    place: str = ""
+    is_aside: bool = False
+    is_first: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Place:
+    """Something the person acts for, such as a firm, under its own heading; ``template`` shows its status.
+
+    ``navigation``: a template with the links to its other pages. Both read ``context``. ``links``: plain ones.
+    """
+
+    key: str
+    name: str
+    navigation: str = ""
+    links: Sequence[Desk] = ()
+    template: str = ""
+    context: Mapping[str, Any] = field(default_factory=dict)
+    is_sample: bool = False
+
+
+Part = Ask | Panel | Place
+
+
+class Providers:
+    """An ordered registry of start page providers."""
+
+    def __init__(self) -> None:
+        self._providers: list[tuple[int, Callable[..., Iterable[Part]]]] = []
+
+    def register(self, order: int, provider: Callable[..., Iterable[Part]]) -> None:
+        self._providers.append((order, provider))
+
+    def of(self, *known: Any) -> list[Part]:
+        return [part for provider in modules.active(self._providers) for part in provider(*known)]
+
+
+on_start = Providers()
+
+
+@dataclass
+class Group:
+    """A part of the page under one heading; without a place it is the person's own."""
+
+    place: Place | None = None
+    asks: list[Ask] = field(default_factory=list)
+    panels: list[Panel] = field(default_factory=list)
+
+    @property
+    def first(self) -> list[Panel]:
+        return [panel for panel in self.panels if panel.is_first]
+
+    @property
+    def main(self) -> list[Panel]:
+        return [panel for panel in self.panels if not panel.is_aside and not panel.is_first]
+
+    @property
+    def aside(self) -> list[Panel]:
+        return [panel for panel in self.panels if panel.is_aside]
+
+
+def groups_for(user: User) -> list[Group]:
+    """One group for a user with at most one firm; otherwise tasks, each place, then personal panels.
+
+    The last group always exists, because the page adds the common links to it.
+    """
+    with sharing_lookups():
+        parts = on_start.of(user)
+    places = [part for part in parts if isinstance(part, Place)]
+    if not any(place.navigation for place in places):  # a firm lists them under “Activity”
+        parts = [*own_pages(user), *parts]
+    asks = sorted((part for part in parts if isinstance(part, Ask)), key=urgency)
+    panels = combined(part for part in parts if isinstance(part, Panel) and (part.rows or part.template))
+    if len(places) < 2:
+        return [Group(places[0] if places else None, asks, panels)]
+    names = {place.key: place.name for place in places}
+    asks = [replace(ask, facts=[names[ask.place], *ask.facts]) if ask.place in names else ask for ask in asks]
+    own = [panel for panel in panels if panel.place not in names]
+    groups = [Group(place, panels=[panel for panel in panels if panel.place == place.key]) for place in places]
+    return [*([Group(asks=asks)] if asks else []), *groups, Group(panels=own)]
+
+
+def combined(panels: Iterable[Panel]) -> list[Panel]:
+    found: dict[object, Panel] = {}
+    for panel in panels:
+        key = len(found) if panel.template else (panel.title, panel.place)
+        old = found.get(key)
+        found[key] = replace(old, rows=[*old.rows, *panel.rows], links=[*old.links, *panel.links]) if old else panel
+    return list(found.values())
+
+
+def urgency(ask: Ask) -> tuple[bool, dt.date]:
+    """Sort key: earliest date first, undated last."""
+    day = ask.due or ask.since
+    return day is None, day or dt.date.max
+
+
+def own_pages(user: User) -> list[Panel]:
+    """A panel of the pages that apps register by name."""
+    ways = own_pages_for(user)
+    return [Panel(title=_("Your pages"), template=WAYS, context={"ways": ways})] if ways else []
+
+
+def waits_at_the_desk(user: User) -> list[Panel]:
+    """The most urgent admin tasks of a staff user, in dashboard order. Runs the dashboard queues' queries."""
+    if not can_open_admin(user):
+        return []
+    items = [item for item in items_for(user) if item.count and item.is_task]
+    waiting = sorted(items, key=lambda item: HASTE.index(item.kind))
+    title = _("Your pending tasks in the admin")
+    return [Panel(title=title, template=WAYS, context={"ways": waiting[:WAITING_SHOWN], "is_desk": True})]

@@ -1,0 +1,120 @@
+"""Audit an administrator's changes to a user and notify that user."""
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from django.contrib.auth.models import Group
+from django.db import transaction
+from django.utils import translation
+from django.utils.text import get_text_list
+from django.utils.translation import gettext as _
+
+from accounts.domain import roles
+from accounts.domain.access import follow_roles
+from accounts.domain.verified_addresses import proved_addresses
+from accounts.models import User
+from accounts.notifications import letters
+from accounts.notifications.invitations import tell_appointed
+from accounts.services import ROLE_TAKEN
+from accounts.services.proof import note_new_addresses, settle_addresses
+from filing.services import record_change
+from post.channels import can_send_messages
+
+FLAGS = {
+    "is_staff": ("desk opened", "desk closed"),
+    "is_superuser": ("all rights given", "all rights taken"),
+    "is_active": ("account opened", "account closed"),
+}
+
+
+def facts_of(user: User | None) -> dict[str, Any]:
+    """A snapshot of the user for comparison; defaults for a new user."""
+    if user is None:
+        return {"groups": set(), "is_active": True}
+    fields = ["email", "mobile", *FLAGS]
+    return {name: getattr(user, name) for name in fields} | {
+        "groups": set(user.groups.values_list("name", flat=True)),
+        "proved": proved_addresses(user),
+    }
+
+
+@transaction.atomic
+def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
+    """Audit changed roles and rights, mark new addresses as unverified, and notify the user."""
+    follow_roles(user)
+    after = facts_of(user)
+    given, taken = sorted(after["groups"] - before["groups"]), sorted(before["groups"] - after["groups"])
+    for role in taken:
+        record_change(user, by=by, old=role, new=ROLE_TAKEN)
+    for role in given:
+        record_change(user, by=by, old="", new=role)
+    for name, (on, off) in FLAGS.items():
+        if after[name] != before.get(name, False):
+            record_change(user, by=by, old=off if after[name] else on, new=on if after[name] else off)
+    new = note_new_addresses(user, before)
+    settle_addresses(user, before.get("proved", ()))
+    if before.get("proved") and not proved_addresses(user) and not can_send_messages():
+        user.invited_at = None  # no invitation reaches the new address: see ``proof.needs_password``
+        user.save(update_fields=["invited_at"])
+    tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
+    tell_of_reversals(user, taken, is_reopened=not before["is_active"])
+
+
+@contextmanager
+def following_roles(groups: Iterable[Group], by: User) -> Iterator[None]:
+    """Wraps a change to these roles themselves, so that their members' access follows it."""
+    with transaction.atomic():
+        members = [(user, facts_of(user)) for user in User.objects.filter(groups__in=groups).distinct()]
+        yield
+        for user, before in members:
+            settle_edit(user, before, by)
+
+
+def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *, is_opened: bool) -> None:
+    lost = [address for address in before.get("proved", ()) if address not in (user.email, user.mobile)]
+    with translation.override(user.language):
+        for address in lost:
+            letters.write(
+                "notice",
+                address,
+                text=_(
+                    "The email or mobile number on your account was changed. You can no longer sign in with this one."
+                ),
+            )
+        if before["is_active"] and not user.is_active:
+            address = next(iter(proved_addresses(user)), None)
+            if address:
+                letters.write("notice", address, text=_("Your account was closed."))
+    if given or is_opened:
+        tell_appointed(user, lambda: role_words(given), "admin:index" if user.is_staff else "accounts:home")
+    elif new and not proved_addresses(user):
+        tell_appointed(user, account_words)
+
+
+def tell_of_reversals(user: User, taken: list[str], *, is_reopened: bool) -> None:
+    """Whoever was told of a new role or a closed account also hears that this no longer holds."""
+    if user.is_sample or not user.is_active:
+        return
+    with translation.override(user.language):
+        if is_reopened:
+            letters.notify(user, _("Your account was reopened."))
+        if taken:
+            names = get_text_list([str(roles.word(role)) for role in taken], _("and"))
+            text = _("You no longer have this role in the portal: %(roles)s.") % {"roles": names}
+            if proved_addresses(user):
+                letters.notify(user, text)
+            elif user.invited_at:
+                letters.write("notice", user.get_username(), text=text)
+
+
+def account_words() -> str:
+    return _("An account has been set up for you with this email or mobile number.")
+
+
+def role_words(given: list[str]) -> str:
+    if not given:
+        return _("You now have access to the admin.")
+    return _("Your role in the portal: %(roles)s.") % {
+        "roles": get_text_list([str(roles.word(role)) for role in given], _("and"))
+    }

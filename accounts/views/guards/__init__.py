@@ -1,0 +1,1 @@
+"""Checks that views share: contact verification, personal links, rate limits and closed forms."""

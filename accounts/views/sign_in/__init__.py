@@ -1,0 +1,1 @@
+"""Sign-in and sessions, built on django-allauth."""

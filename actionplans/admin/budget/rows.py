@@ -1,0 +1,68 @@
+"""A year's budget by plan, summed from the lines that each plan's Budget tab shows."""
+
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from accounts.models import User
+from actionplans.admin.detail.selectors import budget_lines, counted_lines
+from actionplans.domain.budget.money import grouped
+from actionplans.models import ActionPlan
+from council.models import ProgramYear
+from persian.numbers import MILLION
+from persian.pairs import in_language
+
+
+def millions(amounts: list[int]) -> Decimal | None:
+    """None if there is nothing to add up."""
+    return Decimal(sum(amounts)) / MILLION if amounts else None
+
+
+@dataclass(frozen=True)
+class Totals:
+    """In million rials. ``pledged`` is the Budget tab's total, which for a draft includes unapproved lines."""
+
+    pledged: Decimal | None
+    approved: Decimal | None
+    paid: Decimal | None
+    left: Decimal | None
+
+    @classmethod
+    def of(cls, lines: list[Any]) -> "Totals":
+        approved = [line for line in lines if not line.is_open]
+        return cls(
+            pledged=millions([line.amount for line in lines]),
+            approved=millions([line.amount for line in approved]),
+            paid=millions([line.paid for line in approved]),
+            left=millions([line.outstanding for line in approved]),
+        )
+
+    @property
+    def share_paid(self) -> Decimal | None:
+        return 100 * (self.paid or 0) / self.approved if self.approved else None
+
+
+@dataclass(frozen=True)
+class PlanBudget:
+    plan: ActionPlan
+    lines: list[Any]
+
+    @property
+    def title(self) -> str:
+        return in_language(self.plan.title, self.plan.title_en)
+
+    @property
+    def totals(self) -> Totals:
+        return Totals.of(self.lines)
+
+    @property
+    def is_stopped(self) -> bool:
+        """Whether stopped payments explain why paid and left do not add up to the approved amount."""
+        return any(line.ended_on and line.paid < line.amount for line in self.lines)
+
+
+def year_budget(year: ProgramYear, user: User) -> list[PlanBudget]:
+    """Two queries."""
+    lines = dict(grouped(budget_lines(user, plan__year=year), lambda line: line.plan_id))
+    plans = year.plans.visible_to(user).order_by("number")
+    return [PlanBudget(plan, counted_lines(plan, lines.get(plan.pk, []))) for plan in plans]

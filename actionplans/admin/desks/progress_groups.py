@@ -1,0 +1,169 @@
+"""Sort a year's plans by what the monthly round still needs from each."""
+
+import datetime as dt
+from collections import Counter, defaultdict
+from dataclasses import dataclass, field
+from textwrap import shorten
+from typing import Any
+
+from django.urls import reverse
+from django.utils.timezone import localdate
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
+
+from accounts.models import User
+from actionplans.admin.desks.indicators import indicator_lines
+from actionplans.admin.desks.sheet import Block, Line, Sheet, default_day, open_days
+from actionplans.domain.progress.headline import Headline, headline_of
+from actionplans.models import ActionPlan
+from core.templatetags.admin_ui import short_day
+from council.models import ProgramYear
+from persian.jalali import format_day
+from persian.numbers import number
+from persian.pairs import in_language
+from persian.sample_english import sample_english
+
+GROUPS = {
+    "returned": ("late", gettext_lazy("Returned")),
+    "due": ("risk", pgettext_lazy("monthly round", "Due")),
+    "waiting": ("run", gettext_lazy("Awaiting verification")),
+    "done": ("done", pgettext_lazy("monthly round", "Done")),
+    "idle": ("stop", gettext_lazy("Nothing due")),
+}
+
+
+@dataclass
+class PlanRow:
+    """``block`` is None for a plan that was approved after the day; ``sent`` counts its lead's unanswered reports."""
+
+    plan: ActionPlan
+    block: Block | None
+    sent: int
+    returned: list[dict[str, Any]] = field(default_factory=list)
+    waiting_readings: int = 0
+    group: str = ""
+    summary: str = ""
+    note: str = ""
+    url: str = ""
+
+    @property
+    def title(self) -> str:
+        return in_language(self.plan.title, self.plan.title_en)
+
+    @property
+    def lines(self) -> list[Line]:
+        return self.block.lines if self.block and not self.block.is_stopped else []
+
+    @property
+    def reports(self) -> list[dict[str, Any]]:
+        return [line.entry for line in self.lines if line.entry and line.has_entry_this_month]
+
+    @property
+    def missing(self) -> int:
+        """Activities in progress without a report for the month."""
+        return sum(line.needs_value for line in self.lines)
+
+    @property
+    def waiting(self) -> list[dict[str, Any]]:
+        return [line.entry for line in self.lines if line.entry and not line.entry["verdict"]]
+
+    @property
+    def headline(self) -> Headline | None:
+        return headline_of(self.block.figures) if self.block else None
+
+    @property
+    def pending(self) -> Any:
+        return self.block.figures.reported if self.block and self.waiting else None
+
+
+def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRow]:
+    """Each plan once, in the first group that fits. ``spans`` are the days of open months."""
+
+    def is_open(day: dt.date) -> bool:
+        return any(first <= day <= last for first, last in spans)
+
+    sent = Counter(report.subject.plan_id for report in sheet.sent)
+    blocks = {block.plan: block for block in sheet.blocks}
+    returned = returned_entries(sheet)
+    plans = [*blocks, *sheet.later]
+    rows = {plan.pk: PlanRow(plan, blocks.get(plan), sent[plan.pk], returned[plan.pk]) for plan in plans}
+    for line in indicator_lines(
+        [plan for plan in plans if plan.current_state != ActionPlan.State.STOPPED], sheet.as_of
+    ):
+        row = rows[line.indicator.plan_id]
+        row.returned += line.awaiting
+        row.waiting_readings += bool(line.last and not line.last["verdict"])
+    for row in rows.values():
+        row.group, row.summary, row.note = classify(row, is_open=is_open(sheet.as_of) and not sheet.is_closed)
+        day = max([sheet.as_of, *(report["as_of"] for report in row.returned)])
+        row.url = reverse("admin:actionplans_actionplan_progress", args=[row.plan.pk])
+        if row.lines and is_open(day):
+            row.url += f"?as_of={format_day(day, 'iso')}"
+    listed = [row for row in rows.values() if not sheet.is_closed or row.returned or row.sent]
+    return sorted(listed, key=lambda row: (list(GROUPS).index(row.group), row.plan.number))
+
+
+def count_due(year: ProgramYear, user: User) -> int:
+    """How many plans “Record progress” lists as due when it is opened."""
+    spans = open_days(year)
+    sheet = Sheet(year, default_day(year, spans), user=user)
+    return sum(row.group == "due" for row in plan_rows(sheet, spans))
+
+
+def returned_entries(sheet: Sheet) -> dict[int, list[Any]]:
+    """Reports that await correction, by plan, whichever month they are for."""
+    found = defaultdict(list)
+    for report in sheet.returned:
+        found[report["activity__plan"]].append(report)
+    return found
+
+
+def classify(row: PlanRow, *, is_open: bool) -> tuple[str, str, str]:
+    """Return the row's group and its two lines of text."""
+    due = [line for line in row.lines if is_open and line.needs_value and not line.returned]
+    if row.returned:
+        text = _("%(count)s returned, %(due)s to report") if due else _("%(count)s returned")
+        summary = text % {"count": number(len(row.returned)), "due": number(len(due))}
+        reason = row.returned[-1]["why"]
+        excerpt = shorten(sample_english(reason) or reason, 36, placeholder="…")
+        return "returned", summary, _("“%(title)s”") % {"title": excerpt}
+    if due:
+        text = ngettext("%(count)s activity to report", "%(count)s activities to report", len(due))
+        return "due", text % {"count": number(len(due))}, due_note(row, due)
+    if row.sent:
+        return "due", due_note(row, due), ""
+    if count := len(row.waiting) + row.waiting_readings:
+        day = last_day(row.waiting, "recorded_at")
+        return "waiting", report_count(count), day and _("Sent %(day)s") % {"day": day}
+    if row.reports and not row.missing:
+        day = last_day(row.reports, "seen_at")
+        return "done", report_count(len(row.reports)), _("Verified %(day)s") % {"day": day}
+    return "idle", idle_reason(row), due_note(row, due) if row.reports else ""
+
+
+def last_day(entries: list[dict[str, Any]], column: str) -> str:
+    return short_day(localdate(max(entry[column] for entry in entries))) if entries else ""
+
+
+def report_count(count: int) -> str:
+    return ngettext("%(count)s report", "%(count)s reports", count) % {"count": number(count)}
+
+
+def due_note(row: PlanRow, due: list[Line]) -> str:
+    if row.sent:
+        text = ngettext("The lead sent %(count)s update", "The lead sent %(count)s updates", row.sent)
+        return text % {"count": number(row.sent)}
+    if row.reports:
+        return _("%(count)s already reported") % {"count": number(len(row.reports))}
+    days = min(line.quiet_days or 0 for line in due)
+    return _("No report for %(count)s days") % {"count": number(days)} if days else ""
+
+
+def idle_reason(row: PlanRow) -> str:
+    if row.block is None:
+        return _("Approved after this date")
+    if row.block.is_stopped:
+        return _("Stopped")
+    if row.missing:
+        return _("Not reported; the month is closed")
+    return _("Completed") if all(line.is_done for line in row.lines) else _("No activity is in progress")

@@ -1,0 +1,282 @@
+"""What the progress desk shows: every activity of a year, in a number of queries that does not depend on how many."""
+
+from dataclasses import dataclass, field
+from fractions import Fraction
+
+from django.db.models import Count, Exists, OuterRef, Q, Subquery
+from django.utils.translation import gettext as _
+
+from actionplans.admin.desks.forms import BEHIND, RowForm
+from actionplans.admin.desks.sent import sent_in
+from actionplans.domain.progress.arithmetic import ActivityFigures, Status
+from actionplans.domain.progress.figures import PlanProgress, year_progress
+from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, Verification
+from actionplans.models.month import HOW_TO_REOPEN
+from council.models import ProgramYear
+from council.models.cluster import in_language
+from filing.models import Withholding
+from persian.jalali import format_day, month_bounds, month_ends, to_jalali, today
+
+QUIET_DAYS = 60
+VERDICT_COLUMNS = [("verdict", "verdict"), ("seen_at", "at")]
+ENTRY_COLUMNS = ["pk", "as_of", "percent", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
+RETURNED_COLUMNS = ["pk", "activity", "activity__plan", "as_of", "percent", "return_id", "why", "seen_at"]
+NOTHING = {"latest": None, "counting": None}
+
+
+@dataclass
+class Line:
+    """One activity as it stands on the day of the page; ``form`` is its row.
+
+    ``seen``: the newest entry that the page knows of; ``entry``: the last counting one up to the day; ``returned``:
+    the latest up to the day that awaits correction; ``sent``: unanswered reports of the lead institution.
+    """
+
+    plan: ActionPlan
+    figures: ActivityFigures
+    seen: int
+    entry: dict | None = None
+    returned: dict | None = None
+    is_begun: bool = True
+    quiet_days: int | None = None
+    has_entry_this_month: bool = False
+    form: RowForm | None = None
+    conflict: ProgressEntry | None = None
+    is_tried: bool = False
+    kept: list = field(default_factory=list)
+    sent: list = field(default_factory=list)
+
+    @property
+    def pk(self):
+        return self.figures.facts.activity
+
+    @property
+    def facts(self):
+        return self.figures.facts
+
+    @property
+    def title(self):
+        return in_language(self.facts.title, self.facts.title_en)
+
+    @property
+    def planned(self):
+        """None for undated work, which is compared with nothing."""
+        return self.figures.planned if self.figures.has_schedule else None
+
+    @property
+    def reported(self):
+        """The last counting percent up to the day of the page; None before the first entry."""
+        return self.figures.reported
+
+    @property
+    def verified(self):
+        return self.figures.verified
+
+    @property
+    def obstacle(self):
+        return self.carried_over("obstacle")
+
+    @property
+    def corrective_action(self):
+        return self.carried_over("corrective_action")
+
+    def carried_over(self, name):
+        """The last report's text for the next one. Withheld words must not be published again by default."""
+        return self.entry[name] if self.entry and not self.entry["is_withheld"] else ""
+
+    @property
+    def points_behind(self):
+        """Points between plan and report, when they are more than ten; else None."""
+        behind = (self.planned or 0) - Fraction(self.reported or 0)
+        return behind if behind > BEHIND else None
+
+    @property
+    def must_explain_delay(self):
+        """Obstacles and corrective actions are optional for undated work, and once the year has ended."""
+        return self.figures.has_schedule and today() <= self.plan.year.end
+
+    @property
+    def is_done(self):
+        return self.verified == 100
+
+    @property
+    def is_finished(self):
+        """Verified as complete, or reported so and not yet reviewed; and nothing about it awaits a reply."""
+        return self.reported == 100 and (self.is_done or not self.entry["verdict"]) and not (self.returned or self.sent)
+
+    @property
+    def needs_value(self):
+        """Started and unfinished, with no report for the month of the page's day."""
+        return bool(self.figures.planned or self.reported) and not (
+            self.is_done or self.is_finished or self.has_entry_this_month
+        )
+
+    @property
+    def rests(self):
+        """Nothing is awaited of it on the day of the page."""
+        return self.is_done or not self.is_begun
+
+    @property
+    def explains(self):
+        """Whether obstacle and corrective action stand open: both are asked for, or something was typed."""
+        asked = {"obstacle", "corrective_action"} & set(self.errors)
+        return bool(asked or (self.is_tried and self.form["obstacle"].value()))
+
+    @property
+    def planned_ascii(self):
+        """For the script, which compares what is typed with the plan."""
+        return f"{float(self.planned or 0):.2f}"
+
+    @property
+    def typed(self):
+        """What stands in the value's box, as it was typed."""
+        return self.form["percent"].value() or (_("unchanged") if self.form["same"].value() else "—")
+
+    @property
+    def errors(self):
+        return self.form.errors
+
+    @property
+    def other_errors(self):
+        """Refusals that name no box of the row."""
+        return [error for name in ("__all__", "as_of", "seen") for error in self.errors.get(name, [])]
+
+    @property
+    def problems(self):
+        """(id of the box, refusal) for the summary on top of the page; one refusal of two boxes is said once."""
+        boxes = {"percent", *self.form.TEXTS, "evidence"}
+        found = {}
+        for name, errors in self.errors.items():
+            for error in errors:
+                found.setdefault(error, f"a{self.pk}-{name}" if name in boxes else f"a{self.pk}")
+        if self.conflict:
+            found[_("someone has since recorded a newer report.")] = f"a{self.pk}-percent"
+        return [(anchor, error) for error, anchor in found.items()]
+
+
+@dataclass
+class Block:
+    """One plan with its lines. Its figures are those of the public page on the same day."""
+
+    progress: PlanProgress
+    lines: list[Line]
+
+    @property
+    def plan(self):
+        return self.progress.plan
+
+    @property
+    def figures(self):
+        return self.progress.figures
+
+    @property
+    def is_stopped(self):
+        return self.figures.status == Status.STOPPED
+
+
+class Sheet:
+    """A year on one day. ``lines()`` gives every open row. Seven queries.
+
+    ``sent``: what lead institutions sent, each also in its row if that is open.
+    ``returned``: the reports of any date that await correction, oldest first.
+    """
+
+    def __init__(self, year, as_of, *, user):
+        self.year, self.as_of, self.user = year, as_of, user
+        self.is_closed = year.state == ProgramYear.State.CLOSED  # only returned reports are corrected then
+        self.later = []  # approved plans that are not yet in force on the day
+        entries = self._entries()
+        returned = ProgressEntry.objects.awaiting_correction().filter(activity__plan__year=year).order_by("as_of", "pk")
+        returned = returned.values(*RETURNED_COLUMNS, is_due=Q(activity__in=Activity.objects.correctable()))
+        self.returned = [row for row in returned if row["is_due"]]
+        self._returned_by_day = {row["activity"]: row for row in returned if row["as_of"] <= as_of}
+        self.blocks = list(self._read(entries))
+        self.sent, rows = sent_in(year), {line.pk: line for line in self.lines()}
+        for report in self.sent:
+            if report.activity_id in rows:
+                rows[report.activity_id].sent.append(report)
+
+    def lines(self):
+        open_ones = [line for block in self.blocks if not block.is_stopped for line in block.lines]
+        return [line for line in open_ones if line.returned] if self.is_closed else open_ones
+
+    def _read(self, entries):
+        for progress in year_progress(self.year, user=self.user, day=self.as_of).plans:
+            if progress.figures is None:
+                if progress.plan.approved_by_id:
+                    self.later.append(progress.plan)
+                continue
+            lines = [
+                self._line(progress.plan, figures, entries.get(figures.facts.activity, NOTHING))
+                for figures in progress.figures.activities
+            ]
+            yield Block(progress, lines)
+
+    def _entries(self):
+        """By activity, the key of its latest entry and the entry that counts on the day. Two queries."""
+        rows = ProgressEntry.objects.filter(activity=OuterRef("pk"))
+        there = rows.filter(as_of__lte=self.as_of).order_by("-as_of", "-pk")
+        found = Activity.objects.filter(plan__year=self.year).order_by()
+        found = found.annotate(
+            latest=Subquery(rows.order_by("-pk").values("pk")[:1]),
+            counting=Subquery(there.counting().values("pk")[:1]),
+        )
+        keys = {row.pop("pk"): row for row in found.values("pk", *NOTHING)}
+        read = self._read_entries({row["counting"] for row in keys.values()} - {None})
+        return {activity: row | {"counting": read.get(row["counting"])} for activity, row in keys.items()}
+
+    def _read_entries(self, keys):
+        """These entries with their newest verdict and the number of their files. One query."""
+        newest = Verification.objects.filter(entry=OuterRef("pk")).order_by("-pk")
+        verdict = {name: Subquery(newest.values(column)[:1]) for name, column in VERDICT_COLUMNS}
+        rows = ProgressEntry.objects.filter(pk__in=keys).annotate(files=Count("evidence"), **verdict).order_by()
+        withheld = Withholding.objects.filter(model=ProgressEntry._meta.label_lower, row_id=OuterRef("pk"))
+        rows = rows.annotate(is_withheld=Exists(withheld))
+        return {row["pk"]: row for row in rows.values(*ENTRY_COLUMNS, "recorded_at", "files", "is_withheld", *verdict)}
+
+    def _line(self, plan, figures, entries):
+        line = Line(plan=plan, figures=figures, seen=entries["latest"] or 0, entry=entries["counting"])
+        line.returned = self._returned_by_day.get(line.pk)
+        line.is_begun = figures.facts.start <= self.as_of
+        month = to_jalali(self.as_of)[:2]
+        line.has_entry_this_month = bool(line.entry) and to_jalali(line.entry["as_of"])[:2] == month
+        if not line.rests:
+            days = (self.as_of - (line.entry["as_of"] if line.entry else figures.facts.start)).days
+            line.quiet_days = days if days >= QUIET_DAYS else None
+        return line
+
+
+def open_days(year, *, until=None, locked=None):
+    """The open months of a year as (first day, last day), up to today. One query, unless ``locked`` is given."""
+    locked = MonthLock.objects.locked_months(year) if locked is None else locked
+    last = min(until or today(), year.end)
+    spans = [month_bounds(year.year, month) for month in range(1, 13) if month not in locked]
+    return [(first, min(end, last)) for first, end in spans if first <= last]
+
+
+def default_day(year, spans):
+    """The end of the latest finished month or today: the first of them that lies in an open month.
+
+    Never a day before the year's approval.
+    """
+    last = min(today(), year.end)
+    ends = [end for end in month_ends(year.year) if (year.approved_on or year.start) <= end <= last]
+    for day in [*ends[-1:], last]:
+        if any(first <= day <= end for first, end in spans):
+            return day
+    return ends[-1] if ends else last
+
+
+def day_refusal(year, day, spans):
+    """Why nothing can be recorded for this day, and which day can; an empty text when it can."""
+    if day > today():
+        return _("The date is in the future. Report progress up to today only.")
+    if not year.start <= day <= year.end:
+        return _("The date is outside programme year %(year)s.") % {"year": year.year}
+    if any(first <= day <= end for first, end in spans):
+        return ""
+    later = [first for first, _end in spans if first > day] or [end for _first, end in spans[-1:]]
+    if not later:
+        return f"{_('All months in this year are closed.')} {HOW_TO_REOPEN}"
+    refusal = _("This month is closed. The earliest open date is %(day)s.") % {"day": format_day(later[0])}
+    return f"{refusal} {HOW_TO_REOPEN}"

@@ -1,0 +1,183 @@
+"""The figures and rows of a plan's page."""
+
+import datetime as dt
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import OuterRef, Q, Subquery
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from accounts.models import User
+from actionplans.domain.amendments.change_lines import share
+from actionplans.domain.indicators.indicator_results import share_of_target, with_verified
+from actionplans.domain.progress.arithmetic import PlanFigures
+from actionplans.domain.progress.facts import DisplayStatus
+from actionplans.domain.progress.figures import PlanProgress
+from actionplans.domain.progress.headline import LOOKS, activity_headline, headline_of, shown_percent
+from actionplans.models import ActionPlan, Activity, Funding, ProgressEntry, Verification
+from council.models import ProgramYear
+from persian.jalali import today
+from persian.numbers import BILLION, MILLION, number, rial_in_words
+from persian.pairs import in_language
+
+STATUSES: dict[DisplayStatus, tuple[str, Any]] = {
+    status: (look.admin_tone, look.label) for status, look in LOOKS.items()
+}
+
+
+@dataclass(frozen=True)
+class Badge:
+    tone: str
+    label: Any
+
+
+def length(value: Any) -> str:
+    """A percentage for an SVG attribute."""
+    return f"{min(max(float(value), 0), 100):.1f}%"
+
+
+def progress_bar(figures: PlanFigures) -> dict[str, Any]:
+    headline = headline_of(figures)
+    figure = headline.done_percent or headline.reported_text or "—"
+    return {"fill": headline.done, "tick": headline.expected, "verified": figure}
+
+
+def progress_summary(progress: PlanProgress) -> dict[str, Any] | None:
+    figures = progress.figures
+    if figures is None:
+        return None
+    return {"headline": headline_of(figures), "status": Badge(*STATUSES[figures.display_status])}
+
+
+def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
+    due = progress.next_due
+    if due is None or progress.figures is None or progress.figures.is_final or not progress.plan.is_in_progress:
+        return None
+    days = (due.facts.finish - today()).days
+    if days >= 0:
+        when = ngettext("in %(count)s day", "in %(count)s days", days) if days else _("today")
+    elif due.reported == 100 and due.reported_entry != due.verified_entry:
+        when = _("awaiting verification")
+    else:
+        when = ngettext("%(count)s day overdue", "%(count)s days overdue", -days)
+    return {
+        "day": due.facts.finish,
+        "when": when % {"count": number(abs(days))},
+        "title": in_language(due.facts.title, due.facts.title_en),
+        "end": max(row.facts.finish for row in progress.figures.activities),
+    }
+
+
+def position(year: ProgramYear, day: dt.date) -> float:
+    """How much of the year has passed when the day begins, in percent."""
+    return float(100 * (day - year.start).days / ((year.end - year.start).days + 1))
+
+
+def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
+    """The activities of the baseline in force with their figures; those of a draft without. One query."""
+    plan = progress.plan
+    if progress.figures is None:
+        rows = plan.activities.all() if plan.is_draft else plan.activities.in_newest_baseline()
+        return [activity_row(plan, row, row, row.profile == Activity.Profile.MILESTONE, 0) for row in rows]
+    stored, found = {row.number: row for row in plan.activities.all()}, []
+    for row in progress.figures.activities:
+        verified = row.verified or 0
+        figures = {
+            "expected": activity_headline(row).expected_percent,
+            "verified": share(row.verified) if row.verified is not None else "",
+            "status": Badge(*STATUSES[row.display_status]),
+        }
+        found.append(
+            activity_row(plan, stored[row.facts.number], row.facts, row.facts.is_milestone, verified) | figures
+        )
+    return found
+
+
+def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone: bool, verified: Any) -> dict[str, Any]:
+    start, end = position(plan.year, facts.start), position(plan.year, facts.finish + dt.timedelta(days=1))
+    return {
+        "pk": activity.pk,
+        "number": activity.number,
+        "title": in_language(facts.title, facts.title_en),
+        "done_when": in_language(activity.done_when, activity.done_when_en),
+        "responsible": activity.responsible,
+        "start": None if plan.is_draft and activity.is_start_blank else facts.start,
+        "finish": facts.finish,
+        "is_milestone": is_milestone,
+        "weight": share(facts.weight),
+        "x": length(end if is_milestone else start),
+        "width": length(end - start),
+        "fill": length((end - start) * float(verified) / 100),
+    }
+
+
+def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
+    """Each indicator with its newest verified reading. One query."""
+    rows = []
+    for row in with_verified(plan.indicators.current()).order_by("number"):
+        reached = share_of_target(row.verified, row)
+        rows.append(
+            {
+                "indicator": row,
+                "title": in_language(row.title, row.title_en),
+                "unit": in_language(row.unit, row.unit_en),
+                "fill": reached,
+                "reached": "" if reached is None else shown_percent(reached),
+            }
+        )
+    return rows
+
+
+def obstacles(plan: ActionPlan, user: User) -> list[dict[str, Any]]:
+    """The newest reported obstacle of each activity, unless it was reported as finished since. One query."""
+    counting = ProgressEntry.objects.visible_to(user).counting().filter(activity=OuterRef("pk"))
+    entries = counting.filter(~Q(obstacle="") | Q(percent=100))
+    newest = plan.activities.annotate(entry=Subquery(entries.order_by("-as_of", "-pk").values("pk")[:1]))
+    found = ProgressEntry.objects.filter(pk__in=newest.order_by().values("entry")).exclude(obstacle="")
+    return [
+        {
+            "entry": entry,
+            "text": in_language(entry.obstacle, entry.obstacle_en),
+            "action": in_language(entry.corrective_action, entry.corrective_action_en),
+        }
+        for entry in found.select_related("activity").order_by("-as_of", "-pk")
+    ]
+
+
+def last_verifier(plan: ActionPlan) -> Any:
+    verdicts = Verification.objects.filter(entry__activity__plan=plan, is_undo=False)
+    verdict = verdicts.select_related("by").order_by("-pk").first()
+    return verdict.by if verdict else None
+
+
+def budget_lines(user: User, **filters: Any) -> list[Any]:
+    """Each with ``amount``, ``paid`` and ``outstanding``, which is zero once payments are stopped. One query."""
+    rows = Funding.objects.visible_to(user).without_lapsed().filter(**filters).with_paid().select_related("institution")
+    lines = list(rows.order_by("pk"))
+    for line in lines:
+        line.amount = line.pledged if line.is_open else line.approved
+        line.outstanding = line.amount - line.paid if line.approved and not line.ended_on else 0
+    return lines
+
+
+def counted_lines(plan: ActionPlan, lines: list[Any]) -> list[Any]:
+    """Pledges count only while the plan is a draft."""
+    return [line for line in lines if not line.is_open or plan.is_draft]
+
+
+def budget(plan: ActionPlan, user: User) -> dict[str, Any]:
+    """The budget lines and their totals. One query."""
+    lines = budget_lines(user, plan=plan)
+    counted = counted_lines(plan, lines)
+    totals = {name: sum(getattr(line, name) for line in counted) for name in ("amount", "paid", "outstanding")}
+    unit = next((unit for unit in (BILLION, MILLION) if totals["amount"] >= unit), 1)
+    return totals | {
+        "lines": lines,
+        "is_approved": any(not line.is_open for line in lines),
+        "paid_in_unit": number(round(Decimal(totals["paid"]) / unit, 2)),
+        "amount_in_words": rial_in_words(totals["amount"]),
+        "outstanding_in_words": rial_in_words(totals["outstanding"]),
+        "fill": 100 * totals["paid"] / totals["amount"] if totals["amount"] else 0,
+    }

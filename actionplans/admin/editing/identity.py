@@ -1,0 +1,95 @@
+"""The question that a new title or unit raises: does the indicator still measure the same thing?"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+
+from django import forms
+from django.db.models import Q
+from django.http import QueryDict
+from django.utils.translation import gettext as _
+
+from actionplans.admin.editing.routes import Routes
+from actionplans.admin.editing.workspace import Mode, Workspace
+from actionplans.domain.amendments.change_lines import Describer, Line
+from actionplans.domain.amendments.snapshots import (
+    FRESH_START,
+    INDICATORS,
+    REPLACED,
+    Change,
+    Snapshot,
+    changes_wording,
+    id_of,
+)
+from actionplans.domain.amendments.typos import is_typo
+from persian.digits import localised
+
+SAME, DIFFERENT = "same", "different"
+
+
+def reworded(workspace: Workspace, routes: Routes) -> dict[str, list[Change]]:
+    """The changes to ask about, by indicator. In a draft, only a link or an automatic count depends on the answer."""
+    changes = list(filter(changes_wording, routes.council))
+    if workspace.mode == Mode.DRAFT:
+        changes = [one for one in routes.at_once if changes_wording(one) and not is_typo(one.before, one.after)]
+        rows = workspace.plan.indicators.filter(Q(copied_from__isnull=False) | Q(copies__isnull=False) | ~Q(measure=""))
+        numbers = set(rows.values_list("number", flat=True))
+        changes = [one for one in changes if id_of(one.key) in numbers]
+    found = defaultdict(list)
+    for change in changes:
+        found[change.key].append(change)
+    return dict(found)
+
+
+class IdentityForm(forms.Form):
+    """No answer is preselected, except the one that the pending amendment gave for the same wording."""
+
+    prefix = "identity"
+
+    def __init__(self, data: QueryDict, workspace: Workspace, routes: Routes) -> None:
+        super().__init__(data if f"{self.prefix}-asked" in data else None)
+        self.changes = reworded(workspace, routes)
+        replaced = workspace.pending.payload.get(REPLACED) if workspace.pending else None
+        choices = [
+            (SAME, _("Yes, it is only reworded. It keeps its readings and its chart across the years.")),
+            (
+                DIFFERENT,
+                _("No, it is a new indicator. It starts without the old readings, starting value and automatic count."),
+            ),
+        ]
+        for key, changes in self.changes.items():
+            label = _("Does indicator %(number)s still measure the same thing?") % {"number": localised(id_of(key))}
+            field = forms.ChoiceField(
+                label=label,
+                choices=choices,
+                widget=forms.RadioSelect,
+                error_messages={"required": _("Choose yes or no.")},
+            )
+            if replaced is not None and all(workspace.shown[key][one.field] == one.after for one in changes):
+                field.initial = DIFFERENT if id_of(key) in replaced else SAME
+            self.fields[str(id_of(key))] = field
+
+    @property
+    def is_answered(self) -> bool:
+        return not self.changes or self.is_valid()
+
+    @property
+    def answers(self) -> dict[str, bool]:
+        return {key: self.cleaned_data[str(id_of(key))] == SAME for key in self.changes}
+
+    @property
+    def questions(self) -> Iterator[tuple[forms.BoundField, list[Line]]]:
+        for key, changes in self.changes.items():
+            yield self[str(id_of(key))], Describer().lines(changes)
+
+
+def with_answers(workspace: Workspace, wanted: Snapshot, answers: Mapping[str, bool]) -> Snapshot:
+    """Clear the start of each new replacement, and restore it where one is called off. Typed values stay."""
+    numbers = workspace.pending.payload.get(REPLACED, []) if workspace.pending else []
+    before = {f"{INDICATORS}:{number}" for number in numbers} & workspace.current.keys()
+    now = {key for key, is_same in answers.items() if not is_same}
+    result = dict(wanted)
+    for key in before ^ now:
+        row, stored = wanted[key], workspace.current[key]
+        old, new = (stored, FRESH_START) if key in now else (workspace.shown[key], stored)
+        result[key] = row | {name: new[name] for name in FRESH_START if row[name] == old[name]}
+    return result

@@ -1,0 +1,90 @@
+"""What the review page asks: the reasons, the agenda, and the other plans' weights if this plan's weight changes."""
+
+from decimal import Decimal
+from typing import Any
+
+from django import forms
+
+from accounts.models import User
+from actionplans.admin.editing.agenda import AgendaForm
+from actionplans.admin.editing.routes import Routes
+from actionplans.admin.editing.workspace import Workspace
+from actionplans.admin.paper.forms import CorrectionForm
+from actionplans.domain.amendments.snapshots import ACTIVITIES, PLAN, REMOVED, amended, id_of, keys_of
+from actionplans.domain.progress.figures import plan_progress
+from actionplans.domain.shares import FULL, sum_of
+from actionplans.models import ActionPlan
+from core.forms.reasons import reason_field
+from core.governance import gettext_lazy as _
+from council.models import ProgramYear
+from persian.forms import NormalisedCharField
+from persian.numbers import rounded_percent
+
+
+class ReviewForm(AgendaForm, CorrectionForm):
+    prefix = "review"
+
+    def __init__(
+        self,
+        *args: Any,
+        workspace: Workspace,
+        routes: Routes,
+        user: User,
+        decision: str,
+        again: int | None = None,
+        is_paper: bool = False,
+        **kwargs: Any,
+    ) -> None:
+        """``decision``: the id of the proposal from whose meeting the user came. ``again``: the one proposed again."""
+        super().__init__(*args, **kwargs)
+        self.plan, self.pending = workspace.plan, workspace.pending
+        if routes.corrections:
+            self.fields["correction_reason"] = NormalisedCharField(
+                label=_("Reason for the correction"),
+                help_text=_("Shown on the public page."),
+                max_length=1000,
+                widget=forms.TextInput({"dir": "auto"}),
+            )
+        self.is_paper = is_paper
+        self.proposed: list[ActionPlan] = []
+        if is_paper:
+            self.add_correction_fields(user)
+            if "weight" in routes.payload:
+                self.add_paper_weights(self.plan, Decimal(routes.payload["weight"]))
+            return
+        if routes.sent_count:
+            self.fields["council_reason"] = reason_field(
+                _("Reason for the council"),
+                help_text=_("Printed in the agenda."),
+                max_length=2000,
+                initial=self.pending.reason if self.pending else "",
+            )
+        if routes.sent_count and not self.pending:
+            self.add_agenda_fields(user, decision)
+        self.weight = Decimal(routes.payload.get("weight", self.plan.weight))
+        is_reweighted = routes.is_revised and self.weight != Decimal(workspace.shown[PLAN]["weight"])
+        if is_reweighted and self.plan.year.state != ProgramYear.State.PLANNING:
+            pending = self.pending.decision_id if self.pending else None
+            self.add_weight_fields(self.plan.year, {self.plan.pk: self.weight}, pending)
+        self.proposed = [self.plan] if routes.sent_count else []
+        self.ask_about_deferred(self.proposed, agreed=again)
+
+    def clean(self) -> dict[str, Any]:
+        cleaned = super().clean()
+        self.require_balance()
+        if not self.is_paper:
+            self.require_consent([*self.proposed, *self.reweighted])
+        return cleaned
+
+
+def progress_effect(workspace: Workspace, routes: Routes) -> tuple[Decimal, Decimal] | None:
+    """Verified progress now and once the proposal is adopted; None if it stays the same."""
+    figures = plan_progress(workspace.plan).figures if ACTIVITIES in routes.payload else None
+    if figures is None:
+        return None
+    verified = {row.facts.number: row.verified or 0 for row in figures.activities}
+    after = amended(workspace.current, routes.payload)
+    keys = [key for key in keys_of(after, ACTIVITIES) if not after[key].get(REMOVED)]
+    then = sum_of(Decimal(after[key]["weight"]) * verified.get(id_of(key) or 0, 0) for key in keys) / FULL
+    shares = rounded_percent(figures.verified), rounded_percent(then)
+    return shares if shares[0] != shares[1] else None

@@ -1,0 +1,244 @@
+"""What the editor opens: the current plan, its pending proposal, and how much of it this user may change."""
+
+import datetime as dt
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Any
+
+from django.db.models import Max, QuerySet
+
+from accounts.models import User
+from actionplans.domain.amendments.snapshots import (
+    ACTIVITIES,
+    BUDGET,
+    INDICATORS,
+    MANY_TO_MANY,
+    MODELS,
+    PLAN,
+    REDUCTIONS,
+    REMOVED,
+    Change,
+    Row,
+    Snapshot,
+    amended,
+    id_of,
+    plain,
+    snapshot_of,
+    values_of,
+)
+from actionplans.domain.budget.budget_lines import LOWERED_FROM, RAISED_FROM, is_same_line
+from actionplans.domain.paper.rules import may_correct
+from actionplans.models import ActionPlan, Funding, PlanProposal
+from actionplans.models.undecided import is_undecided, undecided
+from actionplans.services.drafts import next_number
+from council.models import Meeting, ProgramYear
+from persian.jalali import today
+
+PROPOSE = "propose"  # of a budget line: it goes to the council with the amendment
+PLEDGE_ONLY = "pledge_only"  # of a new budget line: it is saved without going to the council
+STATUS = "status"  # of a budget line
+PARTS = "parts"  # of an approved line: the id, amount and payments of each of its rows, oldest first
+ADDED = "added"  # of an approved line: the rows that the pending amendment adds to it
+APPROVED, LOCKED, ELSEWHERE, OPEN = "approved", "locked", "elsewhere", "open"
+MAY_ADD_FUNDER = "council.add_institution"
+MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.add_decision")
+
+
+class Mode(StrEnum):
+    DRAFT = "draft"  # everything is saved directly
+    AMEND = "amend"  # everything can be changed, some of it by the council
+    DETAILS = "details"  # no amendment is possible: day-to-day details, pledges and corrections
+    CORRECTIONS = "corrections"  # the year is closed
+
+
+@dataclass(frozen=True)
+class Workspace:
+    """``current`` is in force; ``shown`` is the same with the ``pending`` amendment applied."""
+
+    plan: ActionPlan
+    mode: Mode
+    kinds: list[str]
+    current: Snapshot
+    shown: Snapshot
+    pending: PlanProposal | None = None
+    may_add_funder: bool = False
+
+    @property
+    def version(self) -> tuple[Any, ...]:
+        return self.mode, self.current, self.shown, self.pending and self.pending.decision_id
+
+
+def may_edit(plan: ActionPlan, user: User) -> bool:
+    is_stale_draft = plan.is_draft and plan.year.state == ProgramYear.State.CLOSED
+    return user.has_perm("actionplans.change_actionplan") and not is_stale_draft and not plan.is_under_ballot
+
+
+def pending_proposal(plan: ActionPlan) -> PlanProposal | None:
+    rows = plan.proposals.filter(undecided()).select_related("decision__agenda_item__meeting__year")
+    found: PlanProposal | None = rows.order_by("pk").last()
+    return found
+
+
+def last_day(plan: ActionPlan) -> dt.date:
+    """The last day on which the council can amend the plan."""
+    day: dt.date = min(plan.year.end, plan.stopped_on - dt.timedelta(days=1)) if plan.stopped_on else plan.year.end
+    return day
+
+
+def first_day(plan: ActionPlan) -> dt.date:
+    """A decision cannot be dated before the baseline that it replaces."""
+    day: dt.date = plan.baselines.aggregate(day=Max("in_force_on"))["day"] or plan.year.start
+    return day
+
+
+def open_meetings(plan: ActionPlan) -> QuerySet[Meeting]:
+    """The meetings that can still adopt an amendment of the plan, by date."""
+    rows = Meeting.objects.filter(state__in=Meeting.OPEN, held_on__range=(first_day(plan), last_day(plan)))
+    found: QuerySet[Meeting] = rows.select_related("year").order_by("held_on", "pk")
+    return found
+
+
+def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
+    if plan.is_draft:
+        return Mode.DRAFT
+    if plan.year.state == ProgramYear.State.CLOSED:
+        return Mode.CORRECTIONS
+    if not plan.is_in_progress or not user.has_perms(MAY_PROPOSE):
+        return Mode.DETAILS
+    if pending:
+        return Mode.AMEND if pending.act == PlanProposal.Act.AMEND else Mode.DETAILS
+    return Mode.AMEND if council_can_amend(plan) or may_correct(plan, user) else Mode.DETAILS
+
+
+def council_can_amend(plan: ActionPlan) -> bool:
+    return today() <= last_day(plan) or open_meetings(plan).exists()
+
+
+def can_add_rows(kind: str, mode: Mode) -> bool:
+    """Whether rows of this kind can be added and removed. A pledge needs no amendment."""
+    return mode in (Mode.DRAFT, Mode.AMEND) or (kind == BUDGET and mode == Mode.DETAILS)
+
+
+def editable_kinds(user: User, mode: Mode) -> list[str]:
+    kinds = [ACTIVITIES, INDICATORS]
+    if mode == Mode.DRAFT or (mode != Mode.CORRECTIONS and user.has_perm("actionplans.propose_funding")):
+        kinds.append(BUDGET)
+    verbs = ("add", "change", "delete")
+    return [
+        kind
+        for kind in kinds
+        if user.has_perms([f"actionplans.{verb}_{MODELS[kind]._meta.model_name}" for verb in verbs])
+    ]
+
+
+def open_plan(plan: ActionPlan, user: User) -> Workspace:
+    pending = pending_proposal(plan)
+    mode = mode_of(plan, user, pending)
+    pending = pending if mode == Mode.AMEND else None
+    current = snapshot_of(plan)
+    current[PLAN] |= {name: plain(getattr(plan, name).all()) for name in MANY_TO_MANY}
+    current |= budget_lines(plan, pending)
+    shown = with_proposal(current, pending.payload) if pending else current
+    return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending, user.has_perm(MAY_ADD_FUNDER))
+
+
+def open_new_plan(year: ProgramYear, user: User) -> Workspace:
+    """An unsaved draft with the year's next number."""
+    plan = ActionPlan(year=year, number=next_number(year))
+    current = {PLAN: values_of(PLAN, plan) | {"weight": None} | {name: [] for name in MANY_TO_MANY}}
+    return Workspace(
+        plan, Mode.DRAFT, editable_kinds(user, Mode.DRAFT), current, current, None, user.has_perm(MAY_ADD_FUNDER)
+    )
+
+
+def budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:
+    """One row for each approved line, whatever was added to it, and one for each pledge."""
+    fundings = plan.fundings.with_paid().select_related("decision__agenda_item__meeting").order_by("pk")
+    lines: Snapshot = {}
+    for funding in sorted(fundings, key=lambda row: row.is_open):
+        key, row = f"{BUDGET}:{funding.pk}", budget_line(funding, pending)
+        line = next((one for one in lines.values() if one[STATUS] == APPROVED and is_same_line(one, row)), None)
+        if not funding.is_open:
+            line = line or lines.setdefault(key, row | {"pledged": 0, PARTS: [], ADDED: []})
+            line["pledged"] += funding.approved
+            line[PARTS].append({"id": funding.pk, "amount": funding.approved, "paid": int(funding.paid)})
+        elif line and row.get(PROPOSE):
+            line[ADDED].append(values_of(BUDGET, funding) | {"id": funding.pk, RAISED_FROM: funding.raised_from})
+        elif funding.raised_from is None:
+            lines[key] = row
+    return lines
+
+
+def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
+    row = values_of(BUDGET, funding)
+    if funding.approved is not None:
+        return row | {STATUS: APPROVED, "pledged": funding.approved}
+    if funding.is_under_ballot:
+        return row | {STATUS: LOCKED}
+    is_proposed_here = pending is not None and funding.decision_id == pending.decision_id
+    if is_undecided(funding.decision) and not is_proposed_here:
+        return row | {STATUS: ELSEWHERE}
+    return row | {STATUS: OPEN, PROPOSE: is_proposed_here}
+
+
+def with_proposal(current: Snapshot, payload: Row) -> Snapshot:
+    """The plan with the amendment applied. Each approved line has the amount that was typed for it."""
+    values = amended(current, payload)
+    for line in values.values():
+        if line.get(STATUS) == APPROVED:
+            line["pledged"] = proposed_amount(line, payload.get(REDUCTIONS, []), line[ADDED])
+    return values
+
+
+def proposed_amount(line: Row, reductions: list[Row], added: list[Row]) -> int:
+    """A reduction of a row whose amount has changed since is left out."""
+    amounts = {part["id"]: part["amount"] for part in line[PARTS]}
+    cuts = [row for row in reductions if amounts.get(row["id"]) == row["before"]]
+    starts = [*(row.get(LOWERED_FROM) for row in cuts), *(row.get(RAISED_FROM) for row in added), line["pledged"]]
+    start = next(rials for rials in starts if rials is not None)
+    return int(start + sum(row["pledged"] for row in added) - sum(row["before"] - row["after"] for row in cuts))
+
+
+def reopened(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
+    """The form's values for proposing again what the council rejected, deferred or never reached."""
+    values = with_proposal(workspace.current, proposal.payload)
+    for line in proposal.payload.get(BUDGET, []):
+        row = values.get(f"{BUDGET}:{line.get('id')}", {})
+        if row.get(STATUS) == OPEN:
+            row[PROPOSE] = True
+        for approved in values.values() if line.get(RAISED_FROM) is not None else ():
+            if approved.get(STATUS) == APPROVED and is_same_line(approved, line):
+                approved["pledged"] = line[RAISED_FROM] + line["pledged"]
+    return values
+
+
+def merge(seen: Snapshot, typed: Snapshot, now: Snapshot) -> tuple[Snapshot, list[Change]]:
+    """Apply what the user changed in ``seen`` to ``now``, so that a colleague's other changes stay.
+
+    Also returns the values that both changed, with the colleague's as ``before`` and the user's as ``after``.
+    """
+    merged, conflicts = {key: dict(row) for key, row in now.items()}, []
+    for key, row in typed.items():
+        was, theirs = seen.get(key), now.get(key)
+        mine = {name: value for name, value in row.items() if was is None or value != was.get(name)}
+        if was is None:
+            merged[key] = row
+        elif not mine or (theirs is None and row.get(REMOVED)):
+            continue
+        elif theirs is None or (key != PLAN and id_of(key) is None and theirs not in (was, row)):
+            merged[key.replace(":", ":lost")] = row  # its stored row is gone, or its position means another row now
+            conflicts.append(Change(key, "", None, row, row))
+        else:
+            merged[key] |= mine
+            conflicts += clashes(key, was, theirs, mine)
+    return merged, conflicts
+
+
+def clashes(key: str, was: Row, theirs: Row, mine: Row) -> list[Change]:
+    changed = {name for name in was.keys() | theirs.keys() if was.get(name) != theirs.get(name)}
+    if mine.get(REMOVED) and changed - {REMOVED}:
+        return [Change(key, "", theirs, None, theirs)] if not theirs.get(REMOVED) else []
+    if theirs.get(REMOVED) and REMOVED in changed and not mine.get(REMOVED):
+        return [Change(key, "", None, was | mine, theirs)]
+    names = [name for name in mine if name in changed - {REMOVED, PROPOSE} and mine[name] != theirs[name]]
+    return [Change(key, name, theirs[name], mine[name], theirs) for name in names]

@@ -1,0 +1,98 @@
+"""The weights of a year's draft plans, saved together."""
+
+from decimal import Decimal
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import F
+from django.utils.translation import gettext as _
+
+from actionplans.admin.desks.forms import PercentField
+from actionplans.domain.defaults import share_weights, typed_weight
+from actionplans.domain.shares import fitted, sum_of
+from actionplans.forms import FigureInput
+from actionplans.models import ActionPlan
+from actionplans.services.drafts import hold_open_year
+from council.models import ProgramYear
+from filing.versions import RowChanged, VersionedModelForm
+from persian.digits import localised
+
+
+class WeightForm(VersionedModelForm):
+    weight = PercentField(widget=FigureInput, required=False)
+
+    class Meta:
+        model = ActionPlan
+        fields = ["weight"]
+
+    def __init__(self, data: Any, plan: ActionPlan) -> None:
+        super().__init__(data, instance=plan, prefix=f"p{plan.pk}")
+        self.fields["weight"].label = _("Weight of plan %(number)s") % {"number": localised(plan.number)}
+        self.initial["weight"] = typed_weight(plan)
+        widget = self.fields["weight"].widget
+        widget.attrs["placeholder"] = widget.format_value(plan.weight) if plan.is_weight_blank else _("Auto")
+
+    def clean_weight(self) -> Decimal:
+        if not self.instance.is_draft:
+            text = _("%(plan)s is %(state)s and is no longer a draft.")
+            raise ValidationError(text % {"plan": self.instance, "state": self.instance.get_state_display()})
+        weight: Decimal | None = self.cleaned_data["weight"]
+        self.instance.is_weight_blank = weight is None
+        return self.instance.weight if weight is None else weight
+
+
+class YearWeights:
+    """One form for each editable draft. A plan that was locked meanwhile keeps a changed form, to show the refusal."""
+
+    def __init__(self, year: ProgramYear, data: Any = None, *, is_editable: bool = True) -> None:
+        self.year = year
+        rows = year.plans.select_related("lead").annotate(paper=F("approved_by__paper_minutes")).order_by("number")
+        self.plans: list[ActionPlan] = list(rows)
+        self.is_from_paper = any(plan.paper for plan in rows)
+        drafts = {plan.pk for plan in self.plans if plan.is_draft}
+        self.locked = drafts and drafts & set(year.plans.under_ballot().values_list("pk", flat=True))
+        editable = drafts - self.locked if is_editable else set()
+        self.forms: dict[int, WeightForm] = {}
+        self.changed: list[WeightForm] = []
+        for plan in self.plans:
+            if data and f"p{plan.pk}-weight" in data:
+                form = WeightForm(data, plan)
+                form.full_clean()  # merges what somebody else saved meanwhile
+                if form.has_changed():
+                    self.forms[plan.pk] = form
+                    self.changed.append(form)
+            if plan.pk in editable and plan.pk not in self.forms:
+                self.forms[plan.pk] = WeightForm(None, plan)
+
+    @property
+    def fixed(self) -> Decimal:
+        return sum_of([plan.weight for plan in self.plans if plan.pk not in self.forms])
+
+    @property
+    def total(self) -> Decimal | None:
+        """The sum as typed; None if a weight is unreadable."""
+        try:
+            typed = [form.fields["weight"].to_python(form["weight"].value()) for form in self.forms.values()]
+        except ValidationError:
+            return None
+        return self.fixed + sum_of(fitted(typed, [plan.weight for plan in self.plans if plan.pk not in self.forms]))
+
+    @property
+    def errors(self) -> list[tuple[str, str]]:
+        """An anchor and a message for each refused weight."""
+        return [
+            (f"#{form['weight'].auto_id}", " ".join(str(text) for texts in form.errors.values() for text in texts))
+            for form in self.changed
+            if form.errors
+        ]
+
+    @transaction.atomic
+    def save(self) -> None:
+        """Raises RowChanged after a concurrent edit or decision, or ValidationError."""
+        hold_open_year(self.year)
+        for form in self.changed:
+            if ActionPlan.objects.filter(pk=form.instance.pk).exclude(state=form.instance.state).exists():
+                raise RowChanged(str(form.instance))
+            form.save()
+        share_weights(self.year)

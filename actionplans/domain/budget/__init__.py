@@ -1,0 +1,1 @@
+"""Budget lines, and the amounts in force on a day."""

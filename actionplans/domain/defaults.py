@@ -1,0 +1,123 @@
+"""What a plan gets for whatever was left blank, whether it was typed, copied, imported or made from an idea.
+
+A blank weight or start is a flag on the row. Its column holds the default, so readers need not know about blanks.
+"""
+
+import datetime as dt
+from collections.abc import Collection, Sequence
+from decimal import Decimal
+from typing import Any
+
+from actionplans.domain.shares import FULL, filled, fitted, sum_of
+from actionplans.models import ActionPlan, Activity
+from council.models import ProgramYear
+
+BLANK_FLAGS = {"weight": "is_weight_blank", "start": "is_start_blank"}
+
+
+def blanks_of(row: Any) -> dict[str, None]:
+    """The fields of a row, or of its historical record, that were left blank."""
+    return {name: None for name, flag in BLANK_FLAGS.items() if getattr(row, flag, False)}
+
+
+def typed_weight(row: ActionPlan | Activity) -> Decimal | None:
+    return None if row.is_weight_blank else row.weight
+
+
+def set_values(row: Any, values: dict[str, Any]) -> None:
+    """Set attributes. None for a weight or a start leaves it blank, and any other value fills it in."""
+    for name, value in values.items():
+        if name in BLANK_FLAGS:
+            setattr(row, BLANK_FLAGS[name], value is None)
+        if value is not None or name != "weight":
+            setattr(row, name, value)
+    if isinstance(row, Activity):
+        fill_blanks(row, row.plan.year)
+
+
+def fill_blanks(row: Any, year: ProgramYear) -> None:
+    """Make a plan or activity storable. ``share_weights`` and ``share_activities`` then work out blank weights."""
+    if row.weight is None:
+        row.weight, row.is_weight_blank = Decimal(0), True
+    if isinstance(row, Activity):
+        row.finish = row.finish or year.end
+        if not row.start:
+            row.is_start_blank = row.profile != Activity.Profile.MILESTONE
+            row.start = year.start if row.is_start_blank else row.finish
+
+
+def default_start(year: ProgramYear, decided_on: dt.date, finish: dt.date) -> dt.date:
+    return decided_on if year.start <= decided_on <= finish else year.start
+
+
+def share_activities(plan: ActionPlan) -> None:
+    rows = list(plan.activities.order_by("number"))
+    store_weights(rows, filled([typed_weight(row) for row in rows]))
+
+
+def complete_activities(plan: ActionPlan, decided_on: dt.date) -> list[Activity]:
+    """Return the activities as the decision approves them. A plan without any gets itself as one."""
+    if not plan.activities.exists():
+        own = Activity(plan=plan, number=plan.next_number(Activity), title=plan.title, title_en=plan.title_en)
+        fill_blanks(own, plan.year)
+        own.save()
+    rows = fit_activities(plan)
+    start_blanks(rows, plan.year, decided_on)
+    return rows
+
+
+def fit_activities(plan: ActionPlan) -> list[Activity]:
+    rows = list(plan.activities.select_related("plan__year").order_by("number"))
+    store_weights(rows, fitted([typed_weight(row) for row in rows]))
+    return rows
+
+
+def start_blanks(activities: Sequence[Activity], year: ProgramYear, decided_on: dt.date) -> None:
+    for row in activities:
+        if row.is_start_blank:
+            row.start = default_start(year, decided_on, row.finish)
+            Activity.objects.filter(pk=row.pk).update(start=row.start)
+
+
+def plan_weights(year: ProgramYear, proposing: Collection[int] = ()) -> dict[ActionPlan, Decimal]:
+    """The weights of the year's drafts, once those with the keys ``proposing`` are proposed too.
+
+    A draft changes no weight that is before the council until it is proposed itself.
+    """
+    plans = list(year.plans.order_by("number"))
+    drafts = [plan for plan in plans if plan.is_draft]
+    current = {plan: plan.weight for plan in drafts}
+    if not any(plan.is_weight_blank for plan in drafts):
+        return current
+    waiting = set(year.plans.awaiting_approval())
+    if sum_of(plan.weight for plan in plans if not plan.is_draft) < FULL:
+        locked = set(year.plans.under_ballot())
+    else:
+        locked = waiting  # their proposals have made room for exactly these weights
+    free = [plan for plan in drafts if plan not in locked]
+    fixed = [plan.weight for plan in plans if plan not in free]
+    weights = [typed_weight(plan) for plan in free]
+    unproposed = [plan for plan in free if plan not in waiting and plan.pk not in proposing]
+    if not unproposed or any(plan.is_weight_blank and plan.pk in proposing for plan in free):
+        return current | dict(zip(free, fitted(weights, fixed), strict=True))
+    shares = zip(free, filled([*weights, *fixed]), strict=False)
+    return current | {plan: share for plan, share in shares if proposing or plan not in waiting}
+
+
+def share_weights(year: ProgramYear, proposing: Collection[int] = ()) -> None:
+    """Call it with the year locked, whenever a plan comes or goes or a weight changes."""
+    weights = plan_weights(year, proposing)
+    store_weights(list(weights), list(weights.values()))
+
+
+def store_weights(rows: Sequence[Any], weights: Sequence[Decimal]) -> None:
+    """A blank's new share is nobody's edit, so it leaves no history and outdates no open form."""
+    for row, weight in zip(rows, weights, strict=True):
+        if row.weight == weight:
+            continue
+        row.weight = weight
+        if row.is_weight_blank:
+            type(row).objects.filter(pk=row.pk).update(weight=weight)
+        else:
+            row.row_version += 1
+            row.save(update_fields=["weight", "row_version"])

@@ -1,0 +1,1 @@
+"""Indicators' results, and their links across years."""

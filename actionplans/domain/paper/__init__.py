@@ -1,0 +1,1 @@
+"""The rules for correcting plans that were approved on paper."""

@@ -1,0 +1,1 @@
+"""The progress and status of plans and years."""

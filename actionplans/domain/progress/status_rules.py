@@ -1,0 +1,137 @@
+"""The status of an activity, a plan and a year, from unrounded figures. ``docs/guide/progress.md`` has the table."""
+
+import datetime as dt
+from collections.abc import Iterable
+from dataclasses import dataclass
+from decimal import Decimal
+from fractions import Fraction
+
+from actionplans.domain.progress.facts import (
+    ActivityFigures,
+    DisplayStatus,
+    Outcome,
+    Status,
+    Unrated,
+    YearFigures,
+    reaches_month,
+)
+
+FULL = 100
+ON_TRACK_POINTS, AT_RISK_POINTS = 10, 20
+# Where a year's plans have no current verified figure. At equal weight the first names the year.
+UNKNOWN = (Unrated.UPDATE_OVERDUE, Unrated.AWAITING, Unrated.UNVERIFIED)
+
+
+def by_points(expected: Fraction, verified: Fraction) -> Status:
+    short = expected - verified
+    if short <= ON_TRACK_POINTS:
+        return Status.ON_TRACK if verified else Status.NOT_STARTED
+    return Status.AT_RISK if short <= AT_RISK_POINTS else Status.BEHIND
+
+
+def rating(expected: Fraction, verified: Fraction) -> Status:
+    """For an unfinished plan or activity, which is not on track once all of it is due."""
+    status = by_points(expected, verified)
+    return Status.AT_RISK if expected == FULL and status == Status.ON_TRACK else status
+
+
+def has_schedule(plans: Iterable[tuple[Decimal | int, Iterable[ActivityFigures]]]) -> bool:
+    """Whether undated activities hold at most a quarter of the weight. ``plans``: each one's weight and activities."""
+    weights = [(weight * row.facts.weight, row.has_schedule) for weight, rows in plans for row in rows]
+    undated = sum(weight for weight, is_dated in weights if not is_dated)
+    return 4 * undated <= sum(weight for weight, _is_dated in weights)
+
+
+def as_shown(status: Status, *, has_schedule: bool) -> DisplayStatus:
+    """Without a schedule there is no track to be on."""
+    return Unrated.IN_PROGRESS if status == Status.ON_TRACK and not has_schedule else status
+
+
+def outcome(verified: Fraction) -> Outcome:
+    if verified >= FULL - AT_RISK_POINTS:
+        return Outcome.ALMOST_COMPLETE if verified >= FULL - ON_TRACK_POINTS else Outcome.MOSTLY_DONE
+    return Outcome.PARTLY_DONE if verified else Outcome.NOT_DONE
+
+
+@dataclass(frozen=True)
+class Work:
+    """What the status of a plan or an activity rests on. Without a cutoff, no further report is awaited."""
+
+    planned: Fraction
+    expected: Fraction
+    verified: Fraction
+    reported_on: dt.date | None
+    verified_on: dt.date | None
+    finish: dt.date
+    cutoff: dt.date | None
+    is_overdue: bool
+    is_final: bool
+    is_stopped: bool
+    has_schedule: bool = True
+
+    @property
+    def has_current_report(self) -> bool:
+        return self.reported_on is not None and (self.cutoff is None or self.reported_on >= self.cutoff)
+
+
+def display_status(work: Work) -> DisplayStatus:
+    """The first rule that fits."""
+    if work.is_stopped or work.verified == FULL:
+        return Status.STOPPED if work.is_stopped else Status.DONE
+    if work.reported_on and not work.verified_on:
+        return Unrated.UNVERIFIED
+    if work.is_final:
+        return outcome(work.verified) if reaches_month(work.verified_on, work.finish) else Unrated.NO_FINAL_REPORT
+    if work.is_overdue:
+        return Unrated.AWAITING if work.has_current_report else Unrated.UPDATE_OVERDUE
+    if not work.reported_on:
+        return Unrated.NO_REPORT if work.planned else Status.NOT_STARTED
+    return as_shown(rating(work.expected, work.verified), has_schedule=work.has_schedule)
+
+
+def api_status(work: Work, last_expected: Fraction) -> Status:
+    """``last_expected``: what was expected on the date of the newest verified report."""
+    shown = display_status(work)
+    if isinstance(shown, Status):
+        return shown
+    if shown == Unrated.IN_PROGRESS:
+        return Status.ON_TRACK
+    if work.is_final:
+        return by_points(Fraction(FULL), work.verified)
+    return rating(last_expected, work.verified) if work.verified_on else Status.NOT_STARTED
+
+
+def year_status(year: YearFigures) -> DisplayStatus:
+    verified = Fraction(year.verified or 0)
+    if verified == FULL:
+        return Status.DONE
+    if not year.is_final:
+        return open_year_status(year)
+    if year.has_verification:
+        return outcome(verified)
+    return Unrated.UNVERIFIED if year.has_report else Unrated.NO_FINAL_REPORT
+
+
+def open_year_status(year: YearFigures) -> DisplayStatus:
+    def weight(status: DisplayStatus) -> Decimal:
+        return sum((plan.weight for plan in year.plans if plan.display_status == status), Decimal(0))
+
+    quarter = sum((plan.weight for plan in year.plans), Decimal(0)) / 4
+    if sum(map(weight, UNKNOWN)) > quarter:
+        return max(UNKNOWN, key=weight)
+    if not year.has_report:
+        return Unrated.NO_REPORT if year.planned else Status.NOT_STARTED
+    if not year.has_verification:
+        return Unrated.UNVERIFIED
+    status = by_points(Fraction(year.expected or 0), Fraction(year.verified or 0))
+    if status != Status.BEHIND and weight(Status.BEHIND) > quarter:
+        return Status.AT_RISK
+    return as_shown(status, has_schedule=year.has_schedule)
+
+
+def is_year_overdue(year: YearFigures, status: DisplayStatus) -> bool:
+    """A year of unverified reports is overdue once none of its unfinished plans has a current one."""
+    if status != Unrated.UNVERIFIED:
+        return status in UNKNOWN
+    unfinished = [plan for plan in year.plans if plan.display_status == status and plan.reported != FULL]
+    return bool(unfinished) and all(plan.update_overdue for plan in unfinished)

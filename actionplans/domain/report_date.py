@@ -1,0 +1,63 @@
+"""The rules of ``ProgressEntry.clean()`` for many reports of one date, without a query for each."""
+
+import datetime as dt
+from collections import defaultdict
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db.models import OuterRef, Subquery
+
+from actionplans.domain.progress.arithmetic import baseline_in_force
+from actionplans.models import Activity, BaselineActivity, ProgressEntry, Verification
+from core.governance import gettext as _
+from council.models import ProgramYear
+
+TEXTS = ("narrative", "obstacle", "corrective_action", "fall_reason")
+
+
+class ReportDate:
+    """A year's approved activities on one date, each with the reported percentages ``before`` and ``after`` it."""
+
+    def __init__(self, year: ProgramYear, day: dt.date) -> None:
+        self.year, self.day = year, day
+        self.plans = {plan.pk: plan for plan in year.plans.approved().order_by("number").prefetch_related("baselines")}
+        baselines = [baseline_in_force(plan.baselines.all(), day, year.approved_on) for plan in self.plans.values()]
+        frozen = BaselineActivity.objects.filter(baseline__in=list(filter(None, baselines)))
+        self.in_force = set(frozen.values_list("activity", flat=True))
+        percents = ProgressEntry.objects.counting().filter(activity=OuterRef("pk")).values("percent")
+        activities = Activity.objects.filter(plan__in=self.plans).annotate(
+            before=Subquery(percents.filter(as_of__lte=day).order_by("-as_of", "-pk")[:1]),
+            after=Subquery(percents.filter(as_of__gt=day).order_by("as_of", "pk")[:1]),
+        )
+        self.activities: dict[int, Any] = {row.pk: row for row in activities.order_by("plan__number", "number")}
+        for activity in self.activities.values():
+            activity.plan = self.plans[activity.plan_id]
+        self.recorded: dict[int, list[Any]] = defaultdict(list)
+        for entry in ProgressEntry.objects.not_undone().with_verdict().filter(activity__plan__year=year, as_of=day):
+            self.recorded[entry.activity_id].append(entry)
+
+    def refusal(self, activity_id: int) -> str:
+        """Return why the activity takes no report on this date, or ''."""
+        if activity_id not in self.in_force:
+            return _("The activity is not in the version of the plan approved for this date.")
+        try:
+            ProgressEntry(activity=self.activities[activity_id], as_of=self.day).check_plan_is_open(self.year)
+        except ValidationError as error:
+            return error.messages[0]
+        return ""
+
+    def repetition(self, entry: ProgressEntry) -> str:
+        """Return why the report adds nothing, or '': it repeats the date's newest report, or a returned one."""
+        reports = sorted(self.recorded[entry.activity_id], key=lambda other: -other.pk)
+        for other in reports:
+            has_new_text = any(getattr(entry, name) not in ("", getattr(other, name)) for name in TEXTS)
+            if other.percent != entry.percent or has_new_text:
+                continue
+            if other.verdict == Verification.Verdict.RETURNED:
+                return _("The supervisor returned this report. Correct its figure or say what was done.")
+            return _("This report is already recorded.") if other is reports[0] else ""
+        return ""
+
+    def lacks_fall_reason(self, entry: ProgressEntry) -> bool:
+        activity = self.activities[entry.activity_id]
+        return bool(entry.lacks_fall_reason(activity.before, activity.after))

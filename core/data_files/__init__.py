@@ -1,0 +1,1 @@
+"""Reading and validating TOML data files."""

@@ -1,0 +1,1 @@
+"""The content of minutes, their signatures and their verification."""

@@ -1,0 +1,48 @@
+"""What the council's room knows of a person beside the user's row.
+
+Names on seats and in minutes stay: who sat on a public council is a public record. The address for invitations is not.
+"""
+
+from django.db.models import Q
+from django.utils import timezone
+
+from accounts.registries.personal_data import addresses_of, blank_letters
+from council.models import EditorDraft, InstitutionAgent, Seat
+from persian.text import search_key
+from post.models import Message
+
+
+def erase_person(user):
+    """Blank the person's address on seats, now and in every kept version; throw unsaved texts away.
+
+    What the person acted for in the market goes on without them.
+    """
+    InstitutionAgent.objects.filter(user=user).update(position="")
+    InstitutionAgent.objects.current().filter(user=user).update(left_at=timezone.now())
+    EditorDraft.objects.filter(user=user).delete()
+    addresses = addresses_of(user) - {"", None}
+    for rows in (Seat.objects, Seat.history):
+        own = Q(user=user) | Q(user=None, email__in=addresses) | Q(user=None, mobile__in=addresses)
+        rows.filter(own).update(email="", mobile="")
+    for address in addresses:  # release 0.2.0 named the writer only in the last line of a message to the secretariat
+        blank_letters(Message.objects.filter(key__startswith="office/", kind_name="", body__endswith=f": {address}"))
+
+
+def addresses_on_seats(user):
+    """Where the person was invited to meetings, now and in every stored version of their seats.
+
+    Not an address that another member's seat has too: that is an office's, not the person's own.
+    """
+    own = [*Seat.objects.filter(user=user), *Seat.history.filter(user=user)]
+    names, addresses = {search_key(seat.person) for seat in own}, contacts_of(own)
+    others = Seat.objects.filter(Q(email__in=addresses) | Q(mobile__in=addresses)).exclude(user=user)
+    return addresses - contacts_of(seat for seat in others if seat.user_id or search_key(seat.person) not in names)
+
+
+def contacts_of(seats):
+    return {address for seat in seats for address in (seat.email, seat.mobile) if address}
+
+
+def follow_address(change):
+    """A seat that was invited at the person's old email address or number is invited at the new one."""
+    change.move(Seat.objects.filter(Q(user=change.user) | Q(user=None)), "email" if change.is_email else "mobile")

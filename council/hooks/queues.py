@@ -1,0 +1,115 @@
+"""What waits in the council: the next meeting and its papers, proposals without a decision, minutes, action items."""
+
+from django.urls import reverse
+from django.utils.http import urlencode
+
+from accounts.registries.waiting import Kind, WaitingItem, desks_of
+from core.governance import gettext as _
+from council.domain.papers import missing_papers, next_meeting
+from council.models import ActionItem, Decision, Meeting
+from council.views.desk.reading import is_member_only, seats_of
+from persian.jalali import format_day, today
+
+State = Meeting.State
+
+
+def waiting_items(user):
+    """The queues of this room, in a fixed order. At most twelve queries."""
+    items = next_meeting_items(user) if user.has_perm("council.view_meeting") else []
+    if user.has_perm("council.adopt_decision"):
+        items.append(proposals_item())
+    if user.has_perm("council.publish_meeting"):
+        items += [
+            minutes_item(State.HELD, _("Minutes to finalise")),
+            minutes_item(State.CONFIRMED, _("Minutes to publish")),
+        ]
+    return items + action_items(user)
+
+
+def action_items(user):
+    """Open action items past their last day, silent owners, and reports that it is done, for who closes them; else
+    one's own.
+
+    Three queries at most.
+    """
+    if user.has_perm("council.close_actionitem"):
+        late, reported = ActionItem.objects.overdue(today()).count(), ActionItem.objects.reported().count()
+        silent = ActionItem.objects.to_ring(today()).count()
+        hint = _("Close them or bring them to a meeting.")
+        return [
+            WaitingItem(late, _("Overdue action items"), items_due("late"), hint, kind=Kind.LATE),
+            WaitingItem(
+                silent,
+                _("Action item owners to phone"),
+                items_due("ring"),
+                _("There has been no reply to three reminders."),
+                kind=Kind.LATE,
+            ),
+            WaitingItem(
+                reported,
+                _("Action items reported as done"),
+                items_due("reported"),
+                _("Read each report, then close the action item."),
+                kind=Kind.PERSON,
+            ),
+        ]
+    if user.has_perm("council.view_actionitem"):
+        count = ActionItem.objects.open().owned_by(user, today()).count()
+        if not count and not user.has_perm("council.add_comment"):
+            return []  # whoever holds no seat has no desk there
+        url = f"{reverse('council:desk')}#h-actions"
+        return [WaitingItem(count, _("Action items for you or your institution"), url, kind=Kind.PERSON)]
+    return []
+
+
+def items_due(which):
+    return f"{reverse('admin:council_actionitem_changelist')}?{urlencode({'due': which})}"
+
+
+def next_meeting_items(user):
+    """The nearest meeting, and for who calls meetings what it still lacks. Six queries at most."""
+    nearest = next_meeting()
+    if nearest is None:
+        url = meetings_with(State.CALLED)
+        coming = [WaitingItem(0, _("Next meeting"), url, _("No meeting is scheduled."), kind=Kind.MEETING)]
+    else:
+        hint = _("%(day)s, %(state)s") % {"day": format_day(nearest.held_on), "state": nearest.get_state_display()}
+        board = reverse("admin:council_meeting_board", args=[nearest.pk])
+        coming = [WaitingItem(1, _("Next meeting"), board, hint, is_task=False, kind=Kind.MEETING)]
+    return coming + ([papers_item(nearest)] if user.has_perm("council.call_meeting") else [])
+
+
+def papers_item(meeting):
+    title, hint = _("Still needed for the next meeting"), _("Agenda, time, location and invitations.")
+    if meeting is None:
+        return WaitingItem(0, title, meetings_with(State.CALLED), hint, kind=Kind.MEETING)
+    lacks = missing_papers(meeting)
+    url = reverse("admin:council_meeting_papers", args=[meeting.pk]) + ("#h-missing" if lacks else "")
+    return WaitingItem(len(lacks), title, url, lacks[0] if lacks else hint, kind=Kind.MEETING)
+
+
+def proposals_item():
+    count = Decision.objects.waiting().count()
+    url = f"{reverse('admin:council_decision_changelist')}?{urlencode({'waits': 'council'})}"
+    return WaitingItem(count, _("Proposed decisions"), url, _("The council has not decided on them yet."))
+
+
+def minutes_item(state, title):
+    count = Meeting.objects.filter(state=state).count()
+    hint = _("The public cannot see them until they are published.")
+    return WaitingItem(count, title, meetings_with(state), hint, kind=Kind.MEETING)
+
+
+def meetings_with(state):
+    return f"{reverse('admin:council_meeting_changelist')}?{urlencode({'state__exact': state})}"
+
+
+def landing(user):
+    """A member with no other work in the admin uses the member's dashboard, which needs a seat. One query."""
+    return reverse("council:desk") if is_member_only(user) and seats_of(user).exists() else None
+
+
+def desks(user):
+    """The council member's own page, which needs a seat. One query for those who may comment there."""
+    offered = desks_of(user, ("council.add_comment", _("My council dashboard"), "council:desk"))
+    return offered if offered and seats_of(user).exists() else []

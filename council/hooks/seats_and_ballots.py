@@ -1,0 +1,51 @@
+"""What elections and ballots register with the rest of the portal."""
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from accounts.domain import roles
+from accounts.models import User
+from accounts.registries import address_changes, role_terms, waiting
+from council.domain.vacancies import vacant_seats
+from council.domain.voters import open_papers
+from council.hooks import data_checks, erasing
+from council.hooks.elections import describe_elections
+from council.models import Seat
+from council.registries import redating, subjects
+from council.services.elections import follow_date, move_elections
+from council.views.desk.reading import seats_of
+from filing import access
+from filing.data_checks import register as register_check
+from persian.jalali import today
+
+
+def ballots_to_vote_in(user: User) -> list[waiting.WaitingItem]:
+    """For the dashboard of a member who also works in the admin. One query, two for a member with a vote."""
+    count = sum(not paper.choice for paper in open_papers(user, seats_of(user)))
+    url = f"{reverse('council:desk')}#h-ballots"
+    return (
+        [waiting.WaitingItem(count, _("Proposals awaiting your vote"), url, kind=waiting.Kind.PERSON)] if count else []
+    )
+
+
+def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
+    """For those who call meetings. One query."""
+    seats = vacant_seats(today()) if user.has_perm("council.call_meeting") else []
+    if not seats:
+        return []
+    url = f"{reverse('admin:council_seat_changelist')}?held=vacant"
+    title, names = _("Seats that ended without a successor"), _(", ").join(map(str, seats))
+    return [waiting.WaitingItem(len(seats), title, url, names, kind=waiting.Kind.LATE)]
+
+
+def register() -> None:
+    """Called in ``AppConfig.ready()``."""
+    subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
+    waiting.register(11, ballots_to_vote_in, is_cacheable=True)
+    waiting.register(12, seats_to_fill, is_cacheable=True)
+    address_changes.register("seats", erasing.follow_address)
+    access.register_withheld_readers("seats", lambda user: Seat.objects.in_force(today()).filter(user=user))
+    role_terms.register(roles.COUNCIL_MEMBER, lambda: Seat.objects.former_holders(today()))
+    redating.register("seats", follow_date)
+    for check in data_checks.CHECKS:
+        register_check(check)

@@ -1,0 +1,5 @@
+"""Pages outside the admin."""
+
+from compat.aliases import moved_names
+
+__getattr__ = moved_names(__name__)

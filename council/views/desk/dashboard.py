@@ -1,0 +1,125 @@
+"""What a council member's dashboard makes of its rows: the tasks by deadline, the meetings and the record."""
+
+import datetime as dt
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from accounts.domain.access import can_open_admin
+from accounts.domain.current_user import signed_in_user
+from accounts.models import User
+from accounts.registries import waiting
+from core.cache.view_cache import pin_data_version
+from council.domain.calling.links import takes_answers
+from council.domain.calling.proposals import shown_proposals, subject_of
+from council.hooks.queues import next_meeting_items, waiting_items
+from council.hooks.seats_and_ballots import ballots_to_vote_in
+from council.models import Meeting
+from council.registries.panels import member_panels
+from council.views.desk.reading import MemberRows, is_member_only
+from council.views.desk.record import record_counts
+from persian.digits import localised
+from persian.jalali import day_and_month, format_day, today
+from persian.numbers import number
+
+
+@dataclass(frozen=True)
+class Task:
+    """A link, or with ``paper`` a ballot that is answered in place."""
+
+    title: str
+    note: str
+    icon: str
+    url: str = ""
+    due: dt.date = dt.date.max
+    is_urgent: bool = False
+    paper: Any = None
+
+    @property
+    def is_done(self) -> bool:
+        return bool(self.paper and self.paper.choice)
+
+
+def dashboard_context(request: HttpRequest, rows: MemberRows) -> dict[str, Any]:
+    user = signed_in_user(request)
+    is_only_dashboard = is_member_only(user)
+    shown_here = [ballots_to_vote_in, waiting_items] if is_only_dashboard else [ballots_to_vote_in]
+    queues = waiting.items_for(user, pin_data_version(request), skip=shown_here) if can_open_admin(user) else []
+    queues = [item for item in queues if item.count and not item.url.startswith(reverse("council:desk"))]
+    for meeting in rows.coming:
+        _describe(meeting, rows, user)
+    tasks = [
+        *_own_tasks(rows),
+        *_queue_tasks([item for item in queues if item.is_task], is_only_dashboard=is_only_dashboard),
+    ]
+    panels = member_panels.of(None, user)
+    return {
+        "tasks": sorted(tasks, key=lambda task: (task.is_done, task.due)),
+        "pending": sum(not task.is_done for task in tasks),
+        "planned_meeting": None if rows.coming else _planned_meeting(user),
+        "panels": panels,
+        "sample": rows.is_sample or any(panel["context"].get("is_sample") for panel in panels),
+        **record_counts(user),
+        "admin_url": reverse("admin:actionplans_actionplan_changelist" if is_only_dashboard else "admin:index"),
+    }
+
+
+def _planned_meeting(user: User) -> waiting.WaitingItem | None:
+    items = next_meeting_items(user) if user.has_perm("council.view_meeting") else []
+    return next((item for item in items if not item.is_task), None)
+
+
+def _own_tasks(rows: MemberRows) -> Iterator[Task]:
+    day = today()
+    for paper in rows.papers:
+        due = paper.ballot.last_day
+        soon = {0: _("Closes today, %(day)s"), 1: _("Closes tomorrow, %(day)s")}.get((due - day).days)
+        note = (soon or _("Closes at the end of %(day)s")) % {"day": format_day(due, "daymonth")}
+        yield Task(paper.decision.agenda_item.shown_title, note, "ballot", due=due, is_urgent=bool(soon), paper=paper)
+    for meeting in rows.coming:
+        if meeting.takes_replies and meeting.own_invitations and not meeting.own_invitations[0].answer:
+            note = _("Meeting on %(day)s") % {"day": format_day(meeting.held_on, "daymonth")}
+            yield Task(_("Reply to the invitation"), note, "calendar", f"#meeting-{meeting.pk}", meeting.held_on)
+    for item in rows.actions:
+        if item.due_on and item.due_on < day and not item.reported_at:
+            note = _("Was due on %(day)s") % {"day": format_day(item.due_on)}
+            yield Task(item.shown_text, note, "task", f"#action-{item.pk}", item.due_on, is_urgent=True)
+
+
+def _queue_tasks(queues: list[waiting.WaitingItem], *, is_only_dashboard: bool) -> Iterator[Task]:
+    """For a member with a second role, one link to the admin's dashboard stands for all the queues there."""
+    admin = reverse("admin:index")
+    elsewhere = [] if is_only_dashboard else [item for item in queues if item.url.startswith(admin)]
+    for item in queues:
+        if item not in elsewhere:
+            yield Task(f"{item.title} ({number(item.count)})", item.names or item.hint, item.icon, item.url)
+    if elsewhere:
+        titles = _("; ").join(str(item.title) for item in elsewhere[:3])
+        yield Task(f"{_('Your pending tasks in the admin')} ({number(len(elsewhere))})", titles, "bell", admin)
+
+
+def _describe(meeting: Any, rows: MemberRows, user: User) -> None:
+    """Set what the templates read on a meeting and its agenda items."""
+    meeting.is_in_term = any(seat.is_in_force(meeting.held_on) for seat in rows.terms)
+    meeting.takes_replies = meeting.is_in_term and takes_answers(meeting)
+    meeting.tile, meeting.when = day_and_month(meeting.held_on), _when(meeting)
+    meeting.has_errors = any(row.form.is_bound for row in (*meeting.own_invitations, *meeting.agenda.all()))
+    for item in meeting.agenda.all():
+        item.shown_proposals = shown_proposals(item, user)
+        readable = [one for one, shown in zip(item.proposals, item.shown_proposals, strict=True) if not shown.is_closed]
+        item.changes_plan = any("changes" in linked for one in readable for linked in subject_of(one))
+        item.change_count = sum(len(linked.changes) for one in item.shown_proposals for linked in one.subject)
+
+
+def _when(meeting: Meeting) -> str:
+    """For example “Monday 4 January 2027 at 10:00 (in 7 days)”."""
+    days, text = (meeting.held_on - today()).days, str(format_day(meeting.held_on, "full"))
+    if meeting.starts_at:
+        text = _("%(day)s at %(time)s") % {"day": text, "time": localised(f"{meeting.starts_at:%H:%M}")}
+    left = ngettext("in %(count)s day", "in %(count)s days", days) % {"count": number(days)} if days else _("today")
+    return f"{text} ({left})"

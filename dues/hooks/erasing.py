@@ -1,0 +1,57 @@
+"""Erasing a payer. Payments are append-only, so they stay, and their reasons are hidden."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import F, Model, Q
+
+from accounts.models import User
+from dues.domain.balances import Account, accounts_of_firms, course_accounts
+from dues.importing.remembered import forget_payers
+from dues.models import Payment, Receipt
+from filing import hidden_rows
+from filing.made import remove_made
+from filing.models import StoredFile
+from members.hooks.erasing import own_producers
+from members.models import Firm
+from members.registries import personal_records
+from trainings.models import Course, Enrolment, Learner
+from trainings.services.learners import own_learners
+
+
+def erase_receipts(records: list[Firm]) -> None:
+    """A receipt shows its payer's name and account number."""
+    receipts = Receipt.objects.filter(charge__firm__in=records)
+    files = list(StoredFile.objects.filter(pk__in=receipts.values("file")))
+    receipts.update(file=None, reference="", reason="", row_version=F("row_version") + 1)
+    remove_made(files)
+    forget_payers(records)
+
+
+def ledger_notice(rows: list[Model]) -> dict[str, Any] | None:
+    """The sums that would stay open if these accounts, learners and producers were erased."""
+    rows = list(rows)
+    for user in [row for row in rows if isinstance(row, User)]:
+        rows += own_learners(user)
+        for producer in own_producers(user):
+            rows += [producer, *(one.row for one in personal_records.find(producer) if one.is_linked)]
+    firms, learners = ([row for row in rows if isinstance(row, model)] for model in (Firm, Learner))
+    fees = course_accounts(Enrolment.objects.filter(Q(learner__in=learners) | Q(firm__in=firms)))
+    accounts = accounts_of_firms(firms) + [once_erased(one) if one.subject.learner in learners else one for one in fees]
+    sums = [(one.subject, one.outstanding, one.credit) for one in accounts if one.outstanding or one.credit]
+    return {"template": "admin/dues/erasure.html", "sums": sums} if accounts else None
+
+
+def once_erased(account: Account) -> Account:
+    """Erasure gives back a place on a course that has not begun."""
+    return replace(account, fee=0) if account.subject.course.state == Course.State.OPEN else account
+
+
+def anonymous_entries() -> list[int]:
+    with_reason = Payment.objects.exclude(reason="", reversal=None).with_subject()
+    return [payment.pk for payment in with_reason.iterator() if payment.is_anonymous]
+
+
+def register_blanks() -> None:
+    hidden_rows.register_blank("dues.Payment", "reason", lambda: Q(pk__in=anonymous_entries()))
+    hidden_rows.register_blank("dues.Reversal", "reason", lambda: Q(payment__in=anonymous_entries()))

@@ -1,0 +1,322 @@
+"""What the closing report says, as the blocks that both its PDF and its Word file are set from."""
+
+import datetime as dt
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from django.utils.text import capfirst
+from django.utils.translation import get_language, ngettext, pgettext
+from django.utils.translation import gettext as _
+
+from core.charts.trends import Period, Series
+from documents.cells import Cell, code, figure, quiet, stacked, strong
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.report import parts
+from editions.documents.outputs.report.findings import findings, purchase_cards, trend, year_cards
+from editions.documents.outputs.report.parts import chapter, empty, heading, nothing, table, words
+from editions.documents.outputs.report.pruning import is_blank, pruned
+from editions.documents.outputs.report.results import Block, verdict_table
+from editions.documents.outputs.report.summary import indicator_cell, indicators_in_force, targets_met
+from editions.domain.closing import figures
+from editions.domain.closing.figures import Figure, year_of
+from editions.domain.document.results import stored_results
+from editions.domain.handover_text import handover_sentence
+from editions.domain.headlines import full_text, has_headlines, plans_sentence, year_headline
+from editions.domain.labels import covers_whole_year, status_label
+from editions.domain.progress import display_status, note, status_counts
+from editions.domain.released import words as released
+from editions.domain.result_lines import Document, index_source
+from editions.models.closing import CRITERIA, ClosingReport
+from persian.numbers import rial_in_words
+from reports.domain.results import survey_cards
+from reports.domain.results.figures import AMOUNTS
+from reports.domain.results.programme import programme_cards
+from reports.domain.results.wording import Chart, sentences, share
+from reports.views.pages.money import in_unit, unit_for
+
+Write = Callable[[Any], str]
+Column = tuple[str, Figure, Write]
+
+
+class Content:
+    """``documents``: of the annual reports, oldest first. ``stored``: see ``editions.domain.closing.document``."""
+
+    def __init__(self, documents: list[Document], stored: Document, issued_on: dt.date | None = None) -> None:
+        self.documents, self.stored, self.issued_on = documents, stored, issued_on
+        self.reader, self.results = Reader(documents[-1], get_language()), stored_results(stored["results"])
+        self.words, self.prices = self.reader.words, figures.prices_of(self.results)
+        self.funded = [document for document in documents if document["money"]["lines"]]
+        self.unit, self.unit_name = unit_for(figures.total(figures.budget("approved"), self.funded))
+        self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
+        self.is_format_1 = stored["format"] == 1  # of release 0.4.0, whose text must not change
+        self.is_before_format_3 = stored["format"] < 3
+        self.cards = year_cards(self.results, as_released=True) if self.is_format_1 else programme_cards(self.results)
+
+    def blocks(self) -> list[Block]:
+        return list(self.sections()) if self.is_before_format_3 else pruned(self.sections())
+
+    def sections(self) -> Iterator[Block]:
+        yield from self.summary()
+        yield heading(_("What changed for firms"))
+        yield from findings(self.results, self.cards + purchase_cards(self.stored))
+        yield from self.evaluation()
+        yield chapter(_("The years in detail"), new_page=False)
+        for part in (self.surveys, self.same_firms, self.money_by_year, self.plans, self.reach, self.verdict):
+            yield from part()
+        yield from self.handover()
+        yield from self.sources()
+
+    def period(self) -> str:
+        first, last = (str(self.words.year_name(year)) for year in (self.years[0], self.years[-1]))
+        return first if first == last else _("%(first)s to %(last)s") % {"first": first, "last": last}
+
+    def summary(self) -> Iterator[Block]:
+        yield chapter(_("Summary"), new_page=False)
+        if lead := survey_cards.summary(self.cards, self.words):
+            yield words(lead)
+        if sentence := handover_sentence(self.stored, self.words):
+            yield words(sentence)
+        plans = [plan for document in self.documents for plan in document["plans"]]
+        if text := self.plan_counts():
+            so_far = any(map(self.is_running, self.documents))
+            finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader, so_far=so_far))
+            yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
+        if self.funded:
+            sums = {
+                name: rial_in_words(figures.total(figures.budget(name), self.funded)) for name in ("approved", "paid")
+            }
+            text = _("Of the %(approved)s approved by the council, %(paid)s has been paid.") % sums
+            partial = (
+                _("Years without a recorded budget are left out.") if len(self.funded) < len(self.documents) else ""
+            )
+            finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."), partial)
+            yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
+
+    def is_running(self, document: Document) -> bool:
+        return not self.is_before_format_3 and bool(document["plans"]) and not covers_whole_year(document)
+
+    def plan_counts(self) -> str:
+        """Reports that rate their plans by different rules are counted apart, each group under its years."""
+        groups: dict[Any, list[Document]] = {}
+        for document in self.documents:
+            if status_counts(document):
+                groups.setdefault((has_headlines(document), self.is_running(document)), []).append(document)
+        if len(groups) == 1:
+            return self.counted(*groups.values())
+        return " ".join(
+            f"{self.words.listed([*map(self.year, rows)])} – {self.counted(rows)}" for rows in groups.values()
+        )
+
+    def counted(self, documents: list[Document]) -> str:
+        plans = [plan for document in documents for plan in document["plans"]]
+        if has_headlines(documents[0]):
+            return plans_sentence(plans)
+        final = all(one["progress"].get("is_final", True) and not self.is_running(one) for one in documents)
+        listed = released.plans_by_status(self.words, status_counts(*documents).items(), final=final)
+        text = ngettext("Of %(count)s action plan, %(list)s.", "Of %(count)s action plans, %(list)s.", len(plans))
+        return text % {"count": self.words.count(len(plans)), "list": listed}
+
+    def charted(self, text: Cell, title: str, read: Figure, write: Write) -> Block:
+        periods, values = [Period(self.year(one)) for one in self.documents], Series([*map(read, self.documents)])
+        if not self.is_before_format_3 and all(value is None for value in values.values):
+            return dict(words(text))
+        return {
+            "kind": "finding",
+            "text": text,
+            "chart": trend(Chart(title, periods, values, label=write, has_columns=True)),
+        }
+
+    def amount(self, rials: int) -> str:
+        return str(in_unit(rials, self.unit, self.words))
+
+    def year(self, document: Document) -> str:
+        return self.year_label(year_of(document), self.is_running(document))
+
+    def year_label(self, year: int, is_running: bool) -> str:
+        name = str(self.words.year_name(year))
+        return f"{name} ({_('so far')})" if is_running else name
+
+    def cell(self, value: Any, write: Write | None = None) -> Cell:
+        return quiet(_("No data")) if value is None else figure((write or self.words.figure)(value))
+
+    def signed(self, percent: Any) -> str:
+        return f"{'+' if percent > 0 else ''}{self.words.percent(percent)}"
+
+    def by_year(self, columns: list[Column], foot: list[Cell] | None = None) -> Block:
+        rows = [
+            [self.year(document), *(self.cell(read(document), write) for _title, read, write in columns)]
+            for document in self.documents
+        ]
+        head = [_("Year"), *(title for title, _read, _write in columns)]
+        block: Block = table(head, [0.7, *[1] * len(columns)], rows, foot)
+        return block
+
+    def surveys(self) -> Iterator[Block]:
+        surveyed, rows = self.results.surveyed, []
+        if not surveyed:
+            return
+        unit, unit_name = unit_for(max(survey.amount(name) or 0 for _year, survey in surveyed for name in AMOUNTS))
+        for year, survey in surveyed:
+            current = [survey.amount(name) for name in AMOUNTS]
+            amounts = [one for amount in current for one in (self.results.prices.constant(amount, year), amount)]
+            people = [self.cell(getattr(survey.total, name)) for name in ("firms", "staff", "women")]
+            if survey.asked:
+                rate = share(survey.total.firms, survey.asked)
+                people[0] = figure(f"{self.words.figure(survey.total.firms)} ({rate})")
+            money = [self.cell(amount, lambda rials: in_unit(rials, unit, self.words)) for amount in amounts]
+            rows.append([self.words.year_name(year), *people, *money])
+        kinds = _("Constant prices"), _("Current prices")
+        firms = _("Firms") if self.is_format_1 else f"{_('Firms')}\n({_('Response rate')})"
+        head = [_("Year"), firms, _("People employed"), _("Women")]
+        head += [f"{survey_cards.TOPICS[name]}\n({kind})" for name in AMOUNTS for kind in kinds]
+        yield heading(_("Firms and jobs"))
+        yield table(head, [0, 0, 0.7, 0, 1, 1, 1, 1], rows)
+        yield nothing(sentences(self.unit_note(unit_name), _("The firms that respond can differ from year to year.")))
+
+    def unit_note(self, unit_name: str) -> str:
+        prices = _("Constant prices need a price index for at least two years.")
+        if self.prices.base:
+            prices = _("Constant prices are those of %(year)s.") % {"year": self.words.year_name(self.prices.base)}
+        return sentences(_("Amounts are in %(unit)s.") % {"unit": unit_name}, prices)
+
+    def same_firms(self) -> Iterator[Block]:
+        rows = []
+        for year, survey in self.results.surveyed[1:]:
+            pairs = [(self.results.real_growth(year, survey, name), survey.growth.get(name)) for name in AMOUNTS]
+            changes = [self.cell(percent, self.signed) for pair in pairs for percent in pair]
+            rows.append([self.words.year_name(year), self.cell(survey.jobs_added), *changes])
+        head = [_("Year"), _("Jobs added"), _("Local sales, real terms (%)"), _("Local sales, current prices (%)")]
+        if rows and (self.is_before_format_3 or not all(is_blank(cell) for row in rows for cell in row[1:])):
+            yield heading(_("Change in the same firms") if self.is_format_1 else _("Yearly change in the same firms"))
+            yield table([*head, _("Exports, real terms (%)"), _("Exports, current prices (%)")], [0, *[1] * 5], rows)
+            yield nothing(_("Each year is compared with the year before, for the firms that responded in both."))
+
+    def money_by_year(self) -> Iterator[Block]:
+        amounts = [
+            (_("Paid, at constant prices"), figures.at_constant_prices(figures.budget("paid"), self.prices)),
+            (_("Paid"), figures.budget("paid")),
+            (_("Approved"), figures.budget("approved")),
+        ]
+        funded = self.funded
+        totals = [self.cell(figures.total(read, funded), self.amount) for _title, read in amounts]
+        foot = [_("All years") if len(funded) == len(self.documents) else _("Years with data"), *totals, "", ""]
+        columns: list[Column] = [(title, read, self.amount) for title, read in amounts]
+        columns.append(
+            (_("Price index"), lambda document: self.prices.levels.get(year_of(document)), self.words.figure)
+        )
+        columns.append((_("Verified (%)"), figures.verified, self.words.percent))
+        yield heading(_("Money and progress by year"))
+        yield self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
+        yield (nothing if funded else empty)(self.unit_note(self.unit_name))
+
+    def plans(self) -> Iterator[Block]:
+        yield heading(_("Money and results by plan"))
+        head = [_("Action plan"), _("Verified (%)"), *parts.amount_heads(self.unit_name), _("Verified result")]
+        for document in self.documents:
+            budgets = figures.plan_budgets(document)
+            rows = [self.plan_row(plan, budgets.get(plan["key"], {}), document) for plan in document["plans"]]
+            yield words(strong(self.year(document)))
+            if headline := year_headline(document):
+                yield words(full_text(headline)) | {"with_next": True}
+            yield table(head, [1, 0, 0, 0, 1.1], rows) | {"lists_rows": True} if rows else empty(_("No data"))
+
+    def plan_row(self, plan: dict[str, Any], budget: dict[str, int], document: Document) -> list[Cell]:
+        results = [indicator_cell(row, plan, self.reader) for row in indicators_in_force(plan)]
+        return [
+            stacked(
+                parts.plan_name(plan, self.reader),
+                ["s", display_status(plan), status_label(document, display_status(plan))],
+                quiet(note(plan) if has_headlines(document) else ""),
+            ),
+            self.cell(plan["verified"], self.words.percent),
+            self.cell(budget.get("approved"), self.amount),
+            self.cell(budget.get("paid"), self.amount),
+            stacked(*results) if results else self.cell(None),
+        ]
+
+    def reach(self) -> Iterator[Block]:
+        rows = [
+            [self.year_label(row.year, row.is_running), *map(self.cell, (row.reached, row.members, row.trained))]
+            for row in self.results.years
+        ]
+        if rows:
+            yield heading(_("The cluster’s reach"))
+            yield table(
+                [_("Year"), _("Firms reached"), _("Members during the year"), _("People trained")], [1] * 4, rows
+            )
+
+    def verdict(self) -> Iterator[Block]:
+        answered = [row for row in self.stored["results"] if row["verdict"]]
+        if answered:
+            yield heading(_("Members’ verdict"))
+        for row in answered:
+            yield words(strong(self.words.year_name(row["year"])))
+            yield verdict_table({"results": row}, self.reader)
+
+    def handover(self) -> Iterator[Block]:
+        title, *latest = parts.readiness(self.reader)
+        yield title
+        yield self.by_year(
+            [
+                (_("Readiness (percent)"), figures.handover("share"), self.words.percent),
+                (_("Required criteria met"), figures.handover("met"), self.words.figure),
+                (_("Required criteria"), figures.handover("must_haves"), self.words.figure),
+            ]
+        )
+        yield words(strong(self.year(self.documents[-1])))
+        yield from latest
+        if "handed_over" in self.stored:  # earlier versions say nothing either way
+            pending = _("The handover had not been signed off when this report was issued.")
+            yield heading(_("Handover"))
+            yield words(handover_sentence(self.stored, self.words) or pending)
+
+    def evaluation(self) -> Iterator[Block]:
+        yield chapter(_("Evaluation"), new_page=False)
+        titles, texts = {field.name: field.verbose_name for field in ClosingReport._meta.fields}, self.stored["texts"]
+        for name in CRITERIA:
+            yield words(strong(capfirst(str(titles[name]))))
+            *paragraphs, last = self.reader.text(texts[name]).split("\n")
+            yield from (words(self.reader.in_persian(text)) for text in paragraphs if text)
+            yield words(self.reader.in_persian(last) or quiet(_("Not written yet"))) | {
+                "with_next": name == CRITERIA[-1]
+            }
+        yield {
+            "kind": "signature",
+            "head": [_("Name and position"), pgettext("letterhead", "Date"), _("Signature and stamp")],
+            "row": [self.reader.said(texts["signatory"]), self.words.day(self.issued_on) if self.issued_on else "", ""],
+        }
+
+    def sources(self) -> Iterator[Block]:
+        yield chapter(_("About this report"), new_page=False)
+        yield from map(words, self.disclaimers())
+        rows = [
+            [
+                self.year(document),
+                figure(self.words.figure(document["edition"]["number"])),
+                self.reader.number(report["decision"]),
+                code(report["sha256"]),
+            ]
+            for document, report in zip(self.documents, self.stored["reports"], strict=True)
+        ]
+        yield heading(_("Annual reports used"))
+        yield table([_("Year"), _("Version"), _("Decision"), _("SHA-256 of the document")], [1, 1, 1.3, 7], rows)
+
+    def disclaimers(self) -> Iterator[str]:
+        yield _(
+            "Plans and money are taken from the annual reports below. Results for firms and the price index are those "
+            "of the results page when this report was issued."
+        )
+        if self.results.surveyed and not self.is_format_1:
+            yield _("Changes over several years chain the yearly changes in the firms that responded in both years.")
+        years = [year_of(document) for document in self.documents]
+        began = years[0] - self.documents[0]["year"]["ordinal"] + 1
+        if missing := [self.words.year_name(year) for year in range(began, years[-1]) if year not in years]:
+            yield _("No annual report has been published for %(years)s.") % {"years": self.words.listed(missing)}
+        yield _(
+            "The council approved each annual report. This closing report is issued by staff, without a council vote."
+        )
+        yield _("The evaluation was written by the cluster’s staff. It is not calculated.")
+        yield _("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it.")
+        yield _("“No data” means that a figure is not known, or is withheld for privacy.")
+        sources = [index_source({"results": row}, self.words) for row in self.stored["results"] if row["price_index"]]
+        yield from dict.fromkeys(sources)

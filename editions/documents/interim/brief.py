@@ -1,0 +1,156 @@
+"""The sections of the two-page status report for council members. Details are on the site."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from typing import Any
+
+from django.utils.text import Truncator
+from django.utils.translation import ngettext, pgettext
+
+from core.governance import gettext as _
+from council.domain.addresses import absolute
+from documents.cells import Cell, beside, code, figure, quiet, stacked
+from editions.documents.interim.reading import Document
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.report.parts import heading, plan_name, table, words
+from editions.documents.outputs.report.plans import headline_table
+from editions.domain.progress import expected, note
+from editions.domain.told import Said, date_of, explained_delays
+from persian.jalali import format_day
+
+Block = dict[str, Any]
+LONGEST = 130  # characters of user text
+INSTITUTIONS, DECISIONS = 7, 6
+
+
+def blocks(reader: Reader) -> Iterator[Block]:
+    """The plans, what is late and why, money, decisions."""
+    for part in (plans, late, money, decisions, more):
+        yield from part(reader)
+
+
+def plans(reader: Reader) -> Iterator[Block]:
+    yield heading(_("Action plans"))
+    yield headline_table(reader, lambda plan: plan_cell(plan, reader))
+
+
+def plan_cell(plan: Document, reader: Reader) -> Cell:
+    status = beside(reader.status_cell(plan), quiet(note(plan)))
+    return stacked(beside(reader.said(short(plan["title"])), reader.quietly(plan["lead"])), status)
+
+
+def late(reader: Reader) -> Iterator[Block]:
+    """The farthest behind first."""
+    rows, unexplained = explained_delays(reader.document)
+    overdue = Counter(row["key"].rpartition("/")[0] for row in overdue_activities(reader.document))
+    yield heading(_("Delays and their causes"))
+    if rows:
+        yield table(
+            [_("Action plan"), _("Obstacles"), _("Corrective action")],
+            [2, 3, 3],
+            [late_line(plan, said, overdue[plan["key"]], reader) for plan, said in rows],
+        )
+    if unexplained:
+        yield words(quiet(unexplained))
+    if count := overdue.total():
+        text = ngettext(
+            "In total, %(count)s activity is past its deadline and not verified as complete.",
+            "In total, %(count)s activities are past their deadline and not verified as complete.",
+            count,
+        )
+        yield words(text % {"count": reader.words.figure(count)})
+
+
+def late_line(plan: Document, said: Said, overdue: int, reader: Reader) -> list[Cell]:
+    stopped = plan["stopped_by"] and _("Stopped by decision %(number)s") % {
+        "number": reader.isolated(plan["stopped_by"])
+    }
+    text = ngettext("%(count)s activity is overdue", "%(count)s activities are overdue", overdue)
+    told = text % {"count": reader.words.figure(overdue)} if overdue else ""
+    return [
+        stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or told)),
+        typed(said.reason, reader),
+        typed(said.action, reader),
+    ]
+
+
+def typed(text: str, reader: Reader) -> Cell:
+    """The shortened text, in English if it has a translation."""
+    english = reader.document["in_english"].get(text) if reader.words.is_english else ""
+    return cut(english) if english else reader.persian(cut(text))
+
+
+def overdue_activities(document: Document) -> Iterator[Document]:
+    day = document["edition"]["as_of"]
+    for plan in document["plans"]:
+        if not plan["stopped_by"]:
+            due = (row for row in plan["activities"] if row["finish"] < day and float(expected(row)) == 100)
+            yield from (row for row in due if float(row["verified"] or 0) < 100)
+
+
+def money(reader: Reader) -> Iterator[Block]:
+    """By institution, the largest first."""
+    found = reader.document["money"]
+    if not found["lines"]:
+        return
+    sums: dict[str, dict[str, int]] = defaultdict(lambda: {"approved": 0, "paid": 0})
+    for row in found["lines"]:
+        for name in ("approved", "paid"):
+            sums[reader.institution(row["institution"])][name] += int(row[name])
+    largest = sorted(sums.items(), key=lambda pair: -pair[1]["approved"])
+    if others := largest[INSTITUTIONS:]:
+        rest = {name: sum(amounts[name] for _institution, amounts in others) for name in ("approved", "paid")}
+        largest[INSTITUTIONS:] = [(_("Others"), rest)]
+    yield heading(_("Budget (rials)"))
+    yield table(
+        [_("Institution"), _("Approved"), _("Paid")],
+        [1, 0, 0],
+        [[institution, *amounts_of(amounts, reader)] for institution, amounts in largest],
+        [pgettext("editions", "Total"), *amounts_of(found["total"], reader)],
+    )
+
+
+def amounts_of(amounts: Document, reader: Reader) -> list[Cell]:
+    return [figure(reader.words.figure(amounts[name])) for name in ("approved", "paid")]
+
+
+def decision_cell(reader: Reader, row: dict[str, Any]) -> Any:
+    text = reader.said(short(row["text"])) if row["text"] else quiet(reader.decision_text(row))
+    return stacked(text, quiet(reader.votes(row["votes"]))) if "paper" in (row["votes"] or ()) else text
+
+
+def decisions(reader: Reader) -> Iterator[Block]:
+    """The newest ones."""
+    rows = sorted(reader.document["decisions"], key=lambda row: (row["adopted_on"], row["number"]), reverse=True)
+    if not rows:
+        return
+    yield heading(_("Latest council decisions"))
+    yield table(
+        [_("Decision"), _("Adopted on"), _("Text")],
+        [0, 0, 1],
+        [
+            [
+                reader.number(row["number"]),
+                reader.day(row["adopted_on"]),
+                decision_cell(reader, row),
+            ]
+            for row in rows[:DECISIONS]
+        ],
+    )
+
+
+def more(reader: Reader) -> Iterator[Block]:
+    """A link to the full figures."""
+    edition = reader.document["edition"]
+    page = absolute("reports:year_detail", edition["year"])
+    day = format_day(date_of(edition["as_of"]), "iso")
+    yield words(beside(quiet(_("Full details of these figures, and all decisions:")), code(f"{page}?as_of={day}")))
+
+
+def short(pair: Document) -> Document:
+    """Truncate a bilingual text."""
+    return {language: cut(text) for language, text in pair.items()}
+
+
+def cut(text: str | None) -> str:
+    return Truncator(text or "").chars(LONGEST)

@@ -1,0 +1,36 @@
+"""How a reader checks a file of an edition: what is printed on its last page and stands on its last sheet."""
+
+from council.domain.addresses import absolute
+from persian.jalali import titled_year
+from persian.wording import gettext as _
+from persian.wording import pgettext
+
+
+def check_address():
+    """The page that checks files. The one thing in a file that is not of the document: the portal's own address."""
+    return absolute("editions:check")
+
+
+def check_lines(reader, sha256, seal):
+    """Pairs of what and value."""
+    edition, chain = reader.document["edition"], reader.document["chain"]
+    name = f"{edition['year']}-edition-{edition['number']}-snapshot.json"
+    return [
+        [_("Annual report"), edition["key"]],
+        [_("SHA-256 of the document"), sha256],
+        [_("SHA-256 of the previous report"), chain["previous"] or _("none (first in its chain)")],
+        [_("Chain"), _("sample reports") if chain["kind"] == "sample" else _("real data")],
+        [_("Position in the chain"), str(chain["place"])],
+        [_("Latest audit checksum"), seal or _("none")],
+        [_("Document schema"), reader.document["schema"]],
+        [_("Using standard tools"), f"sha256sum {name}"],
+        [_("File verification page"), check_address()],
+        *([[_("Sample"), _("This report contains sample data, not real figures.")]] if edition["is_sample"] else []),
+    ]
+
+
+def title_of(reader):
+    """«Yearly report 1403, edition 1»."""
+    edition, language = reader.document["edition"], reader.words.language
+    names = {"year": titled_year(edition["year"], language), "number": reader.words.digits(edition["number"])}
+    return pgettext("editions", "Annual report %(year)s, version %(number)s") % names

@@ -1,0 +1,351 @@
+"""Parts of the report that stand after the plans: what is behind, decisions, money, courses, firms, gaps, hand-over."""
+
+from core.governance import gettext as _
+from editions.documents.outputs.report.cells import beside, code, figure, quiet, stacked
+from editions.documents.outputs.tables.reach import firm_lines, firm_sum_titles
+from editions.documents.outputs.tables.summary import training_words
+from editions.domain.handover_text import handover_sentence
+from editions.domain.headlines import plan_headline
+from editions.domain.labels import awaits_survey, is_before_schema_5, no_reason
+from editions.domain.progress import gap, note
+from editions.domain.result_lines import withdrawal_notices, withdrawn_measures
+from editions.domain.told import correction_words, explained_delays, plan_words
+from persian.numbers import rial_in_words
+from persian.wording import pgettext
+from reports.domain.wording.firms import PEOPLE, reported_amount
+from reports.views.pages.money import in_unit, unit_for
+
+
+def heading(text):
+    return {"kind": "heading", "text": text}
+
+
+def chapter(text, *, new_page=True):
+    """A main part of a report, listed in its contents; the headings after it are one level down."""
+    return {"kind": "chapter", "text": text, "new_page": new_page}
+
+
+def words(text):
+    return {"kind": "words", "text": text}
+
+
+def table(head, widths, rows, foot=None):
+    """``widths``: a number is a share of what is left, 0 what the column needs. ``foot``: one row of sums."""
+    return {"kind": "table", "head": head, "widths": widths, "rows": rows, "foot": foot}
+
+
+def nothing(text):
+    return {"kind": "words", "text": quiet(text)}
+
+
+def empty(text):
+    """Says that nothing was recorded. Since schema 7 it is left out, with its heading."""
+    return nothing(text) | {"is_empty": True}
+
+
+def behind(reader):
+    """Plans with less verified than planned, the farthest behind first, with what was said about them."""
+    rows, unexplained = explained_delays(reader.document)
+    yield heading(_("Delays, causes and corrective action"))
+    if rows:
+        measure = pgettext("progress", "Done") if reader.has_headlines else _("Variance in points")
+        yield table(
+            [_("Action plan"), measure, _("Reason"), _("Corrective action")],
+            [2, 0, 3, 3],
+            [behind_row(plan, said, reader) for plan, said in rows],
+        )
+    if unexplained:
+        yield nothing(unexplained)
+    elif not rows:
+        yield empty(_("No plans are behind schedule."))
+
+
+def behind_row(plan, said, reader):
+    stopped = plan["stopped_by"] and _("Stopped by decision %(number)s") % {
+        "number": reader.isolated(plan["stopped_by"])
+    }
+    source = said.report and _("report dated %(day)s") % {"day": reader.day(said.report["as_of"])}
+    return [
+        stacked(plan_name(plan, reader), reader.status_cell(plan), quiet(stopped or note(plan))),
+        figure(plan_headline(plan).done_percent if reader.has_headlines else reader.words.percent(gap(plan))),
+        stacked(reader.persian(said.reason) or no_reason(reader.document) or "—", quiet(source or "")),
+        reader.persian(said.action) or "—",
+    ]
+
+
+def plan_name(plan, reader):
+    return beside(["b", f"{reader.words.digits(plan['number'])}."], reader.said(plan["title"]))
+
+
+def decisions(reader):
+    rows = reader.document["decisions"]
+    yield heading(_("Decisions of the year"))
+    if not rows:
+        yield empty(_("No decisions have been recorded."))
+        return
+    yield table(
+        [_("Decision"), _("Adopted on"), _("Text"), _("Votes")],
+        [0, 1.5, 5, 1.5],
+        [decision_row(row, reader) for row in rows],
+    )
+
+
+def decision_row(row, reader):
+    more = [
+        (row["source"], _("Source: %(number)s")),
+        (row["supersedes"], _("Supersedes %(number)s")),
+    ]
+    return [
+        stacked(reader.number(row["number"]), reader.sample(row)),
+        reader.day(row["adopted_on"]),
+        stacked(
+            reader.said(row["text"]) if row["text"] else quiet(reader.decision_text(row)),
+            *(quiet(word % {"number": reader.isolated(number)}) for number, word in more if number),
+        ),
+        reader.votes(row["votes"]) or "—",
+    ]
+
+
+def meetings(reader):
+    rows = reader.document["meetings"]
+    if not rows:
+        return
+    yield heading(_("Meetings with published minutes"))
+    yield table(
+        [_("Meeting"), _("Held on"), _("SHA-256 of the minutes")],
+        [0, 1, 3],
+        [
+            [
+                beside(reader.number(row["key"]), reader.sample(row)),
+                reader.day(row["held_on"]),
+                code(row["minutes_sha256"]) if row["minutes_sha256"] else quiet(source_words(row, reader)),
+            ]
+            for row in rows
+        ],
+    )
+
+
+def source_words(row, reader):
+    return _("Source: %(number)s") % {"number": reader.isolated(row["source"])} if row["source"] else "—"
+
+
+def money(reader):
+    found = reader.document["money"]
+    yield heading(_("Budget"))
+    if not found["lines"]:
+        yield empty(_("No budget is recorded as approved by this year’s decisions."))
+        return
+    total = found["total"]
+    unit, unit_name = unit_for(total["approved"])
+    yield table(
+        [_("Action plan"), _("Institution and purpose"), *amount_heads(unit_name), _("Decision")],
+        [1, 1.2, 0, 0, 0],
+        [money_row(row, unit, reader) for row in found["lines"]],
+        ["", pgettext("editions", "Total"), *amount_cells(total, unit, reader), ""],
+    )
+    kinds = {"cash": rial_in_words(total["paid_cash"]), "in_kind": rial_in_words(total["paid_in_kind"])}
+    yield words(_("Of the amount paid, %(cash)s was in cash and %(in_kind)s in kind.") % kinds)
+
+
+def amount_heads(unit_name):
+    return [f"{title}\n({unit_name})" for title in (_("Approved"), _("Paid"))]
+
+
+def amount_cells(amounts, unit, reader):
+    return [figure(in_unit(amounts[name], unit, reader.words)) for name in ("approved", "paid")]
+
+
+def plan_by_key(key, reader):
+    """Its number and title; a plan of another year has only its key."""
+    return plan_name(reader.plans[key], reader) if key in reader.plans else reader.number(key)
+
+
+def money_row(row, unit, reader):
+    return [
+        plan_by_key(row["plan"], reader),
+        stacked(
+            reader.said(row["institution"]["name"]),
+            beside(reader.said(row["subject"]), quiet(f"({reader.label('money', row['kind'])})")),
+        ),
+        *amount_cells(row, unit, reader),
+        reader.number(row["decision"]),
+    ]
+
+
+def trainings(reader):
+    found = reader.document["trainings"]
+    yield heading(pgettext("editions", "Courses"))
+    if not found["courses"]:
+        yield empty(_("No courses are recorded as ending in this year."))
+        return
+    yield {
+        "kind": "facts",
+        "rows": [[word, figure(reader.words.figure(found["sums"][name]))] for name, word in training_words()],
+    }
+    if any(found["grades"].values()):
+        yield table(
+            [_("Participant rating (out of 5)"), *(reader.words.digits(grade) for grade in sorted(found["grades"]))],
+            [2] + [1] * len(found["grades"]),
+            [[_("Responses"), *(figure(reader.words.figure(found["grades"][key])) for key in sorted(found["grades"]))]],
+        )
+    completed = _("Completed") if is_before_schema_5(reader.document) else pgettext("course participants", "Completed")
+    yield table(
+        [_("Course"), _("Ended on"), _("Plan"), _("Trained"), completed, _("Certificates"), _("Firms")],
+        [3, 1.5, 2.4, 0, 0, 0, 0],
+        [course_row(row, reader) for row in found["courses"]],
+    )
+
+
+def course_row(row, reader):
+    counts = [figure(reader.words.figure(row[name])) for name in ("trained", "completed", "certified", "firms")]
+    return [
+        stacked(beside(reader.said(row["title"]), reader.sample(row)), reader.quietly(row["provider"])),
+        reader.day(row["ended_on"]),
+        plan_by_key(row["plan"], reader),
+        *counts,
+    ]
+
+
+def firm_table(reader, columns):
+    hidden = quiet(pgettext("figure", "hidden"))
+    return table(
+        [_("Totals"), *firm_sum_titles()[: len(columns)]],
+        [1, *[0] * len(columns)],
+        [
+            [
+                beside(quiet(group), reader.said(name)),
+                *(hidden if sums is None else figure(reader.words.figure(sums[key])) for key in columns),
+            ]
+            for group, name, sums in firm_lines(reader)
+        ],
+    )
+
+
+def firm_figures(reader):
+    withdrawn = withdrawn_measures(reader.document)
+    yield from map(words, withdrawal_notices(reader.document))
+    yield firm_table(reader, [name for name in PEOPLE if name not in withdrawn])
+    if (total := reader.document["firms"]["total"]) and "exports" not in withdrawn:
+        titles = {"local_sales": _("Sales in the province"), "exports": _("Exports")}
+        rows = [[title, reported_amount(total[name])["words"]] for name, title in titles.items()]
+        yield {"kind": "facts", "rows": rows}
+
+
+def firms(reader, figures=firm_figures):
+    found = reader.document["firms"]
+    yield heading(_("Firms and jobs"))
+    if found is None:
+        yield empty(_("No firms have answered this year’s annual survey."))
+        return
+    if awaits_survey(reader.document):
+        yield nothing(_("The annual survey was still open, so its totals had not been published."))
+        return
+    if found["closed_on"]:
+        yield words(_("The annual survey closed on %(day)s.") % {"day": reader.day(found["closed_on"])})
+    if found["is_sample"]:
+        yield words(["k", _("Sample")])
+    yield from figures(reader)
+    yield words(quiet(_("A total is hidden when it covers so few firms that it could reveal one firm’s figures.")))
+
+
+def gaps(reader):
+    found = reader.document["findings"]
+    counts = {"closed": reader.words.figure(found["closed"]), "all": reader.words.figure(found["addressed"])}
+    yield heading(_("Gaps addressed by the year’s plans"))
+    if not found["gaps"] and not found["closed"]:
+        yield empty(_("No gaps are recorded as addressed by this year’s plans."))
+        return
+    yield words(_("%(closed)s of %(all)s gaps are closed.") % counts)
+    if found["gaps"]:
+        yield table(
+            [_("Number"), _("Gap"), _("Status"), _("Plans"), _("Closed on"), _("Supporting report")],
+            [0, 3, 1.4, 3, 1.5, 2],
+            [gap_row(row, reader) for row in found["gaps"]],
+        )
+
+
+def gap_row(row, reader):
+    plans = [key for key in row["plans"] if key in reader.plans or is_before_schema_5(reader.document)]
+    return [
+        figure(reader.words.digits(row["number"])),
+        beside(reader.said(row["title"]), reader.sample(row)),
+        reader.label("gap", row["state"]),
+        stacked(*(plan_by_key(key, reader) for key in plans)),
+        reader.day(row["closed_on"]) or "—",
+        reader.report(row["closed_by"]) or "—",
+    ]
+
+
+def handover(reader):
+    sentence = handover_sentence(reader.document, reader.words)
+    if reader.document["handover"] or not sentence:
+        yield from readiness(reader)
+    if sentence:
+        yield heading(_("Handover"))
+        yield words(sentence)
+
+
+def readiness(reader):
+    found = reader.document["handover"]
+    yield heading(_("Handover readiness"))
+    if not found:
+        yield empty(_("The criteria had not been assessed by this date."))
+        return
+    figures = {
+        "share": reader.words.percent(found["share"]),
+        "met": reader.words.figure(found["met"]),
+        "all": reader.words.figure(found["must_haves"]),
+    }
+    yield words(_("Readiness %(share)s%%; %(met)s of %(all)s required criteria met.") % figures)
+    yield table(
+        [_("Criterion"), _("Weight"), _("Pass score"), _("Score"), _("Scored on")],
+        [4, 0, 0, 0, 1.6],
+        [criterion_row(row, reader) for row in found["criteria"]],
+    )
+
+
+def criterion_row(row, reader):
+    threshold = row["threshold"]
+    return [
+        stacked(beside(reader.said(row["text"]), reader.sample(row)), quiet(_("required") if row["must_have"] else "")),
+        figure(reader.words.figure(row["weight"])),
+        _("to be set by the council") if threshold is None else figure(reader.words.figure(threshold)),
+        figure(reader.words.figure(row["score"])),
+        reader.day(row["scored_on"]) or "—",
+    ]
+
+
+def notes(reader):
+    rows = reader.document["notes"]
+    if not rows:
+        return
+    yield heading(_("Notes to this report"))
+    yield table(
+        [_("Subject"), _("Reason"), _("Corrective action")],
+        [2, 3, 3],
+        [
+            [
+                stacked(reader.label("note", row["about"]), quiet(subject_words(row, reader))),
+                reader.persian(row["reason"]),
+                reader.persian(row["corrective_action"]) or "—",
+            ]
+            for row in rows
+        ],
+    )
+
+
+def corrections(reader):
+    rows = reader.document.get("corrections")
+    if not rows:
+        return
+    yield heading(_("Corrections"))
+    yield table(
+        [_("Date"), pgettext("editions", "Item"), _("Reason")],
+        [1, 4, 3],
+        [[reader.day(row["on"]), correction_words(row), reader.persian(row["reason"])] for row in rows],
+    )
+
+
+def subject_words(row, reader):
+    """A note is about a report or about a plan."""
+    return reader.report(row["subject"]) if "@" in row["subject"] else plan_words(row["subject"], reader.words)

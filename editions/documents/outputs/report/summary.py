@@ -1,0 +1,170 @@
+"""The two pages after an annual report's cover. Lists and texts are cut short; the later parts have them whole."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from decimal import Decimal
+
+from django.utils.text import Truncator
+
+from actionplans.domain.indicators.indicator_results import headline_result
+from documents.cells import Cell, beside, figure, quiet, stacked
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.report import parts
+from editions.documents.outputs.report.findings import Block, findings, purchase_cards, year_cards
+from editions.documents.outputs.report.parts import chapter, empty, heading, nothing, table, words
+from editions.domain.document.results import report_results
+from editions.domain.headlines import indicator_note, indicator_results, plan_headline
+from editions.domain.labels import is_before_schema_6
+from editions.domain.result_lines import Document
+from editions.domain.told import is_late, late_plans
+from persian.wording import gettext as _
+from persian.wording import pgettext
+from reports.domain.results import survey_cards
+from reports.domain.wording.units import unit_for as unit_after
+from reports.views.pages.money import unit_for
+
+MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 4, 4, 3
+TITLE, SENTENCE = 80, 130  # characters
+
+
+def summary(reader: Reader) -> Iterator[Block]:
+    yield chapter(_("The year in brief"))
+    for part in (achieved, fell_behind, money):
+        yield from part(reader)
+    results = report_results(reader.document)
+    yield chapter(_("What changed for firms"), new_page=len(results.years) > 1)
+    cards = year_cards(results, as_released=is_before_schema_6(reader.document))
+    if lead := survey_cards.summary(cards, reader.words):
+        yield words(lead)
+    yield from findings(results, cards + purchase_cards(reader.document))
+    if results.surveyed:
+        yield words(
+            quiet(_("Jobs and sales are self-reported by firms. A change is not proof that the cluster caused it."))
+        )
+
+
+def indicators_in_force(plan: Document) -> list[Document]:
+    return [row for row in plan["indicators"] if not row.get("is_retired")]
+
+
+def targets_met(plans: list[Document], reader: Reader, *, so_far: bool = False) -> str:
+    """A sentence; empty without indicators."""
+    rows = indicator_results(*plans)
+    counts = {"met": reader.words.figure(sum(row.is_met for row in rows)), "all": reader.words.figure(len(rows))}
+    if so_far:
+        return _("Indicator targets verified as met so far: %(met)s of %(all)s.") % counts if rows else ""
+    return _("Indicator targets verified as met: %(met)s of %(all)s.") % counts if rows else ""
+
+
+def indicator_cell(row: Document, plan: Document, reader: Reader) -> Cell:
+    facts = {name: reader.words.figure(row[name]) if row[name] else _("No data") for name in ("verified", "target")}
+    facts["unit"] = unit_after(row["target"] and Decimal(row["target"]), reader.text(row["unit"]))
+    result = _("%(verified)s (target: %(target)s %(unit)s)") % facts
+    return stacked(reader.said(row["title"]), quiet(result), quiet(indicator_note(row, plan)))
+
+
+def achieved(reader: Reader) -> Iterator[Block]:
+    plans = reader.document["plans"]
+    advanced = [plan for plan in plans if Decimal(plan["verified"] or 0)]
+    advanced.sort(key=lambda plan: (-Decimal(plan["verified"]), -Decimal(plan["weight"])))
+    yield heading(_("What was achieved"))
+    if not advanced:
+        yield empty(
+            _("Nothing had been verified by %(day)s.") % {"day": reader.day(reader.document["edition"]["as_of"])}
+        )
+        return
+    so_far = reader.document["progress"].get("is_final") is False
+    yield words(beside(targets_met(plans, reader, so_far=so_far), _("These plans got furthest:")))
+    if reader.has_headlines:
+        rows = [[*_headline_cells(plan, reader), _headline_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
+        yield table([_("Action plan"), _("Status"), _("Verified result")], [1, 0.7, 1], rows)
+        return
+    rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
+    yield table([_("Action plan"), _("Verified result")], [1, 1], rows)
+
+
+def _headline_cells(plan: Document, reader: Reader) -> list[Cell]:
+    headline = plan_headline(plan)
+    status = stacked(
+        reader.status_cell(plan),
+        quiet(headline.reported_text if headline.is_reported_only else headline.figures),
+        quiet(headline.first_approved_text),
+    )
+    return [parts.plan_name(shortened(plan), reader), status]
+
+
+def _headline_result(plan: Document, reader: Reader) -> Cell:
+    result = headline_result(indicator_results(plan))
+    if result is None:
+        return ""
+    row = next(row for row in plan["indicators"] if row["number"] == result.indicator.number)
+    return indicator_cell(shortened(row), plan, reader)
+
+
+def _main_result(plan: Document, reader: Reader) -> Cell:
+    """Before schema 7: the first indicator with a verified value, whether or not it met its target."""
+    row = next((row for row in indicators_in_force(plan) if row["verified"] is not None), None)
+    return indicator_cell(shortened(row), plan, reader) if row else "—"
+
+
+def fell_behind(reader: Reader) -> Iterator[Block]:
+    late, is_new = late_plans(reader.document), reader.has_headlines
+    late = [(plan, said) for plan, said in late if is_late(plan) or not is_new]
+    has_reasons = not is_new or any(said.reason for _plan, said in late[:MOST_LATE])
+    yield heading(_("What fell behind, and why") if has_reasons else _("What fell behind"))
+    if not late:
+        yield empty(_("No plans fell behind.") if reader.document["plans"] else _("No data"))
+        return
+    rows = [
+        [
+            *(_headline_cells(plan, reader) if is_new else [_plan_cell(plan, reader)]),
+            *(
+                reader.in_persian(_cut(reader.typed(text), SENTENCE)) or quiet("" if is_new else _("not stated"))
+                for text in (said.reason, said.action)
+            ),
+        ]
+        for plan, said in late[:MOST_LATE]
+    ]
+    head = [_("Action plan"), *([_("Status")] if is_new else []), _("Reason"), _("Corrective action")]
+    yield table(head, [1] * len(head), rows)
+    if len(late) > MOST_LATE:
+        text = _("In all, %(count)s plans fell behind. They are listed under “Action plans”.")
+        yield nothing(text % {"count": reader.words.count(len(late))})
+
+
+def money(reader: Reader) -> Iterator[Block]:
+    found = reader.document["money"]
+    yield heading(_("Money"))
+    if not found["lines"]:
+        yield empty(_("No budget is recorded as approved by this year’s decisions."))
+        return
+    sums: dict[str, Counter[str]] = defaultdict(Counter)
+    for line in found["lines"]:
+        sums[reader.institution(line["institution"])].update(approved=line["approved"], paid=line["paid"])
+    funders = sorted(sums.items(), key=lambda pair: -pair[1]["approved"])
+    if len(funders) > MOST_FUNDERS + 1:
+        funders[MOST_FUNDERS:] = [(_("Others"), sum((amounts for _name, amounts in funders[MOST_FUNDERS:]), Counter()))]
+    unit, unit_name = unit_for(found["total"]["approved"])
+
+    def row(name: str, amounts: dict[str, int]) -> list[Cell]:
+        share = 100 * amounts["paid"] / amounts["approved"] if amounts["approved"] else None
+        paid = [["bar", 100, 0, min(share or 0, 100)], figure(reader.words.percent(share))]
+        return [_cut(name, TITLE), *parts.amount_cells(amounts, unit, reader), *paid]
+
+    head = [_("Institution"), *parts.amount_heads(unit_name), _("Progress"), _("Paid (%)")]
+    total = row(pgettext("editions", "Total"), found["total"])
+    yield table(head, [3, 1, 1, 0, 0.8], [row(*funder) for funder in funders], total)
+
+
+def _plan_cell(plan: Document, reader: Reader) -> Cell:
+    share = "" if plan["verified"] is None else quiet(reader.words.share(Decimal(plan["verified"])))
+    status = reader.status_cell(plan)
+    return stacked(parts.plan_name(shortened(plan), reader), beside(status, share))
+
+
+def shortened(row: Document) -> Document:
+    return row | {"title": {language: _cut(text, TITLE) for language, text in row["title"].items()}}
+
+
+def _cut(text: str, length: int) -> str:
+    return Truncator(" ".join(text.split())).chars(length)

@@ -1,0 +1,1 @@
+"""The content and figures of the closing report."""

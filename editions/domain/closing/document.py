@@ -1,0 +1,52 @@
+"""What a version of the closing report fixes.
+
+``reports`` names the annual reports by their hashes; plans and money are read from those. ``results`` holds the results
+page's figures for the same years, because each annual report has its price index on the base of its own day.
+Format 2 adds how many firms each survey asked, and its findings cover the whole programme.
+Format 3 adds the counts of purchases, marks running years, and leaves out what is empty.
+"""
+
+from django.contrib.auth.models import AnonymousUser
+from django.db.models import QuerySet
+
+from core import modules
+from council.models import ProgramYear
+from editions.domain.document.building import holds_sample
+from editions.domain.document.handover import sign_off
+from editions.domain.document.results import purchase_facts, year_rows
+from editions.domain.document.values import texts
+from editions.domain.result_lines import Document
+from editions.models import ClosingReport, YearEdition
+from editions.models.closing import CRITERIA
+from reports.domain.reading.reading import read_years, round_of
+
+
+def programme_reports() -> QuerySet[YearEdition]:
+    """The published annual reports of the programme's years, oldest first."""
+    rows = YearEdition.objects.filter(state=YearEdition.State.PUBLISHED, year__in=ProgramYear.objects.of_programme())
+    return rows.select_related("year", "decision").defer("document").order_by("year__year")
+
+
+def closing_document(report: ClosingReport) -> Document | None:
+    """As it would be published now; None without an annual report."""
+    editions = list(programme_reports())
+    if not editions:
+        return None
+    years = read_years(AnonymousUser(), counted=True)
+    asked = {year.year: survey.asked for year in years if (survey := round_of(year))}
+    results = [row | {"asked": asked.get(row["year"])} for row in year_rows(years, last=editions[-1].year.year)]
+    if not modules.is_on("surveys"):
+        results = [row | {"total": None, "same_firms": None, "verdict": []} for row in results]
+    handed_over = sign_off()
+    is_sample = report.is_sample or any(row.is_sample for row in editions) or holds_sample([results, handed_over])
+    return {
+        "format": 3,
+        "purchases": purchase_facts(editions[-1].year.year, is_sample),
+        "reports": [{"sha256": edition.sha256, "decision": edition.decision.number} for edition in editions],
+        "results": results,
+        "handed_over": handed_over,
+        "texts": {
+            name: texts(getattr(report, name), getattr(report, f"{name}_en")) for name in (*CRITERIA, "signatory")
+        },
+        "is_sample": is_sample,
+    }

@@ -1,0 +1,55 @@
+"""The closing report's figures on plans and money, read from the annual reports' documents. None is “No data”."""
+
+from collections import defaultdict
+from collections.abc import Callable
+from decimal import Decimal
+from typing import Any
+
+from editions.domain.result_lines import Document
+from editions.domain.told import year_shares
+from reports.domain.prices import Prices
+from reports.domain.results.figures import Results
+
+Figure = Callable[[Document], Any]
+
+
+def year_of(document: Document) -> int:
+    year: int = document["year"]["year"]
+    return year
+
+
+def prices_of(results: Results) -> Prices:
+    """On the results page's base, with the indices of years that had no survey too."""
+    return Prices({row.year: row.index.value for row in results.years if row.index}, results.prices.base)
+
+
+def budget(name: str) -> Figure:
+    return lambda document: document["money"]["total"][name] if document["money"]["lines"] else None
+
+
+def at_constant_prices(figure: Figure, prices: Prices) -> Figure:
+    return lambda document: prices.constant(figure(document), year_of(document))
+
+
+def verified(document: Document) -> Decimal | None:
+    share = year_shares(document)["verified"]
+    return None if share is None else Decimal(share)
+
+
+def handover(name: str) -> Figure:
+    return lambda document: Decimal(document["handover"][name]) if document["handover"] else None
+
+
+def plan_budgets(document: Document) -> dict[str, dict[str, int]]:
+    """What was approved and paid, by the plan's key."""
+    sums: dict[str, dict[str, int]] = defaultdict(lambda: {"approved": 0, "paid": 0})
+    for line in document["money"]["lines"]:
+        for name in ("approved", "paid"):
+            sums[line["plan"]][name] += line[name]
+    return dict(sums)
+
+
+def total(figure: Figure, documents: list[Document]) -> int | None:
+    """None if any of the documents lacks the figure."""
+    values = [figure(document) for document in documents]
+    return None if None in values else sum(values)

@@ -1,0 +1,12 @@
+"""One document with every figure of a year and what each rests on; from it alone come page, files and API."""
+
+from editions.domain.document.building import (
+    SCHEMA,
+    SCHEMA_2,
+    SCHEMA_3,
+    SCHEMA_4,
+    SCHEMA_5,
+    SCHEMA_6,
+    SCHEMA_7,
+    edition_document,
+)

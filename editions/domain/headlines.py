@@ -1,0 +1,125 @@
+"""Headlines and indicator results as reports store them since schema 7, read back into the live pages' classes."""
+
+import datetime as dt
+from decimal import Decimal
+from typing import Any
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from actionplans.domain.indicators.indicator_results import Result
+from actionplans.domain.progress.facts import DisplayStatus, Status, Unrated
+from actionplans.domain.progress.headline import LOOKS, Headline, count_text, status_counts
+from actionplans.models import Indicator
+from actionplans.registries.measures import response_text
+from persian.numbers import number
+from reports.domain.wording.words import sentence
+
+Row = dict[str, Any]
+STATUSES = {status.value: status for status in LOOKS}
+SHARES = ("done", "expected", "reported", "first_approved")
+
+
+class StoredHeadline(Headline):
+    """A report names every amendment, and draws only verified work."""
+
+    @property
+    def names_amendment(self) -> bool:
+        return self.is_amended
+
+    @property
+    def bar(self) -> str:
+        return "" if self.done is None else super().bar
+
+
+def stored_status(status: DisplayStatus) -> str:
+    return Status.ON_TRACK.value if status == Unrated.IN_PROGRESS else status.value
+
+
+def is_in_progress(stored: Row | None) -> bool:
+    """The schema has no such status: it is a headline that is on track with no expected figure."""
+    return stored is not None and stored["status"] == Status.ON_TRACK and stored["expected"] is None
+
+
+def has_schedule(document: Row) -> bool:
+    """As in the API, an approved year has no expected figure if it has no schedule."""
+    progress = document["progress"]
+    return not progress.get("headline") or progress["expected"] is not None
+
+
+def is_undated(plan: Row, document: Row) -> bool:
+    """Whether to leave out the expected figures that the schema requires of a plan and its activities."""
+    return is_in_progress(plan.get("headline")) if has_schedule(document) else plan["headline"]["expected"] is None
+
+
+def has_headlines(document: Row) -> bool:
+    return "headline" in document["progress"]
+
+
+def plan_headline(plan: Row) -> Headline:
+    return _headline(plan["headline"])
+
+
+def year_headline(document: Row) -> Headline | None:
+    """None before schema 7, and for a year that was not approved as a whole."""
+    progress = document["progress"]
+    stored = progress.get("headline")
+    return _headline(stored, is_year=True, is_final=progress["is_final"]) if stored else None
+
+
+def _headline(stored: Row, **more: bool) -> Headline:
+    values: Row = {name: _decimal(stored[name]) for name in SHARES} | more
+    values |= {
+        "status": Unrated.IN_PROGRESS if is_in_progress(stored) else STATUSES.get(stored["status"], Unrated.UNVERIFIED),
+        "last_known": stored["last_known"] and Status(stored["last_known"]),
+        "day": stored["day"] and dt.date.fromisoformat(stored["day"]),
+        "covers": stored["covers"] and tuple(stored["covers"]),
+    }
+    return StoredHeadline(**(stored | values), with_year=True)
+
+
+def full_text(headline: Headline) -> str:
+    """The verdict, the figures, the date and what they leave out."""
+    return " ".join([*(f"{text}." for text in (headline.sentence, headline.date_line) if text), headline.note]).strip()
+
+
+def row_note(headline: Headline) -> str:
+    """For a table that has columns for verified figures only."""
+    reported = f"{headline.reported_text}." if headline.done is None and headline.reported_text else ""
+    return f"{reported} {headline.row_note}".strip()
+
+
+def plans_sentence(plans: list[Row]) -> str:
+    """“9 action plans: 7 on track, 2 at risk.”"""
+    counts = status_counts(plan_headline(plan).status for plan in plans)
+    listed = pgettext("between the items of a list", ", ").join(count_text(*pair) for pair in counts)
+    text = ngettext("%(count)s action plan: %(list)s.", "%(count)s action plans: %(list)s.", len(plans))
+    return text % {"count": number(len(plans)), "list": listed} if plans else ""
+
+
+def indicator_result(row: Row, plan: Row) -> Result:
+    """Of any schema. The indicator is unsaved, and has only what the rules read."""
+    day = (row["verified_reading"] or "").partition("@")[2].partition("#")[0]
+    return Result(
+        Indicator(number=row["number"], level=row["level"], direction=row["direction"]),
+        _decimal(row["verified"]),
+        _decimal(row["target"]),
+        as_of=dt.date.fromisoformat(day) if day else None,
+        is_retired=row.get("is_retired", False),
+        lacks_final_report=plan.get("lacks_final_report", False),
+    )
+
+
+def indicator_results(*plans: Row) -> list[Result]:
+    """Those that count towards “targets met”."""
+    return [indicator_result(row, plan) for plan in plans for row in plan["indicators"] if not row.get("is_retired")]
+
+
+def indicator_note(row: Row, plan: Row) -> str:
+    """Always empty before schema 7."""
+    notes = sentence(indicator_result(row, plan).not_reached_by), response_text(row.get("response"))
+    return _("; ").join(filter(None, notes))
+
+
+def _decimal(text: str | None) -> Any:
+    return None if text is None else Decimal(text)

@@ -1,0 +1,25 @@
+"""The method's terms as schema 7 was released with them. Word copies of published reports are made on request."""
+
+from django.utils.translation import pgettext
+
+from actionplans.domain.progress.facts import Timing
+from core.governance import gettext as _
+from persian.numbers import number
+
+
+def as_released(terms: list[tuple[str, str]], interval: int) -> list[tuple[str, str]]:
+    """``terms``: those of ``actionplans.domain.progress.status_legend``."""
+    expected = _(
+        "What the approved schedule asked of each activity on the date of its last verified report. A report stays "
+        "current for %(days)s days; without one, the schedule of %(days)s days ago applies."
+    )
+    meanings = {
+        pgettext("progress", "Done"): _(
+            "The work that the technical supervisor has verified. Each activity and plan counts by the weight that the "
+            "council approved."
+        ),
+        _("Planned"): _("What the approved schedule asks by a given date."),
+        pgettext("progress", "Expected"): expected % {"days": number(Timing(interval).allowance.days)},
+    }
+    added = pgettext("status of a plan", "In progress")
+    return [(term, meanings.get(term, meaning)) for term, meaning in terms if term != added]

@@ -1,0 +1,217 @@
+"""What a document tells about its reports, read the same way for the page, the files and the differences."""
+
+import datetime as dt
+from dataclasses import dataclass
+from decimal import Decimal
+
+from accounts.domain import roles
+from actionplans.models import Verification
+from council.models import Seat
+from council.models.decision import chair_words, paper_note
+from editions.domain.headlines import has_headlines
+from editions.domain.labels import label
+from editions.domain.progress import comparable, display_status, expected
+from filing.audit.labels import column_in_words
+from filing.corrections import value_in_words
+from persian.digits import localised
+from persian.direction import reference
+from persian.wording import gettext as _
+from persian.wording import ngettext
+
+RETURNED, VERIFIED = Verification.Verdict.RETURNED, Verification.Verdict.VERIFIED
+MODELS = {
+    "plan": "actionplans.actionplan",
+    "activity": "actionplans.activity",
+    "indicator": "actionplans.indicator",
+    "meeting": "council.meeting",
+    "decision": "council.decision",
+}
+LATE = {"at_risk", "behind", "stopped", "mostly_done", "partly_done", "not_done"}
+UNRATED = {"awaiting", "unverified", "no_final_report"}  # not known to be late, but their obstacles are worth reading
+
+
+def not_recorded():
+    """What stands in place of a sum of no records: the portal does not know that nothing happened."""
+    return _("not recorded here")
+
+
+def year_shares(document):
+    """The year's three percentages. As on the live pages, one that no plan has is unknown, not zero."""
+    progress, plans = document["progress"], document["plans"]
+    known = [kind for kind in ("reported", "verified") if any(plan[kind] is not None for plan in plans)]
+    return {"reported": None, "verified": None} | {kind: progress[kind] for kind in ("planned", *known)}
+
+
+def comparable_shares(document):
+    """The same for display, with what was planned by the date of the reports."""
+    return comparable(year_shares(document) | {"expected": expected(document["progress"])})
+
+
+def date_of(iso):
+    return dt.date.fromisoformat(iso) if iso else None
+
+
+def institution_names(*documents):
+    """{key: name in two languages}; a key that no document names stands for itself."""
+    return {row["key"]: row["name"] for document in documents for row in document["institutions"]}
+
+
+def english_notices(document):
+    """The English of each notice that stands in place of a withheld text, by its Persian."""
+    reports = [*document["entries"], *document["readings"]]
+    rows = reports + [verdict for report in reports for verdict in report["verifications"]]
+    return {notice["fa"]: notice["en"] for row in rows if (notice := row.get("withheld"))}
+
+
+def name_of(key, names):
+    return names.get(key) or {"fa": key, "en": key}
+
+
+def actor(facts, names):
+    """(what somebody was, name of the institution or None): a seat, else a role. No document knows a person's name."""
+    if not facts.get("seat"):
+        return str(roles.WORDS.get(facts.get("role"), _("portal account"))), None
+    place = facts["institution"]
+    return Seat.role_label(facts["seat"]), name_of(place, names) if place else None
+
+
+SIDES = ("for", "against", "abstain")
+
+
+def votes(found, words):
+    """«by consensus», or the three counts and who decided a tie; empty where nobody counted."""
+    if found is None:
+        return ""
+    if found == "consensus":
+        return _("by consensus")
+    if "paper" in found:
+        return paper_note(found["paper"])
+    counts = {side: words.figure(count) for side, count in found.items() if side in SIDES}
+    counted = _("%(for)s for, %(against)s against, %(abstain)s abstained") % counts
+    more = (chair_words(found.get("chair")), _("by correspondence") if found.get("by_mail") else "")
+    return _("; ").join(part for part in (counted, *more) if part)
+
+
+def last_verdict(report):
+    """What the supervisor said last of a report; None while nothing was said."""
+    return report["verifications"][-1] if report["verifications"] else None
+
+
+def is_returned(report):
+    last = last_verdict(report)
+    return bool(last) and last["verdict"] == RETURNED
+
+
+@dataclass(frozen=True)
+class Said:
+    """Why a plan is behind and what is done; ``report`` it was said in, None where the edition itself says it."""
+
+    reason: str = ""
+    action: str = ""
+    report: dict | None = None
+
+
+def late_plans(document):
+    """Pairs of a plan that is late, or that a note of the edition is about, and what was said of it; the worst first.
+
+    A report of an obstacle counts as long as it was not returned, and only where the edition has no note.
+    """
+    notes = {row["subject"]: row for row in document["notes"] if row["about"] == "behind"}
+    told = told_by_plan(document)
+    unrated = {plan["key"] for plan in document["plans"] if "headline" in plan and display_status(plan) in UNRATED}
+    explained = notes.keys() | (unrated & told.keys())
+    late = [plan for plan in document["plans"] if is_late(plan) or plan["key"] in explained]
+    late.sort(key=lambda plan: (exact_gap(plan), plan["number"]))
+    return [(plan, said_of(notes.get(plan["key"]), told.get(plan["key"]))) for plan in late]
+
+
+def explained_delays(document):
+    """The late plans of which anything was said, and one sentence on the others. Before schema 7, all are listed."""
+    late = late_plans(document)
+    if not has_headlines(document):
+        return late, ""
+    explained = [(plan, said) for plan, said in late if said.reason or said.action]
+    count = len(late) - len(explained)
+    text = ngettext("No reason was recorded for %(count)s plan.", "No reason was recorded for %(count)s plans.", count)
+    return explained, text % {"count": localised(count)} if count else ""
+
+
+def exact_gap(plan):
+    return Decimal(plan["variance"]) + Decimal(plan["planned"]) - Decimal(expected(plan))
+
+
+def is_late(plan):
+    if (headline := plan.get("headline")) and (headline["is_stale"] or headline["last_known"]):
+        return True
+    return display_status(plan) == "update_overdue" or (display_status(plan) in LATE and exact_gap(plan) < 0)
+
+
+def said_of(note, report):
+    if note:
+        return Said(note["reason"], note["corrective_action"])
+    return Said(report["obstacle"], report["corrective_action"], report) if report else Said()
+
+
+def told_by_plan(document):
+    """For each plan the newest report that counts and names an obstacle or a corrective action."""
+    found = {}
+    for row in document["entries"]:
+        if is_returned(row) or not (row["obstacle"] or row["corrective_action"]):
+            continue
+        plan = row["activity"].rpartition("/")[0]
+        if plan not in found or row["as_of"] >= found[plan]["as_of"]:
+            found[plan] = row
+    return found
+
+
+def report_words(key, words):
+    """``1403/3/2@2024-09-21#1``: the report on an activity, or with ``i`` on an indicator, of a day. Plain text."""
+    path, _at, rest = key.partition("@")
+    day, _hash, ordinal = rest.partition("#")
+    _year, plan, number = path.split("/")
+    pattern = (
+        _("indicator {number} of plan {plan}") if number.startswith("i") else _("activity {number} of plan {plan}")
+    )
+    return _("Report on {subject}, {day}{ordinal}").format(
+        subject=pattern.format(number=words.digits(number.lstrip("i")), plan=words.digits(plan)),
+        day=words.day(date_of(day)),
+        ordinal="" if ordinal == "1" else f" ({words.digits(ordinal)})",
+    )
+
+
+def plan_words(key, words):
+    """``1403/3``: «plan 3»."""
+    return _("plan %(number)s") % {"number": words.digits(key.rpartition("/")[2])}
+
+
+def reading_day(key):
+    """The day of a reading by its key; None for none."""
+    return date_of(key.partition("@")[2].partition("#")[0]) if key else None
+
+
+def correction_of(row):
+    """What was done to which value: «title, corrected»."""
+    done = label("correction", row["about"])
+    if not row["field"]:
+        return done
+    return _("%(what)s, %(done)s") % {"what": column_in_words(MODELS[row["kind"]], row["field"]), "done": done}
+
+
+def correction_words(row):
+    """What was corrected and what it was, or that a decision was taken back."""
+    subject = {
+        "plan": _("Plan"),
+        "activity": _("Activity"),
+        "indicator": _("Indicator"),
+        "meeting": _("Meeting"),
+        "decision": _("Decision"),
+    }[row["kind"]]
+    facts = {"subject": f"{subject} {reference(row['subject'])}"}
+    if not row["field"]:
+        return _("%(subject)s was withdrawn.") % facts
+    model = MODELS[row["kind"]]
+    facts |= {
+        "what": column_in_words(model, row["field"]),
+        "former": value_in_words(model, row["field"], row["former"]),
+    }
+    return _("%(subject)s: %(what)s was corrected. Previous value: %(former)s") % facts

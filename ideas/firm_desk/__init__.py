@@ -1,1 +1,0 @@
-"""The ideas on a firm's own desk."""

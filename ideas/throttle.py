@@ -1,7 +1,0 @@
-"""How often strangers may try at the doors of the ideas' room."""
-
-from accounts.throttle import STRANGERS, Throttle, too_many
-
-__all__ = ["may", "too_many"]
-
-may = Throttle("ideas", dict(STRANGERS)).may

@@ -1,0 +1,1 @@
+"""Buyer requests: matching firms, recipients, links and sealed bids."""

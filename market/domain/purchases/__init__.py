@@ -1,0 +1,1 @@
+"""Reading a purchase notice and its deadline."""

@@ -1,0 +1,1 @@
+"""Pending tasks about procurement cases."""

@@ -1,1 +1,0 @@
-"""The market page: what is open, where reported purchases went, and the analysis."""

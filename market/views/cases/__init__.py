@@ -1,0 +1,1 @@
+"""Public and firms' pages of procurement cases."""

@@ -1,0 +1,153 @@
+"""The pages of imports: send a file, watch it, see what it would do, write it."""
+
+import time
+import uuid
+from functools import partial
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from core.admin.actions import Action, Actions
+from core.admin.pages import for_who_may, framed
+from filing.idempotency import claim
+from members.importing.columns import COLUMNS
+from members.importing.matching import answer, shown_job
+from members.importing.undo import UndoFirms
+from members.models import Channel, ImportJob
+from members.models.firm import allows_producers
+from members.services.import_approval import approvable, approve_imported, imported_by, invitable
+from members.services.imports import (
+    answer_import,
+    ask_again,
+    begin_import,
+    confirm_import,
+    drop_import,
+)
+from members.services.staff_entry import invite_contact
+from persian.digits import localised
+from post.outcome import Outcome
+from post.tasks.leases import page_of
+from spreadsheets.importing.wizard import FileForm, file_facts, undo_page
+from spreadsheets.reading.limits import MAX_ROWS
+
+State = ImportJob.State
+APPROVING_FOR, APPROVED_AT_ONCE = 20, 200  # seconds of a request, and firms between two looks at the clock
+TEMPLATE = "admin/members/import.html"
+frame = framed(ImportJob)
+
+
+@for_who_may("members.import_firm")
+def import_add(request):
+    """Send a file. The same page sent twice is one import."""
+    form = FileForm(request.POST, request.FILES) if request.method == "POST" else FileForm()
+    if request.method == "POST" and form.is_valid():
+        try:
+            job = begin(request, form.cleaned_data["file"])
+        except ValidationError as refusal:
+            form.add_error("file", refusal.messages)
+        else:
+            return redirect("admin:members_importjob_change", job.pk)
+    return render(request, TEMPLATE, frame(request, title=_("Import firms")) | sending(form))
+
+
+def sending(form):
+    """Where a file is chosen: on the page that sends the first one, and on that of one with mistakes."""
+    heads = [column.title for column in COLUMNS.values()]
+    send_to = reverse("admin:members_importjob_add")
+    facts = {"key": uuid.uuid4().hex, "heads": heads, "send_to": send_to, "has_producers": allows_producers()}
+    return file_facts(form, MAX_ROWS) | facts
+
+
+def begin(request, upload):
+    """The file's import; on the second post of one page the first one's."""
+    claimed = claim("import", request.POST.get("key", ""), user=request.user)
+    newest = ImportJob.objects.filter(by=request.user, at__gte=claimed.row.claimed_at).order_by("at").first()
+    return newest if newest and not claimed.is_first else begin_import(upload=upload, by=request.user)
+
+
+@for_who_may("members.import_firm")
+def import_job(request, pk):
+    """How far a file is, what is wrong with it or what it would do; POST writes, drops or (staff) approves."""
+    job = get_object_or_404(ImportJob.objects.visible_to(request.user).select_related("file", "by"), pk=pk)
+    undo = UndoFirms(str(job.pk))
+    if "undo" in request.GET:
+        return undo_page(request, undo, TEMPLATE, frame(request, title=_("Firm import"), job=job))
+    actions = Actions(request, import_actions(request, job))
+    if response := actions.dispatch(request.path):
+        return response
+    if actions.posted:
+        job.refresh_from_db()
+    refused = request.POST if request.POST.get("act") == "answer" and job.state == State.MATCHING else None
+    waiting = imported_by(job).count() if job.state == State.DONE else 0
+    decides = job.state == State.DONE and request.user.has_perm("members.approve_firm")
+    context = frame(
+        request,
+        title=_("Firm import"),
+        job=job,
+        waiting=waiting,
+        written=undo.batches(request.user).first() if job.state == State.DONE else None,
+        may_approve=decides and waiting > 0 and approvable(job, request.user).exists(),
+        channels=Channel.choices if asks_for_consent(job) else [],
+        invitable=invitable(job).count() if decides else 0,
+        states=State,
+        page_actions=actions,
+        **shown_job(job, refused),
+        **(sending(FileForm()) if job.state == State.REFUSED else {}),
+    )
+    return page_of(render(request, TEMPLATE, context, status=actions.status), job)
+
+
+def asks_for_consent(job):
+    """Not if the file says who is listed: its "no" must stand."""
+    return "is_listed" not in (job.findings or {}).get("given", ["is_listed"])
+
+
+def approve(request, job):
+    """As many as one request has time for; the button stays for the others."""
+    channel = request.POST.get("channel", "")
+    channel = channel if channel in Channel.values and asks_for_consent(job) else ""
+    approved, end = 0, time.monotonic() + APPROVING_FOR
+    while firms := approvable(job, request.user).order_by("pk")[:APPROVED_AT_ONCE]:
+        approved += approve_imported(firms=firms, by=request.user, channel=channel)
+        if time.monotonic() > end:
+            break
+    messages.success(request, _("%(count)s firms are now members.") % {"count": localised(approved)})
+    if left := approvable(job, request.user).count():
+        text = _("%(count)s firms are still pending. Click the button again to process them.")
+        messages.warning(request, text % {"count": localised(left)})
+    elif "invite" in request.POST:
+        invite(request, job, end)
+
+
+def invite(request, job, end):
+    """Until the time ``end``; the button stays for the others."""
+    invited, refused = 0, []
+    for firm in invitable(job).order_by("pk"):
+        try:
+            invite_contact(firm=firm, by=request.user)
+            invited += 1
+        except ValidationError:
+            refused.append(str(firm))
+        if time.monotonic() > end:
+            break
+    Outcome(queued=invited, unreachable=tuple(refused)).report(request)
+
+
+def import_actions(request, job):
+    """The wizard's templates have their own buttons and inputs for these."""
+    step = partial(Action, label="", is_offered=False)
+    decision = partial(step, permission="members.approve_firm")
+    discarded, ticked = _("The file was discarded. Nothing was imported."), request.POST.getlist("cell")
+    return [
+        step("write", perform=partial(confirm_import, job=job, by=request.user)),
+        step("answer", perform=partial(answer, request, job)),
+        step("match", perform=partial(ask_again, job=job)),
+        step("empty", perform=partial(answer_import, job=job, empties=True)),
+        step("empty-ticked", perform=partial(answer_import, job=job, empties=ticked) if ticked else None),
+        step("drop", perform=partial(drop_import, job=job, by=request.user), done=discarded),
+        decision("approve", perform=partial(approve, request, job)),
+        decision("invite", perform=lambda: invite(request, job, time.monotonic() + APPROVING_FOR)),
+    ]

@@ -1,0 +1,100 @@
+"""Short actions on a member, each a page with an explanation and one button."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy
+
+from accounts.models import User
+from members.admin.staff.forms import EraseForm, MemberMessageForm
+from members.domain.recipients import Topic, recipients_of
+from members.models import Firm
+from members.notifications.staff import write_to_member
+from members.services.confirmation import confirm_firm
+from members.services.erasure import erase_producer, is_erasable
+from members.services.logos import set_logo
+from members.services.staff_entry import invite_contact, takeover_address, without_access
+from members.views.desk.logo import LogoForm
+from post.outcome import NOT_SENT, if_sent_lazy
+
+EDIT, MERGE = "members.change_firm", "members.approve_firm"
+
+
+@dataclass(frozen=True)
+class MemberAction:
+    title: Any
+    text: Any
+    permission: str
+    is_possible: Callable[[Firm], bool]
+    perform: Callable[..., Any]  # called with firm, by and the form's values
+    done: Any = ""  # without it, ``perform`` returns an Outcome to report
+    form: Callable[..., forms.Form] = lambda firm, **posted: forms.Form(**posted)
+    is_dangerous: bool = False
+    template: str = ""  # shown below the text
+    is_final: bool = False
+
+
+def is_own(firm: Firm, user: User) -> bool:
+    """Staff do not read colleagues' notes on a firm that they represent or have represented."""
+    return bool(firm.representatives.filter(user=user).exists())
+
+
+def may_invite(firm: Firm) -> bool:
+    return bool(takeover_address(firm)) and without_access(Firm.objects.filter(pk=firm.pk)).exists()
+
+
+ACTIONS = {
+    "message": MemberAction(
+        gettext_lazy("Send a message"),
+        if_sent_lazy(
+            gettext_lazy("It goes to the member’s representatives, or to its contact, by email or SMS."), NOT_SENT
+        ),
+        "notices.send_notice",
+        lambda firm: bool(recipients_of(firm, Topic.MEMBERSHIP)),
+        write_to_member,
+        form=lambda firm, **posted: MemberMessageForm(**posted),
+        is_final=True,
+    ),
+    "invite": MemberAction(
+        gettext_lazy("Invite to manage the page"),
+        if_sent_lazy(
+            gettext_lazy("The contact receives a link, by SMS if possible, that opens an account for this member."),
+            NOT_SENT,
+        ),
+        EDIT,
+        may_invite,
+        invite_contact,
+        gettext_lazy("The invitation was queued."),
+    ),
+    "confirm": MemberAction(
+        gettext_lazy("Confirm the details"),
+        gettext_lazy("Record that the member has told you its details are still correct. This is valid for a year."),
+        "members.review_firm",
+        lambda firm: firm.state == Firm.State.ACTIVE,
+        confirm_firm,
+        gettext_lazy("The details are confirmed for a year."),
+    ),
+    "logo": MemberAction(
+        gettext_lazy("Change the logo"),
+        gettext_lazy("The logo is shown in the directory and on the member’s public page."),
+        EDIT,
+        lambda firm: firm.state in Firm.MEMBER_STATES,
+        lambda remove, **facts: set_logo(**facts),
+        gettext_lazy("Saved."),
+        LogoForm,
+    ),
+    "erase": MemberAction(
+        gettext_lazy("Erase personal data"),
+        "",
+        EDIT,
+        is_erasable,
+        lambda name, **facts: erase_producer(**facts),
+        gettext_lazy("The personal data was erased."),
+        EraseForm,
+        template="admin/members/member/erase.html",
+        is_dangerous=True,
+        is_final=True,
+    ),
+}

@@ -1,0 +1,62 @@
+"""The page on which an administrator creates a member's first account."""
+
+from functools import partial
+from typing import Any
+
+from django import forms
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from accounts.forms.sign_in_fields import AddressField
+from accounts.models import User
+from accounts.notifications.invitations import copy_obstacle
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
+from members.models import Firm
+from members.services.first_account import ADMINISTER, create_member_account, require_no_messages, unrepresented
+from persian.forms import NormalisedCharField
+
+
+class AccountForm(forms.Form):
+    firm: "forms.ModelChoiceField[Firm]" = forms.ModelChoiceField(
+        None,
+        label=_("Member"),
+        help_text=_("Only members without a representative are listed."),
+        error_messages={"invalid_choice": _("This is not possible for this member now.")},
+        to_field_name="tracking_code",
+    )
+    full_name = NormalisedCharField(label=_("Full name"), max_length=120)
+    contact = AddressField(widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}))
+
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        choice: Any = self.fields["firm"]
+        choice.queryset = unrepresented(Firm.objects.only("name", "name_en", "tracking_code"))
+
+
+@for_who_may(ADMINISTER)
+def account_page(request: Any) -> HttpResponse:
+    """``?firm=`` fills in that member's contact, for an administrator who may read it."""
+    initial, back = {}, reverse("admin:accounts_user_changelist")
+    firm = Firm.objects.filter(tracking_code=request.GET.get("firm")).first()
+    if firm and request.user.has_perm("members.view_firm"):
+        name = firm.name if firm.is_producer else firm.contact_person
+        contact = firm.contact_phone if firm.contact_mobile else firm.contact_email
+        initial = {"firm": firm, "full_name": name, "contact": contact}
+        back = reverse("admin:members_firm_change", args=[firm.pk])
+    return confirm_step(
+        request,
+        model=User,
+        title=_("Create a member’s account"),
+        consequences=[_("This person gets full access to the member’s data. You then pass an invitation link on.")],
+        form_class=AccountForm,
+        initial=initial,
+        check=require_no_messages,
+        perform=partial(create_member_account, by=request.user),
+        done=lambda user: _("%(person)s now represents the member.") % {"person": user},
+        success_url=lambda user: (
+            back if copy_obstacle(user) else reverse("admin:accounts_user_invitation", args=[user.pk])
+        ),
+        back=back,
+    )

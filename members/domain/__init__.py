@@ -1,0 +1,1 @@
+"""Rules, calculations and queries."""

@@ -1,0 +1,1 @@
+"""The annual survey's totals, and which of them may be published."""

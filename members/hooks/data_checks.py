@@ -1,0 +1,60 @@
+"""Members whose wishes or details were dropped when two records were joined, or who are no longer listed."""
+
+from collections.abc import Iterator
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from filing.data_checks import DataCheck, Finding
+from members.domain.closed_applications import closed_applications
+from members.domain.consents import CONSENTS, statements
+from members.domain.merging_details import default_sides
+from members.models import Firm
+from persian.jalali import today
+
+
+def ignores_refusal(firm: Firm, other: Firm) -> bool:
+    if not firm.is_listed:
+        return False
+    own, theirs = statements(firm), statements(other)
+    return any(theirs[name].overrides(own[name]) for name in CONSENTS)
+
+
+def dropped_answers() -> Iterator[Finding]:
+    merged = Firm.objects.filter(merged_into__is_listed=True).select_related("merged_into")
+    for other, firm in [*closed_applications(), *((row, row.merged_into) for row in merged)]:
+        if firm is None or firm.state not in Firm.MEMBER_STATES:
+            continue
+        if ignores_refusal(firm, other):
+            text = _("%(firm)s asked in record %(code)s to hide details that are still public.")
+        elif not other.merged_into_id and default_sides(firm, other):
+            text = _("%(firm)s gave details in application %(code)s that are not in its record.")
+        else:
+            continue
+        url, action = reverse("admin:members_firm_change", args=[firm.pk]), _("View the firm")
+        if not other.merged_into_id and other.is_sample == firm.is_sample:
+            url = f"{reverse('admin:members_firm_merge', args=[firm.pk])}?duplicate={other.pk}"
+            action = _("Merge the records")
+        yield Finding(str(other.pk), text % {"firm": firm, "code": other.tracking_code}, url, action)
+
+
+CHECK = DataCheck(
+    "members.dropped_answers",
+    gettext_lazy("Members whose choices were not applied"),
+    "members.approve_firm",
+    dropped_answers,
+)
+
+
+def unlisted_members() -> Iterator[Finding]:
+    """Releases up to 0.4.0 hid profiles that nobody confirmed. They return only once somebody does."""
+    text = _("%(firm)s is not in the directory because its profile was not confirmed. Confirm the details to list it.")
+    for firm in Firm.objects.active().filter(is_listed=True, entry=None, confirmed_until__lt=today()):
+        url = reverse("admin:members_firm_change", args=[firm.pk])
+        yield Finding(f"{firm.pk}/{firm.confirmed_until}", text % {"firm": firm}, url, _("View the firm"))
+
+
+UNLISTED = DataCheck(
+    "members.unlisted", gettext_lazy("Members missing from the directory"), "members.review_firm", unlisted_members
+)

@@ -1,0 +1,277 @@
+"""A file's rows against everything that is true of a firm: each mistake with its row and column, none written.
+
+``answers`` is what the person said about this file: ``columns`` {key of a head: column, '' for none}; ``words``
+{column: {word of the file: what it means, '' for nothing}}; ``values`` {column: value of all new firms that have none},
+with the answers about the file's layout;
+``alike`` {row, or * for all others: "same" or "other"}; ``digits`` of a licence number; ``empties``: the blank cells
+that empty what is there, as "row:column", or True for all.
+"""
+
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from members.domain.matching import match_key
+from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PAGE, REQUIRED, FirmColumns
+from members.importing.licences import lost_zeros, pad_licences
+from members.importing.rows import NUMBERS, Row, make_firm, read_row
+from members.importing.standing import differs, find_standing, is_untouched
+from members.models import Firm
+from members.models.firm import NO_PRODUCERS
+from persian.contacts import read_mobile
+from persian.digits import localised
+from spreadsheets.importing import spec
+from spreadsheets.importing.contacts import usable_by
+from spreadsheets.importing.inspection import shown_heads, survey
+from spreadsheets.reading.cells import is_merged, unmerged
+from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
+from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
+from spreadsheets.reading.sheets import Sheet, read_sheets
+
+MOST_PROBLEMS = 200
+MOST_ASKED, MOST_TICKED = 40, 100  # rows or words of a column; blank cells
+EVERY = 200  # rows between two words about how far it is
+KNOWN_BY = {"name", "tracking_code", PAGE.name, *NUMBERS}
+SHARED_MOBILE = gettext_lazy("Several producers share this mobile number. Each of them is imported.")
+TAKEN_AS_PRODUCER = gettext_lazy("No national ID or licence number is given, so this is an individual producer.")
+SAME_NUMBER = gettext_lazy("The same number also appears in row %(row)s.")
+SAME_NAME = gettext_lazy(
+    "The same name also appears in row %(row)s. If these are two firms, give each its national ID or licence number."
+)
+MERGED_CELLS = gettext_lazy("The row has merged cells. A value that spans several rows is imported for each of them.")
+
+
+@dataclass
+class Checked:
+    """``unread``: columns that say nothing for the import; ``layout``: all that is skipped, noted or asked about the
+    file. ``spared``: how many blank cells stand over values, ``sparing`` the first of them.
+
+    ``questions`` have to be answered first: see ``members.importing.matching``. ``heads``: by sheet its columns with
+    samples, ``given`` those of ours that it fills.
+    """
+
+    columns: FirmColumns
+    heads: list[dict[str, Any]] = field(default_factory=list)
+    unread: list[str] = field(default_factory=list)
+    layout: spec.Checked = field(default_factory=spec.Checked)
+    rows: list[Row] = field(default_factory=list)
+    problems: list[list[Any]] = field(default_factory=list)
+    words: Counter[tuple[str, str]] = field(default_factory=Counter)  # unknown ones, by column
+    questions: dict[str, Any] = field(default_factory=dict)
+    given: tuple[str, ...] = ()
+    spared: int = 0
+    sparing: list[dict[str, Any]] = field(default_factory=list)
+
+    def refuse(self, row: Row, name: str, refusal: ValidationError) -> None:
+        """``name``: of the column, '' when the whole row is meant. A word that can be explained is asked about."""
+        for one in refusal.error_list:
+            if one.code == "unknown":
+                self.words[name, one.params["text"]] += 1
+            elif len(self.problems) < MOST_PROBLEMS:
+                head = self.columns.title(name) if name in self.columns.columns else ""
+                self.problems.append(problem(row.sheet, row.number, head, one.messages[0]))
+
+    @property
+    def counts(self) -> dict[str, int]:
+        found = {action: sum(row.action == action for row in self.rows) for action in ("new", "changed", "unchanged")}
+        return found | ({"spared": self.spared} if self.spared else {})
+
+
+def problem(sheet: str, row: int, head: str, reason: str) -> list[Any]:
+    """As a job stores it: the sheet comes last, and only where the file has several."""
+    return [row, head, reason, *filter(None, [sheet])]
+
+
+def check_file(
+    content: bytes,
+    name: str,
+    *,
+    answers: dict[str, Any] | None = None,
+    tell: Callable[[int, int], None] = lambda done, total: None,
+) -> Checked:
+    """Everything that is wrong with a file, and its rows. ``tell(done, total)`` hears how far it is.
+
+    Raises ValidationError when it cannot be read at all.
+    """
+    said = answers or {}
+    checked, sheets = surveyed(content, said)
+    names = {name for sheet in sheets for name in sheet.table.names if name}
+    if checked.layout.missing and not checked.problems:
+        checked.questions = {"layout": [asdict(one) for one in checked.layout.missing]}
+    elif not checked.problems and not KNOWN_BY & names and not is_list_of_people(checked, names):
+        checked.questions = {"missing": list(REQUIRED)}
+    if checked.problems or checked.questions:
+        return checked
+    total = sum(len(sheet.table.rows) for sheet in sheets)
+    for sheet in sheets:
+        phones = (cells.get("contact_phone") for _number, cells in sheet.table.listed())
+        has_mobiles = "contact_phone" in sheet.table.names and any(map(usable_by(read_mobile), filter(None, phones)))
+        for number, cells in sheet.table.listed():
+            if merged := [name for name, cell in cells.items() if is_merged(cell) and name not in KNOWN_BY]:
+                cells.update({name: unmerged(cells[name]) for name in merged})
+                checked.layout.warnings.add(MERGED_CELLS, sheet.name, number)
+            row = read_row(number, cells, checked.columns, checked.refuse, sheet.name, has_mobiles=has_mobiles)
+            checked.rows.append(row)
+            for word in row.left_out:
+                text = _("“%(text)s”: %(answer)s, as you chose.") % {"text": word[:80], "answer": spec.LEFT_OUT}
+                checked.layout.skipped.add(text, sheet.name, number)
+            for text in row.dropped:
+                checked.layout.skipped.add(text, sheet.name, number)
+            if len(checked.rows) % EVERY == 0:
+                tell(len(checked.rows), total)
+    settle(checked, names, said)
+    tell(total, total)
+    return checked
+
+
+def is_list_of_people(checked: Checked, names: set[str]) -> bool:
+    has_columns = "contact_phone" in names and names & {"contact_person", LAST_NAME.name}
+    return bool(has_columns) and checked.columns.allows_producers
+
+
+def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]]:
+    answers = spec.Answers({LIST: said.get("columns") or {}}, said.get("values") or {})
+    found = read_sheets(content, [FIRMS], answers.heads, answers=answers.values)
+    checked = Checked(FirmColumns(said.get("columns"), said.get("words")))
+    sheets = survey(found, [FIRMS], answers, checked.layout)
+    if sum(len(sheet.table.rows) for sheet in sheets) > MAX_ROWS:
+        raise too_many_rows()
+    checked.heads, checked.unread = shown_heads(found), [head for sheet in sheets for head in sheet.table.unread]
+    checked.problems = [problem(*one) for one in checked.layout.problems]
+    if not any(sheet.table.rows for sheet in sheets) and checked.layout.is_good:
+        raise ValidationError(_("The file has nothing new to import."))
+    return checked, sheets
+
+
+def settle(checked: Checked, names: set[str], said: dict[str, Any]) -> None:
+    """What is there, what is still to be asked, and what each row makes of it."""
+    if said.get("digits"):
+        pad_licences(checked.rows, said["digits"])
+    doubtful = find_standing(checked.rows, said.get("alike", {}))
+    asked_about = {pair["key"] for pair in doubtful}
+    new = [row for row in checked.rows if row.there is None and row.key not in asked_about]
+    missing = fill_missing(new, checked, names, said.get("values"))
+    for row in checked.rows:
+        emptied = emptied_by(row, checked, said.get("empties")) if row.there else ()
+        for name, reasons in make_firm(row, emptied, missing if row.key not in asked_about else REQUIRED).items():
+            checked.refuse(row, name, ValidationError(reasons))
+        if row.there:
+            compare(row, checked)
+    refuse_twins(checked)
+    check_producers(new, checked)
+    checked.problems.sort(key=lambda one: (one[3:], one[0]))
+    if checked.problems:
+        return
+    checked.questions = {
+        name: question
+        for name, question in {
+            "missing": missing,
+            "words": words_asked(checked),
+            "alike": doubtful[:MOST_ASKED],
+            "zeros": None if "digits" in said else lost_zeros([row for row in new if not row.is_other]),
+        }.items()
+        if question
+    }
+
+
+def fill_missing(new: list[Row], checked: Checked, found: set[str], values: dict[str, str] | None) -> list[str]:
+    """Gives new firms what was said for the whole list; gives the columns that some of them still lack.
+
+    ``found``: the file's columns. ``values``: None while the person was asked nothing.
+    """
+    said = {name: text for name, text in (values or {}).items() if not name.startswith(FILE_ANSWER)}
+    common = {name: checked.columns.kinds[name].read(text) for name, text in said.items()}
+    for row in new:
+        row.values = common | row.values
+    names = {*found, *common, *(["legal_kind"] if new else [])}  # which may follow from the number
+    names |= {"contact_person"} if LAST_NAME.name in found else set()
+    producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
+    names |= {"name"} if producers else set()
+    checked.given = tuple(name for name in COLUMNS if name in names and name not in GIVEN_ONLY)
+    return [name for name in REQUIRED if any(is_open(row, name, found) for row in new)]
+
+
+def is_open(row: Row, name: str, found: set[str]) -> bool:
+    """A firm's kind follows from its number; its name is nothing to say once for all."""
+    if name == "legal_kind" or (name == "name" and name in found):
+        return False
+    if row.legal_kind == Firm.LegalKind.PRODUCER and (name != "name" or found & {"contact_person", LAST_NAME.name}):
+        return False
+    return name not in row.values and name not in row.bad
+
+
+def emptied_by(row: Row, checked: Checked, empties: Any) -> list[str]:
+    """The blank cells that empty what is there. A member's desk does that itself; a file never removes a number."""
+    emptied = []
+    for name in row.blank.difference(REQUIRED, NUMBERS):
+        value = getattr(row.there, name)
+        if not is_untouched(row.there) or not (value.all() if name in LISTS else value):
+            continue
+        cell = f"{row.key}:{name}"
+        if empties is True or cell in (empties or ()):
+            emptied.append(name)
+            continue
+        checked.spared += 1
+        if len(checked.sparing) < MOST_TICKED:
+            words = {"title": checked.columns.title(name), "text": checked.columns.kinds[name].write(value)}
+            checked.sparing.append({"cell": cell, "row": row.number, "name": str(row.there)} | words)
+    return emptied
+
+
+def words_asked(checked: Checked) -> list[dict[str, Any]]:
+    """By column the words that it does not know, the commonest first; ``more``: how many are not asked."""
+    found: dict[str, list[Any]] = {}
+    for (name, text), count in checked.words.most_common():
+        found.setdefault(name, []).append([text, count])
+    return [
+        {"column": name, "words": words[:MOST_ASKED], "more": len(words[MOST_ASKED:])} for name, words in found.items()
+    ]
+
+
+def refuse_twins(checked: Checked) -> None:
+    """One firm may stand once; an export may hold several with one number, such as one that left and came back."""
+    seen: dict[Any, Row] = {}
+    identified = {match_key(row.name): row for row in checked.rows if row.has_number or row.is_named}
+    for row in checked.rows:
+        name, number = row.identifier
+        if number is None and not row.is_named:
+            continue
+        key = row.there.pk if row.there and row.is_named else (name, number)
+        first = seen.setdefault(key, row)
+        if name == "name" and not row.is_named:
+            first = identified.get(number or "", first)
+        if first is not row:
+            text = SAME_NAME if name == "name" else SAME_NUMBER
+            checked.refuse(row, name, ValidationError(text % {"row": place_in_words(first, row)}))
+
+
+def check_producers(new: list[Row], checked: Checked) -> None:
+    """Refuse them where the cluster has none, and say what a reader of the preview may overlook."""
+    producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
+    times = Counter(row.mobile for row in producers)
+    for row in producers:
+        if not checked.columns.allows_producers:
+            checked.refuse(row, "legal_kind", ValidationError(NO_PRODUCERS))
+        if row.mobile and times[row.mobile] > 1:
+            checked.layout.warnings.add(SHARED_MOBILE, row.sheet, row.number)
+        if "legal_kind" not in row.values:
+            checked.layout.warnings.add(TAKEN_AS_PRODUCER, row.sheet, row.number)
+
+
+def place_in_words(row: Row, seen_from: Row) -> str:
+    return localised(row.number) + ("" if row.sheet == seen_from.sheet else f" ({row.sheet})")
+
+
+def compare(row: Row, checked: Checked) -> None:
+    """Unchanged, changed, or a mistake: a firm that is under review or a member is changed on its own desk."""
+    different = [name for name in row.given if differs(row, name)]
+    row.action = "changed" if different else "unchanged"
+    if different and not is_untouched(row.there):
+        text = _("This firm already exists (“%(state)s”) with a different value. Change it on the firm’s own page.")
+        for name in different:
+            checked.refuse(row, name, ValidationError(text % {"state": row.there.get_state_display()}))

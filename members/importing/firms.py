@@ -1,0 +1,47 @@
+"""The list of firms as its page in the admin shows it: what an export of firms holds."""
+
+from django.contrib import admin
+from django.contrib.admin.options import IncorrectLookupParameters
+from django.contrib.messages import MessageFailure
+from django.core.exceptions import SuspiciousOperation, ValidationError
+from django.http import HttpRequest, QueryDict
+from django.urls import reverse
+
+from members.importing.columns import COLUMNS, FirmColumns
+from members.models import Firm
+from members.registries.lists import Sheet
+from persian.wording import gettext as _
+from persian.wording import released
+
+FIRMS = "firms"
+
+
+@released()
+def open_firms(user, query):
+    """With the filters and the search of the page's address. No query but the filters' own."""
+    address = reverse("admin:members_firm_changelist")
+    columns = FirmColumns()
+    return Sheet(
+        name="firms",
+        title=_("Firms"),
+        heads=[str(column.title) for column in COLUMNS.values()],
+        rows=shown_firms(user, query).order_by("sort_text", "pk"),
+        lines=lambda firms: texts(columns, firms),
+        address=f"{address}?{query}" if query else address,
+    )
+
+
+def shown_firms(user, query):
+    """What the page would show to this person. Raises ValidationError for filters that it does not know."""
+    request = HttpRequest()
+    request.method, request.user, request.GET = "GET", user, QueryDict(f"tab=all&{query}")  # a later tab wins
+    try:
+        return admin.site.get_model_admin(Firm).get_changelist_instance(request).get_queryset(request)
+    except (IncorrectLookupParameters, SuspiciousOperation, MessageFailure) as error:
+        raise ValidationError(_("These filters are not available for this list."), code="refused") from error
+
+
+def texts(columns, firms):
+    """Three queries; two more, once, for the names of the lists."""
+    for firm in firms.prefetch_related("sections", "capabilities"):
+        yield [columns.kinds[name].write(getattr(firm, name)) for name in COLUMNS]

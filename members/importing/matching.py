@@ -1,0 +1,138 @@
+"""Adapts a file of firms to the import wizard: what is known about the file, and the answers given."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, QueryDict
+from django.utils.translation import gettext as _
+
+from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, FirmColumns
+from members.models import ImportJob
+from members.services.imports import answer_import
+from persian.numbers import number
+from spreadsheets.importing.answers import LEAVE_OUT_REST, VALUE, take_answers
+from spreadsheets.importing.findings import Findings
+from spreadsheets.importing.matching import keep_posted, take_matches
+from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unknown
+from spreadsheets.importing.wizard import shown
+from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
+
+ANSWERS = ("same", "other")
+State = ImportJob.State
+MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can be
+
+
+def shown_job(job: ImportJob, refused: QueryDict | None = None) -> dict[str, Any]:
+    """The context of ``admin/filing/import.html`` for the job's current state. ``refused``: answers to show again."""
+    findings, is_matching = job.findings or {}, job.state == State.MATCHING
+    checked = None
+    if job.state == State.REFUSED:
+        checked = Checked(problems=[("".join(sheet), row, head, why) for row, head, why, *sheet in job.problems])
+    elif is_matching:
+        checked = asked(job)
+    elif job.state in (State.READY, State.DONE):
+        checked = previewed(job)
+    columns = [column for name, column in MATCHED.items() if name not in GIVEN_ONLY]
+    sheets = sheets_of(findings)
+    if refused and checked:
+        keep_posted(refused, sheets)
+        keep_answers(refused, checked, findings.get("questions", {}))
+    return shown(checked, columns, sheets, is_matching=is_matching) | {
+        "first_questions": "admin/members/import_firms.html",
+        "questions": findings.get("questions", {}) if is_matching else {},
+        "is_written": job.state == State.DONE,
+        "unread": findings.get("unread", []),
+        "left": max(job.total - len(job.preview), 0) if job.preview else 0,
+    }
+
+
+def keep_answers(posted: QueryDict, checked: Checked, questions: dict[str, Any]) -> None:
+    checked.missing = [replace(one, said=posted.get(VALUE + one.name, one.said)) for one in checked.missing]
+    for place, unknown in enumerate(checked.unknown.values()):
+        unknown.proposed = posted.get(f"meaning-{place}")
+    questions["all_alike"] = posted.get("alike-*")
+    for row in questions.get("alike", []):
+        row["answer"] = posted.get(f"alike-{row.get('key', row['row'])}")
+    if questions.get("zeros"):
+        questions["zeros"]["answer"] = posted.get("digits")
+
+
+def sheets_of(findings: dict[str, Any]) -> list[dict[str, Any]]:
+    """A job that an earlier release checked has the columns of one sheet only."""
+    one = [{"number": 0, "name": "", "heads": findings["heads"]}] if findings.get("heads") else []
+    return findings.get("sheets") or one
+
+
+def asked(job: ImportJob) -> Checked:
+    """The questions of ``members.importing.checking`` with their choices and earlier answers."""
+    questions, said = (job.findings or {}).get("questions", {}), (job.answers or {}).get("values", {})
+    columns, checked = FirmColumns(), Checked()
+    checked.missing = [Missing(**one) for one in questions.get("layout", [])]
+    for name in dict.fromkeys([*questions.get("missing", []), *(name for name in said if name in COLUMNS)]):
+        choices = tuple(columns.kinds[name].offered())
+        if choices:
+            choices = (("", _("given in a column of the file")), *choices)
+        checked.missing.append(
+            Missing(name, columns.title(name), choices, is_column=not choices, said=said.get(name, ""))
+        )
+    for group in questions.get("words", []):
+        name = group["column"]
+        choices = tuple(columns.kinds[name].offered())
+        for text, rows in group["words"]:
+            checked.unknown[name, text] = Unknown(name, columns.title(name), text, choices, rows=rows)
+        checked.unasked += group["more"]
+    return checked
+
+
+def previewed(job: ImportJob) -> Checked:
+    """What a file would write, or wrote."""
+    words = {"new": _("New firms"), "changed": _("Changed"), "unchanged": _("Unchanged")}
+    findings = job.findings or {}
+    skipped = Findings(findings.get("skipped", []))
+    if "skipped" not in findings:  # checked by an earlier release
+        for head in findings.get("unread", []):
+            skipped.add(_("Column “%(head)s”: not needed.") % {"head": head})
+        for row, why in findings.get("passed", []):
+            skipped.add(why, "", row)
+    return Checked(
+        skipped=skipped,
+        warnings=Findings(findings.get("warnings", [])),
+        notes=findings.get("notes", []),
+        figures=[(word, number(job.counts.get(name, 0))) for name, word in words.items()],
+        heads=[_("Row"), *findings.get("titles", [])],
+        rows=[[number(row["row"]), *map(cell_of, row.get("cells", []))] for row in job.preview],
+    )
+
+
+def cell_of(cell: dict[str, str]) -> str:
+    return Changed(cell["text"], cell["old"]) if "old" in cell else cell["text"]
+
+
+def answer(request: HttpRequest, job: ImportJob) -> None:
+    """Save the posted answers. Raises ValidationError if one is missing."""
+    findings, known, said = job.findings or {}, job.answers or {}, request.POST
+    questions = findings.get("questions", {})
+    answers = Answers({LIST: known.get("columns", {})}, known.get("values", {}), known.get("words", {}))
+    take_answers(said, answers, MATCHED)
+    take_matches(said, answers, [FIRMS], sheets_of(findings))
+    kept = [name for name in answers.values if name in COLUMNS or name.startswith(FILE_ANSWER)]
+    answers.values = {name: answers.values[name] for name in kept}
+    for group in questions.get("words", []):
+        if group["more"] and LEAVE_OUT_REST in said:
+            answers.words.setdefault(group["column"], {})["*"] = ""  # they were too many to ask
+    zeros = {"digits": int(said["digits"])} if said.get("digits", "").isdecimal() else {}
+    if questions.get("zeros") and not zeros:
+        raise ValidationError(_("Choose the correct form of the licence numbers."))
+    alike = known.get("alike", {}) | answers_alike(questions.get("alike", []), said)
+    answer_import(job=job, answers=answers, alike=alike, **zeros)
+
+
+def answers_alike(rows: list[dict[str, Any]], said: QueryDict) -> dict[str, str]:
+    """{row: same or other}. The answer for all rows is the default."""
+    keys = ["*", *(str(row.get("key", row["row"])) for row in rows)]
+    found = {key: said.get(f"alike-{key}", "") for key in keys}
+    found = {key: text for key, text in found.items() if text in ANSWERS}
+    if rows and "*" not in found and len(found) < len(rows):
+        raise ValidationError(_("For each row, specify whether it is the existing firm."))
+    return found

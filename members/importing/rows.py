@@ -1,0 +1,180 @@
+"""Parse one row of a firm import and build its firm."""
+
+from collections.abc import Callable, Iterable
+from copy import copy
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
+
+from django.core.exceptions import ValidationError
+
+from members.domain.matching import FORMS, match_key, words_of
+from members.importing.columns import GIVEN_ONLY, LISTS, PAGE, REQUIRED, FirmColumns
+from members.models import Firm
+from persian.contacts import Reader, mobile_of, read_mobile
+from persian.digits import to_latin
+from spreadsheets.importing.contacts import read_contact, usable_by
+from spreadsheets.reading.cells import says_nothing
+
+DEFAULTS = {field.name: field.get_default() for field in Firm._meta.fields}
+NUMBERS = ("national_id", "licence_number")
+CONTACTS = ("website", "public_phone", "contact_email", "contact_phone")
+Kind = Firm.LegalKind
+BLANK = Firm()  # of a row that was not looked at
+Refuse = Callable[["Row", str, ValidationError], None]
+
+
+@dataclass
+class Row:
+    """A parsed row. ``values``: by column; ``blank`` and ``bad``: the empty and invalid columns.
+
+    ``code``, ``page``: the firm's identifiers in an export, otherwise ''. ``is_number``: the licence cell was numeric.
+    ``there``: the existing firm, ``is_named`` if matched by those identifiers. ``is_other``: the user rejected similar
+    firms. ``firm`` and ``lists`` are the result, and ``given`` the columns applied.
+    """
+
+    number: int
+    values: dict[str, Any] = field(default_factory=dict)
+    blank: set[str] = field(default_factory=set)
+    bad: set[str] = field(default_factory=set)
+    code: str = ""
+    page: str = ""
+    is_number: bool = False
+    there: Firm | None = None
+    is_named: bool = False
+    is_other: bool = False
+    firm: Firm = BLANK
+    lists: dict[str, list[Any]] = field(default_factory=dict)
+    given: tuple[str, ...] = ()
+    action: str = "new"
+    sheet: str = ""  # its name, where the file has several
+    may_be_producer: bool = False  # it describes no firm, and the cluster allows producers
+    left_out: list[str] = field(default_factory=list)  # words that the user chose to ignore
+    dropped: list[str] = field(default_factory=list)  # sentences about contacts that could not be read
+
+    @property
+    def key(self) -> str:
+        """How answers name the row."""
+        return f"{self.number}@{self.sheet}" if self.sheet else str(self.number)
+
+    @property
+    def legal_kind(self) -> str:
+        """The stated kind, or else the one implied by the row's identifier."""
+        if self.may_be_producer and "legal_kind" not in self.values:
+            return Kind.PRODUCER
+        is_guild = self.values.get("licence_number") and not self.values.get("national_id")
+        return self.values.get("legal_kind") or (Kind.GUILD if is_guild else Kind.COMPANY)
+
+    @property
+    def identifier(self) -> tuple[str, str | None]:
+        """The key that identifies the firm across rows."""
+        if self.legal_kind == Kind.PRODUCER:
+            return producer_key(self.mobile, self.name)
+        name = "national_id" if self.legal_kind == Kind.COMPANY else "licence_number"
+        return (name, self.values.get(name)) if self.has_number else ("name", match_key(self.name) or None)
+
+    @property
+    def has_number(self) -> bool:
+        return bool({*self.values, *self.bad} & {*NUMBERS})
+
+    @property
+    def describes_firm(self) -> bool:
+        """Whether it has a number, a legal form in its name, ten or more people, or a manager with another name."""
+        names = {match_key(self.name), match_key(self.values.get("contact_person", ""))} - {""}
+        is_micro = self.values.get("size", Firm.Size.MICRO) == Firm.Size.MICRO
+        return self.has_number or not FORMS.isdisjoint(words_of(self.name)) or not is_micro or len(names) > 1
+
+    @property
+    def name(self) -> str:
+        return self.values.get("name", "")
+
+    @property
+    def mobile(self) -> str:
+        return mobile_of(self.values.get("contact_phone", ""))
+
+
+def producer_key(mobile: str, name: str) -> tuple[str, str | None]:
+    """Relatives may share a phone, and strangers a name."""
+    return "contact_phone", f"{mobile}/{match_key(name)}" if mobile and name else None
+
+
+def read_row(
+    number: int,
+    cells: dict[str, Any],
+    columns: FirmColumns,
+    refuse: Refuse,
+    sheet: str = "",
+    *,
+    has_mobiles: bool = True,
+) -> Row:
+    """Each cell as its column reads it. A sheet of names without any mobile number lists firms, not producers."""
+    row = Row(number, sheet=sheet)
+    for name, cell in cells.items():
+        if name in GIVEN_ONLY or name == PAGE.name or (name in CONTACTS and not says_nothing(cell)):
+            continue
+        try:
+            value = None if says_nothing(cell) else columns.kinds[name].read(cell)
+        except ValidationError as refusal:
+            row.bad.add(name)
+            refuse(row, name, refusal)
+            continue
+        row.left_out += [] if value is None else columns.kinds[name].left_out(cell)
+        if value in (None, "", []):
+            row.blank.add(name)
+        else:
+            row.values[name] = value
+    lists_people = "contact_phone" in cells and (has_mobiles or "name" not in cells)
+    row.may_be_producer = lists_people and not row.describes_firm and columns.allows_producers
+    read_contacts(row, cells, columns)
+    row.is_number = isinstance(cells.get("licence_number"), float)
+    code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
+    row.code, row.page = code.strip().upper(), page.strip("/ ").rpartition("/")[2]
+    if row.legal_kind == Kind.PRODUCER and not (row.name or row.code or row.page) and "contact_person" in row.values:
+        row.values["name"] = row.values.pop("contact_person")
+        row.blank.discard("name")
+    return row
+
+
+def read_contacts(row: Row, cells: dict[str, Any], columns: FirmColumns) -> None:
+    """An unreadable cell is not a blank one, so it never empties a stored value.
+
+    A producer is identified by a mobile number: without one, its row is refused later.
+    """
+    for name in (name for name in CONTACTS if name in cells and name not in row.blank):
+        read = partial(clean_contact, name)
+        if name == "contact_phone" and row.legal_kind == Kind.PRODUCER and usable_by(read_mobile)(cells[name]):
+            read = partial(clean_contact, name, first=read_mobile)
+        value, left_out = read_contact(cells[name], read, columns.title(name))
+        row.values |= {name: value} if value else {}
+        row.dropped += filter(None, [left_out])
+
+
+def clean_contact(name: str, text: str, first: Reader = to_latin) -> str:
+    model_field: Any = Firm._meta.get_field(name)
+    return str(model_field.clean(first(text), None))
+
+
+def make_firm(row: Row, emptied: Iterable[str], asked: Iterable[str]) -> dict[str, list[str]]:
+    """Build the unsaved firm from the existing one and the row; return validation errors.
+
+    ``emptied``: blank cells that clear a value. ``asked``: columns with an open question.
+    """
+    said = row.values | dict.fromkeys(emptied)
+    if row.there and row.has_number and not (row.there.official_number or row.there.is_producer):
+        said["legal_kind"] = row.legal_kind  # its first number shows whether it is a company or a shop
+    row.given = tuple(said)
+    row.lists = {name: said[name] or [] for name in LISTS if name in said}
+    row.firm = copy(row.there) if row.there else Firm(legal_kind=row.legal_kind)
+    for name, value in said.items():
+        if name not in LISTS:
+            setattr(row.firm, name, DEFAULTS[name] if value is None else value)
+    looked_at = {*said, *(() if row.there else REQUIRED)} - {*row.bad, *asked}
+    problems: dict[str, list[str]] = {}
+    try:
+        row.firm.clean_fields(exclude=DEFAULTS.keys() - looked_at)
+        if not {"legal_kind", *(["contact_phone"] if row.firm.is_producer else NUMBERS)} & {*row.bad, *asked}:
+            row.firm.clean()
+    except ValidationError as refusal:
+        problems = refusal.message_dict
+    row.bad |= problems.keys()
+    return problems

@@ -1,0 +1,172 @@
+"""Match imported rows to existing firms by number, name, export code or the user's answer."""
+
+from collections.abc import Collection
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+from members.domain.matching import match_key
+from members.importing.columns import LISTS
+from members.importing.rows import Row, producer_key
+from members.models import Firm, FirmReview
+from members.services.duplicates import name_keys, spellings
+
+AT_A_TIME = 500
+MOST_ZEROS = 4  # that a licence number begins with
+SAME = "same"
+Key = tuple[str, str | None]
+LOOKUPS = {  # by the column that identifies a row: the stored field, and the firms that are known by it
+    "national_id": ("national_id", Q(legal_kind=Firm.LegalKind.COMPANY)),
+    "licence_number": ("licence_number", Q(legal_kind=Firm.LegalKind.GUILD)),
+    "contact_phone": ("contact_phone", Q(legal_kind=Firm.LegalKind.PRODUCER)),
+    "name": ("match_key", Q(national_id=None, licence_number=None) & ~Q(legal_kind=Firm.LegalKind.PRODUCER)),
+}
+GONE = (Firm.State.LEFT, Firm.State.MERGED)  # a former member gets its old record back when the row is approved
+
+
+def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]:
+    """Set each row's ``there`` and return the doubtful matches.
+
+    ``said``: the user's answers by row; ``*`` applies to all others.
+    """
+    doubtful = []
+    for start in range(0, len(rows), AT_A_TIME):
+        some = rows[start : start + AT_A_TIME]
+        there = by_number([row.identifier for row in some])
+        named = by_code(some)
+        for row in some:
+            own = named.get(row.code) or named.get(row.page)
+            row.is_named = is_own(row, own)
+            row.there = own if row.is_named else there.get(row.identifier)
+        for row, firm in look_alike([row for row in some if row.there is None]):
+            answer = said.get(row.key) or said.get("*")
+            if answer is None:
+                facts = {
+                    "name": row.name,
+                    "there": str(firm),
+                    "number": firm.official_number or firm.contact_phone,
+                }
+                doubtful.append({"row": row.number, "key": row.key} | facts)
+            elif answer != SAME:
+                row.is_other = True
+            else:
+                row.there = firm
+        for row in some:
+            give_back_zeros(row)
+    return doubtful
+
+
+def full(firms: QuerySet[Firm]) -> QuerySet[Firm]:
+    return firms.prefetch_related(*LISTS, "reviews")
+
+
+def identifier(firm: Firm) -> tuple[str, str | None]:
+    """As ``Row.identifier``."""
+    if firm.is_producer:
+        return producer_key(firm.contact_mobile, firm.name)
+    if not firm.official_number:
+        return "name", firm.match_key
+    if firm.legal_kind == Firm.LegalKind.COMPANY:
+        return "national_id", firm.national_id
+    return "licence_number", firm.licence_number
+
+
+def is_own(row: Row, firm: Firm | None) -> bool:
+    """Whether the row's export code identifies this firm. It does not if their identifiers conflict."""
+    if firm is None:
+        return False
+    if row.legal_kind == Firm.LegalKind.PRODUCER and not firm.is_producer:
+        return "legal_kind" not in row.values
+    if row.legal_kind == Firm.LegalKind.PRODUCER and (
+        row.mobile == firm.contact_mobile or match_key(row.name) == firm.match_key
+    ):
+        return True
+    (name, number), (known_name, known) = row.identifier, identifier(firm)
+    return number is None or "name" in (name, known_name) or (name == known_name and bare(number) == bare(known))
+
+
+def by_code(rows: list[Row]) -> dict[str, Firm]:
+    """In whatever state, by their tracking code and by the address of their page. At most four queries."""
+    codes, pages = {row.code for row in rows if row.code}, {row.page for row in rows if row.page}
+    if not codes | pages:
+        return {}
+    firms = full(Firm.objects.filter(Q(tracking_code__in=codes) | Q(slug__in=pages)).select_related("merged_into"))
+    return {key: firm.merged_into or firm for firm in firms for key in (firm.slug, firm.tracking_code)}
+
+
+def by_number(identifiers: Collection[Key], among: Q | None = None) -> dict[Key, Firm]:
+    """Of several applications of one firm the active one, else the newest. At most four queries for each kind."""
+    found: dict[tuple[str, str | None], Firm] = {}
+    for name, (stored, known_by_it) in LOOKUPS.items():
+        numbers = [number for of, number in identifiers if of == name and number]
+        if name == "contact_phone":
+            numbers = [one for number in numbers for one in spellings(number.partition("/")[0])]
+        firms = Firm.objects.filter(known_by_it, **{f"{stored}__in": numbers}).filter(among or ~Q(state__in=GONE))
+        for firm in full(firms.order_by("pk")) if numbers else []:
+            key = identifier(firm)
+            if is_undone(firm):
+                continue
+            if key not in found or found[key].state != Firm.State.ACTIVE:
+                found[key] = firm
+    return found
+
+
+def bare(number: str | None) -> str:
+    """A number as a spreadsheet leaves it: without its first zeros."""
+    return (number or "").lstrip("0")
+
+
+def give_back_zeros(row: Row) -> None:
+    """Restore stored values that the row matches except for leading zeros."""
+    for name, value in row.values.items() if row.there else ():
+        known = getattr(row.there, name)
+        if isinstance(known, str) and known.startswith("0") and value == bare(known):
+            row.values[name] = known
+
+
+def look_alike(rows: list[Row]) -> list[tuple[Row, Firm]]:
+    """Pairs of a row and the firm that it looks like, by licence without its zeros, name or mobile. One query."""
+    if not rows:
+        return []
+    licences = {bare(row.values.get("licence_number")) for row in rows} - {""}
+    padded = {"0" * zeros + licence for licence in licences for zeros in range(MOST_ZEROS + 1)}
+    names = {key for row in rows for key in names_of(row)}
+    mobiles = {one for row in rows if row.mobile for one in spellings(row.mobile)}
+    same = Q(match_key__in=names) | Q(match_key_en__in=names) | Q(licence_number__in=padded)
+    found = Firm.objects.exclude(state__in=GONE).filter(same | Q(contact_phone__in=mobiles))
+    firms = [firm for firm in full(found.order_by("-pk")) if not is_undone(firm)]
+    by_licence = {bare(firm.licence_number): firm for firm in firms if firm.licence_number}
+    by_name = {key: firm for firm in firms for key in name_keys(firm)}
+    by_mobile = {firm.contact_mobile: firm for firm in firms if firm.contact_mobile}
+
+    def most_alike(row: Row) -> Firm | None:
+        named = [by_name.get(key) for key in names_of(row)]
+        candidates = [by_licence.get(bare(row.values.get("licence_number"))), *named, by_mobile.get(row.mobile)]
+        return next(filter(None, candidates), None)
+
+    return [(row, firm) for row in rows if (firm := most_alike(row))]
+
+
+def names_of(row: Row) -> list[str]:
+    return [key for name in (row.name, row.values.get("name_en", "")) if (key := match_key(name))]
+
+
+def differs(row: Row, name: str) -> bool:
+    """Whether the row's value differs from the stored one."""
+    if name in LISTS:
+        said, known = ({item.pk for item in items} for items in (row.lists[name], getattr(row.there, name).all()))
+        return not said <= known if row.page else said != known  # the public list names leaves without their branches
+    return (getattr(row.firm, name) or "") != (getattr(row.there, name) or "")
+
+
+def is_untouched(firm: Firm) -> bool:
+    """Imported, and nobody has looked at it since."""
+    acts = {review.act for review in firm.reviews.all()}
+    return firm.state == Firm.State.APPLIED and acts == {FirmReview.Act.IMPORTED}
+
+
+def is_undone(firm: Firm) -> bool:
+    """Its import was undone, so a corrected file imports it again. A reviewer's rejection always has a message."""
+    others = [review for review in firm.reviews.all() if review.act != FirmReview.Act.IMPORTED]
+    is_imported = len(others) < len(firm.reviews.all())
+    return firm.state == Firm.State.REJECTED and is_imported and len(others) == 1 and not others[0].message

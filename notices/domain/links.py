@@ -1,0 +1,63 @@
+"""The links of a notice: reading and answering it for a firm without signing in, and unsubscribing."""
+
+import datetime as dt
+from typing import Any
+
+from django.utils.translation import gettext_lazy as _
+
+from accounts.domain.links import Claim, PersonalLink, PlainLink, read_legacy
+from members.domain.recipients import Recipient, Topic, recipients_of
+from members.models import Firm
+from notices.domain.audience import eligible_firms
+from notices.models import Notice
+from persian.jalali import today
+
+LIFETIME = dt.timedelta(days=180)  # after the gathering or the last day, if there is one
+
+
+def find_notice(key: str) -> tuple[Notice, Firm] | None:
+    notice_id, firm_id = key.split("-")
+    notice = Notice.objects.select_related("institution", "from_network", "from_firm").filter(pk=notice_id).first()
+    firm = Firm.objects.surviving(pk=firm_id)
+    return (notice, firm) if notice and firm else None
+
+
+def readers_of(subject: tuple[Notice, Firm]) -> list[Recipient]:
+    notice, firm = subject
+    return recipients_of(firm, Topic.MEMBERSHIP) if eligible_firms(notice).filter(pk=firm.pk).exists() else []
+
+
+def legacy_claim(token: str) -> Claim | None:
+    """Release 0.2.0 named only the firm."""
+    key = read_legacy(token, "notices.read")
+    return Claim(key) if key else None
+
+
+READ = PersonalLink(
+    purpose="notice",
+    lifetime=LIFETIME,
+    find=find_notice,
+    holders=readers_of,
+    legacy=legacy_claim,
+    refusal=_("You no longer represent this firm, or this notice no longer applies to it."),
+)
+STOP = PlainLink("notices.stop")
+
+
+def read_token(notice: Notice, firm: Firm, person: Any = None) -> str:
+    """For a ``Recipient`` or a user; by default for the firm's first recipient."""
+    person = person or recipients_of(firm, Topic.MEMBERSHIP)[0]
+    user, address = (person.user, person.address) if isinstance(person, Recipient) else (person, "")
+    last = max(filter(None, (notice.held_on, notice.last_day, today())))
+    expires = dt.datetime.combine(last + LIFETIME, dt.time(), dt.UTC)
+    return READ.token(f"{notice.pk}-{firm.pk}", user=user, address=address, expires=expires)
+
+
+def stop_token(firm: Firm) -> str:
+    """Never expires: unsubscribing must not need a sign-in."""
+    return STOP.token(firm.pk)
+
+
+def find_stopping(token: str) -> Firm | None:
+    key = STOP.key(token)
+    return Firm.objects.surviving(pk=key) if key else None

@@ -1,0 +1,44 @@
+"""What can still be done with a notice today."""
+
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from core.db.periods import has_ended
+from notices.domain.audience import NEWS_STAY
+from notices.models import Notice
+from persian.jalali import today
+
+
+def takes_answers(notice: Notice) -> bool:
+    return not closed_because(notice)
+
+
+def closed_because(notice: Notice) -> str:
+    """Why the notice takes no answer now; empty if it does."""
+    if notice.is_cancelled:
+        return _("This has been cancelled. Reason: %(why)s") % {"why": notice.why}
+    if not (notice.held_on or notice.unit):
+        return _("This notice does not need a reply.")
+    if notice.is_asker_inactive:
+        return _("The firm that proposed this purchase is no longer an active member.")
+    if not has_ended(today(), notice.last_day or notice.held_on):
+        return ""
+    if notice.unit:
+        return _("The voting deadline has passed.")
+    return _("The deadline for replies has passed. If you would still like to attend, call the secretariat.")
+
+
+def is_to_come(notice: Notice) -> bool:
+    """A gathering until its day is over; a joint purchase until it was made."""
+    if notice.unit:
+        return notice.bought_on is None
+    return notice.held_on is not None and notice.held_on >= today()
+
+
+def is_current(notice: Notice) -> bool:
+    """Whether it still concerns its readers, so that it can be corrected and messages about it are worth sending."""
+    if notice.is_cancelled or notice.is_asker_inactive:
+        return False
+    if notice.unit or notice.held_on:
+        return is_to_come(notice)
+    return not has_ended(today(), notice.last_day) if notice.last_day else notice.sent_at >= timezone.now() - NEWS_STAY

@@ -1,1 +1,0 @@
-"""Subscriptions to plans, sectors, requests, courses and jobs, without an account."""

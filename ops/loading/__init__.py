@@ -1,0 +1,1 @@
+"""Loading cluster files and sample data, one part per app."""

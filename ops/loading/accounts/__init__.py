@@ -1,0 +1,1 @@
+"""Loads the sample accounts."""

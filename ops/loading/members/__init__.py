@@ -1,0 +1,1 @@
+"""Loads the lists about firms, and the sample firms."""

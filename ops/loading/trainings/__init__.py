@@ -1,0 +1,1 @@
+"""Loads the kinds of course, and the sample courses."""

@@ -1,0 +1,60 @@
+"""The number of firms reached, for indicators and handover criteria. "firms-reached" counts courses only."""
+
+import datetime as dt
+from functools import partial
+from typing import Any
+
+from django.db.models import IntegerField, Subquery
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from actionplans.registries.measures import Measure
+from reach.domain.sources import KINDS, sources
+
+# A measure's query is built once and reused, so it cannot hold the time. Bids count once their request is closed.
+NO_DEADLINE_REACHED = dt.datetime(1970, 1, 1, tzinfo=dt.UTC)
+
+
+class RowCount(Subquery):
+    """Django cannot count the rows of a union inside an expression."""
+
+    template = "(SELECT COUNT(*) FROM (%(subquery)s) AS firms)"
+    output_field = IntegerField()
+
+
+def firms_by_source(plan: Any, first: Any, last: Any, *, of_plan: bool) -> list[tuple[str, Any]]:
+    return [
+        (source.kind, source.between(first, last).filter(**({source.plan: plan} if of_plan else {})).values("reached"))
+        for source in sources(now=NO_DEADLINE_REACHED)
+        if source.plan or not of_plan
+    ]
+
+
+def count(plan: Any, first: Any, last: Any, *, of_plan: bool) -> RowCount:
+    firms, *others = (rows for _kind, rows in firms_by_source(plan, first, last, of_plan=of_plan))
+    return RowCount(firms.union(*others).order_by())
+
+
+def breakdown(plan: Any, first: Any, last: Any, *, of_plan: bool) -> tuple[list[str], list[list[Any]]]:
+    by_kind: dict[str, set[int]] = {}
+    for kind, rows in firms_by_source(plan, first, last, of_plan=of_plan):
+        by_kind.setdefault(kind, set()).update(row["reached"] for row in rows)
+    lines = [[str(KINDS[kind]), len(firms)] for kind, firms in by_kind.items()]
+    return [_("Type"), _("Firms")], [*lines, [_("Total, each firm once"), len(set().union(*by_kind.values()))]]
+
+
+MEASURES = (
+    Measure(
+        "plan-reach",
+        gettext_lazy("firms reached by this plan in any way"),
+        partial(count, of_plan=True),
+        partial(breakdown, of_plan=True),
+    ),
+    Measure(
+        "cluster-reach",
+        gettext_lazy("firms reached by the cluster in any way"),
+        partial(count, of_plan=False),
+        partial(breakdown, of_plan=False),
+        is_general=True,
+    ),
+)

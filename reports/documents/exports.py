@@ -1,0 +1,178 @@
+"""Downloads of the live figures. What must not change is downloaded from a frozen edition instead."""
+
+from members.models import Firm
+from persian.jalali import format_day
+from persian.numbers import rounded_percent
+from persian.wording import gettext as _
+from persian.wording import pgettext, released
+from reports.domain.reading.reading import round_of
+from reports.domain.wording.firms import PEOPLE, section_order, tables_of
+from reports.domain.wording.words import STATUS_WORDS, Words
+from spreadsheets.export.labels import export_label
+from spreadsheets.export.spreadsheets import csv_response
+
+
+def yes_or_no(value):
+    return _("yes") if value else pgettext("answer", "no")
+
+
+def with_marks(name, head, rows, *, place=None):
+    """``rows``: pairs of whether the row is sample, and its cells. A column says so once any of them is.
+
+    It is the last one, or at ``place`` where columns were added after its release.
+    """
+    rows, place = list(rows), place or len(head)
+    if any(is_sample for is_sample, _row in rows):
+        head = [*head[:place], _("Sample"), *head[place:]]
+        return csv_response(name, head, ([*row[:place], yes_or_no(mark), *row[place:]] for mark, row in rows))
+    return csv_response(name, head, (row for _mark, row in rows))
+
+
+@released()
+def year_csv_response(progress):
+    """One row per plan and per activity of its baseline in force, in the language of the address."""
+    head = [
+        _("Action plan"),
+        _("Activity"),
+        _("Title"),
+        _("Weight"),
+        _("Planned percent"),
+        _("Reported percent"),
+        _("Verified percent"),
+        _("Status"),
+        pgettext("column", "As of"),
+    ]
+    words, shown = Words(), [row for row in progress.plans if row.figures is not None]
+    lines = [(row.plan.is_sample, line) for row in shown for line in plan_lines(row, words)]
+    added = [_("Expected percent"), _("Verified up to"), _("Update overdue"), _("Activities left out")]
+    name = f"progress-{progress.year.year}-{format_day(progress.day, 'iso')}"
+    return with_marks(name, [*head, *added], lines, place=len(head))
+
+
+def plan_lines(row, words):
+    """The plan's own line, its activities below it."""
+    figures, number = row.figures, row.plan.number
+    day = iso_day(row.day, words)
+    title = words.plain(row.plan.title, row.plan.title_en)
+    reported = figures.reported if figures.has_report else None
+    verified = figures.verified if figures.has_verification else None
+    status = export_label(STATUS_WORDS[figures.status])
+    added = [expected(figures), iso_day(figures.verified_up_to, words), yes_or_no(figures.update_overdue)]
+    yield [
+        number,
+        "",
+        title,
+        figures.weight,
+        *map(plain, (figures.planned, reported, verified)),
+        status,
+        day,
+        *added,
+        figures.left_out,
+    ]
+    for activity in figures.activities:
+        facts = activity.facts
+        title = words.plain(facts.title, facts.title_en)
+        shares = map(plain, (activity.planned, activity.reported, activity.verified))
+        verified_on = iso_day(activity.verified_entry and activity.verified_entry.as_of, words)
+        yield [
+            number,
+            facts.number,
+            title,
+            facts.weight,
+            *shares,
+            "",
+            day,
+            expected(activity),
+            verified_on,
+            "",
+            "",
+        ]
+
+
+def expected(figures):
+    return plain(figures.expected if figures.has_schedule else None)
+
+
+def iso_day(day, words):
+    if day is None:
+        return ""
+    return day.isoformat() if words.is_english else format_day(day, "iso")
+
+
+def plain(value):
+    """A percent with two decimals for a machine; nothing where nothing was recorded."""
+    return "" if value is None else rounded_percent(value, 2)
+
+
+@released()
+def money_csv_response(year, lines, day):
+    """One row per funding commitment with whole rials, in the language of the address."""
+    head = [
+        _("Action plan"),
+        _("Title"),
+        _("Institution"),
+        _("Kind"),
+        _("For what"),
+        _("Pledged, in rials"),
+        _("Approved, in rials"),
+        _("Paid, in rials"),
+        _("Decision"),
+        pgettext("column", "As of"),
+    ]
+    words = Words()
+    rows = [(line.funding.plan.is_sample, money_row(line, day, words)) for line in lines]
+    return with_marks(f"money-{year.year}-{format_day(day, 'iso')}", head, rows)
+
+
+def money_row(line, day, words):
+    funding = line.funding
+    return [
+        funding.plan.number,
+        words.plain(funding.plan.title, funding.plan.title_en),
+        words.plain(funding.institution.name, funding.institution.name_en),
+        export_label(funding.get_kind_display()),
+        words.plain(funding.subject, funding.subject_en),
+        line.pledged,
+        *(("", "", "") if line.is_pending else (line.approved, line.paid, funding.decision.number)),
+        day.isoformat() if words.is_english else format_day(day, "iso"),
+    ]
+
+
+@released()
+def firms_csv_response(year):
+    """The sums of the returns: the same cells as on the page, the same ones hidden. No query."""
+    head = [
+        _("Table"),
+        _("Row"),
+        _("Firms"),
+        _("People employed"),
+        _("Women"),
+        _("Graduates"),
+        _("Exports, in rials"),
+        _("Sales to buyers of the province, in rials"),
+    ]
+    found = tables_of(year)
+    is_sample = bool(found and found.has_sample)
+    return with_marks(f"firms-{year.year}", head, [(is_sample, line) for line in firm_lines(year, found)])
+
+
+def firm_lines(year, found):
+    """The total, each size and each section. A hidden cell is the word, an amount that no table has is empty."""
+    if found is None or found.total is None:
+        return
+    words, total = Words(), found.total
+    yield [_("Total"), "", *people(total), *(value or pgettext("figure", "hidden") for value in total.money().values())]
+    for key, sums in found.sizes.items():
+        yield [_("By size"), export_label(Firm.Size(key).label), *people(sums), "", ""]
+    rows = round_of(year).sections
+    for key in section_order(round_of(year)):
+        name = words.plain(rows[str(key)]["name"], rows[str(key)]["name_en"])
+        yield [_("By section"), name, *people(found.sections[key]), "", ""]
+    for key in found.sections.keys() - set(section_order(round_of(year))):
+        yield [_("By section"), _("without a section"), *people(found.sections[key]), "", ""]
+
+
+def people(sums):
+    hidden = pgettext("figure", "hidden")
+    values = [getattr(sums, name, None) for name in PEOPLE]
+    return [hidden if value is None else value for value in values]

@@ -1,0 +1,93 @@
+"""Reading the rows of the home page, in a number of queries that does not depend on the number of rows."""
+
+from dataclasses import dataclass
+
+from django.db.models import Count, Exists, OuterRef, Q
+from django.utils import timezone
+
+from accounts.domain.current_user import AnyUser
+from actionplans.domain.budget.money import year_money
+from actionplans.domain.progress.figures import YearProgress, year_progress
+from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Section
+from market.domain.cases.counts import PurchaseCounts
+from market.models import Need
+from members.models import Firm
+from persian.jalali import today
+from persian.ordering import by_name
+from reports.domain.reading.courses_kept import KEPT, Reach
+from reports.domain.reading.purchases import read_purchases
+from reports.domain.reading.reading import YearRows, read_decisions, read_reasons
+from reports.domain.reading.sections import SHOWN, Part, first_of
+from trainings.domain.standing import next_courses
+from trainings.models import Course, Vacancy
+from trainings.views.jobs.public import offered
+
+PARTNERS_SHOWN = 9
+
+
+@dataclass
+class HomeRows:
+    """``year_rows`` and ``reach`` are None while the programme has no year."""
+
+    years: list[ProgramYear]
+    year_rows: YearRows | None
+    reach: Reach | None
+    members: dict[str, int]
+    sections: list[Section]
+    meeting: Meeting | None
+    partners: list[Institution]
+    needs: Part
+    courses: list[Course]
+    vacancies: list[Vacancy]
+    purchases: PurchaseCounts | None
+
+
+def read_home(*, user: AnyUser) -> HomeRows:
+    years = list(ProgramYear.objects.visible_to(user).select_related("return_round").in_turn())
+    progress = leading_progress(years, user) if years else None
+    years.sort(key=lambda year: year.year)
+    return HomeRows(
+        years=years,
+        year_rows=read_current_year(progress, years, user) if progress else None,
+        reach=KEPT.of([progress.year])[0] if progress else None,
+        members=Firm.objects.active().aggregate(all=Count("pk"), samples=Count("pk", filter=Q(is_sample=True))),
+        sections=list(Section.objects.all()),
+        meeting=next_meeting(user),
+        partners=read_partners(),
+        needs=first_of(Need.objects.open_at(timezone.now()).order_by("deadline", "pk")),
+        courses=next_courses(),
+        vacancies=list(offered().order_by("last_day", "pk")[:SHOWN]),
+        purchases=read_purchases(),
+    )
+
+
+def leading_progress(years: list[ProgramYear], user: AnyUser) -> YearProgress:
+    """That of the current year, which comes first. Until it has a verified report, last year's, if that says more."""
+    current = year_progress(years[0], user=user)
+    before = next((year for year in years if year.year == years[0].year - 1 and year.approved_on), None)
+    if before is None or current.figures.has_verification:
+        return current
+    earlier = year_progress(before, user=user)
+    says_more = earlier.figures.has_verification if current.figures.has_report else earlier.figures.has_report
+    return earlier if says_more else current
+
+
+def read_current_year(progress: YearProgress, years: list[ProgramYear], user: AnyUser) -> YearRows:
+    year = progress.year
+    money = year_money(year, user=user, day=progress.day)
+    return YearRows(progress, years, read_decisions(year, user), read_reasons(progress), money)
+
+
+def next_meeting(user: AnyUser) -> Meeting | None:
+    """The next meeting that the council has been invited to."""
+    called = Meeting.objects.visible_to(user).filter(state=Meeting.State.CALLED, held_on__gte=today())
+    found: Meeting | None = called.select_related("year").order_by("held_on", "pk").first()
+    return found
+
+
+def read_partners() -> list[Institution]:
+    """The host, then the support institutions and those with a seat on the council."""
+    seated = Exists(Seat.objects.in_force(today()).filter(institution=OuterRef("pk")))
+    rows = Institution.objects.annotate(is_host=Exists(Cluster.objects.filter(host_institution=OuterRef("pk"))))
+    rows = rows.filter(Q(is_host=True) | Q(is_support_institution=True) | seated)
+    return sorted(rows, key=lambda row: (not row.is_host, by_name(row)))[:PARTNERS_SHOWN]

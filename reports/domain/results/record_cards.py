@@ -1,0 +1,73 @@
+"""The findings from the cluster's own records: firms reached, people trained and public purchases."""
+
+from django.utils.translation import gettext as _
+
+from core.charts.trends import ROOMY, Period, Series
+from market.domain.cases.counts import finished_years
+from persian.jalali import year_name
+from persian.numbers import number
+from reports.domain.prices import change
+from reports.domain.results.figures import Results, YearResults
+from reports.domain.results.wording import Card, Chart, moved, share
+
+
+def reach_card(results: Results) -> Card | None:
+    rows = [row for row in results.years if row.reached is not None and row.members]
+    if not rows:
+        return None
+    row, shown = _latest_full_year(rows), _charted(results, rows)
+    facts = {"share": share(row.reached or 0, row.members or 1), "year": year_name(row.year)}
+    if row.is_running:
+        heading = _("The cluster has reached %(share)s of its members so far in %(year)s") % facts
+    else:
+        heading = _("The cluster reached %(share)s of its members in %(year)s") % facts
+    periods = [_period(one, _("of %(count)s") % {"count": number(one.members)} if one in rows else "") for one in shown]
+    wholes = [one.members if one in rows else None for one in shown]
+    chart = Chart(_("Firms"), periods, Series([one.reached for one in shown]), has_columns=True, wholes=wholes)
+    note = _("A firm counts once a year if it had a visit, or joined a gathering, course, joint action or bid.")
+    return Card("reach", _("Firms reached"), heading, note, chart, is_sample=row.is_sample)
+
+
+def training_card(results: Results) -> Card | None:
+    rows = [row for row in results.years if row.trained is not None]
+    if not rows:
+        return None
+    row, shown = _latest_full_year(rows), _charted(results, rows)
+    before = next((one.trained for one in rows if one.year == row.year - 1), None)
+    facts = {"count": number(row.trained), "year": year_name(row.year)}
+    if row.is_running:
+        heading = _("%(count)s people have been trained so far in %(year)s") % facts
+    elif (growth := change(before, row.trained)) is None:
+        heading = _("%(count)s people were trained in %(year)s") % facts
+    else:
+        heading = _("The number of people trained %(moved)s in %(year)s") % (facts | {"moved": moved(growth)})
+    chart = Chart(
+        _("People trained"), [_period(one) for one in shown], Series([one.trained for one in shown]), has_columns=True
+    )
+    note = _("Each person counts once a year, however many courses they took.")
+    return Card("trained", _("People trained"), heading, note, chart, is_sample=row.is_sample)
+
+
+def _charted(results: Results, with_data: list[YearResults]) -> list[YearResults]:
+    """From the first year with data; earlier ones only while all labels still fit."""
+    return results.years[min(results.years.index(with_data[0]), max(len(results.years) - ROOMY, 0)) :]
+
+
+def _latest_full_year(rows: list[YearResults]) -> YearResults:
+    return next((row for row in reversed(rows) if not row.is_running), rows[-1])
+
+
+def _period(row: YearResults, note: str = "") -> Period:
+    return Period(year_name(row.year), _("so far") if row.is_running else note)
+
+
+def purchases_card() -> Card | None:
+    """The counts of the finished years. Amounts are on the purchases page. One query."""
+    years = finished_years()[::-1]
+    if not years:
+        return None
+    periods = [Period(one.period, _("of %(count)s") % {"count": number(one.total)}) for one in years]
+    outside, totals = Series([one.outside for one in years]), [one.total for one in years]
+    chart = Chart(_("Outside purchases"), periods, outside, has_columns=True, wholes=totals)
+    topic, is_sample = f"{_('Public purchases')} ({years[-1].period})", any(one.is_sample for one in years)
+    return Card("purchases", topic, years[-1].headline, plot=chart, is_sample=is_sample)

@@ -1,0 +1,1 @@
+"""Texts, URLs and charts that pages and documents share."""

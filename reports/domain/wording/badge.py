@@ -1,0 +1,91 @@
+"""The badge: geometry and words of a small SVG, and the HTML that puts it on another site."""
+
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.translation import get_language_bidi
+from django.utils.translation import gettext as _
+
+from council.domain.addresses import absolute
+from reports.domain.wording.words import year_title
+
+WIDTH, HEIGHT, EDGE = 360, 96, 14
+COLOURS = {"done": "#2a7548", "ok": "#2a7548", "risk": "#8f5b00", "late": "#b3372b", "part": "#0b6e75"}
+LONGEST = 52  # signs of a line at this width
+
+
+def badge_context(glance):
+    """Everything ``reports/badge.svg`` places: time and text begin at the right in Persian."""
+    is_rtl = get_language_bidi()
+    room = WIDTH - 2 * EDGE
+    return {
+        "glance": glance,
+        "name": shortened(glance.name),
+        "width": WIDTH,
+        "height": HEIGHT,
+        "direction": "rtl" if is_rtl else "ltr",
+        "start": WIDTH - EDGE if is_rtl else EDGE,
+        "end": EDGE if is_rtl else WIDTH - EDGE,
+        "room": room,
+        "edge": EDGE,
+        "headline": glance.headline,
+        "bar": bar(glance.headline, is_rtl),
+        "colour": colour(glance.headline),
+        "footnote": glance.headline and footnote(glance.headline),
+    }
+
+
+def bar(headline, is_rtl):
+    """Where the work done is drawn, and the mark of what was expected; None with nothing verified."""
+    if headline is None or headline.done is None:
+        return None
+    done, expected = ((WIDTH - 2 * EDGE) * float(value or 0) / 100 for value in (headline.done, headline.expected))
+    return {
+        "x": f"{WIDTH - EDGE - done if is_rtl else EDGE:.1f}",
+        "width": f"{done:.1f}",
+        "expected": f"{WIDTH - EDGE - expected if is_rtl else EDGE + expected:.1f}" if expected else "",
+    }
+
+
+def colour(headline):
+    return COLOURS.get(headline.look.tone if headline else "", "#4a5c63")
+
+
+def footnote(headline):
+    """The badge's last line has room for one remark: the one that qualifies the figure most."""
+    return headline.first_approved_text or next(iter(headline.caveats + headline.amendment), "")
+
+
+def shortened(text):
+    """At most ``LONGEST`` signs: an SVG breaks no lines. The whole name stands in its title."""
+    if len(text) <= LONGEST:
+        return text
+    return text[: text.rfind(" ", 0, LONGEST) if " " in text[:LONGEST] else LONGEST].rstrip() + "…"
+
+
+def embedding(page, badge, *args, words):
+    """The HTML to copy: a picture that leads to the page. ``words`` stand for the picture."""
+    picture = absolute(badge, *args)
+    return {
+        "html": format_html(
+            '<a href="{}"><img src="{}" width="{}" height="{}" alt="{}"></a>',
+            absolute(page, *args),
+            picture,
+            WIDTH,
+            HEIGHT,
+            words,
+        ),
+        "here": reverse(badge, args=args),
+        "alt": words,
+        "width": WIDTH,
+        "height": HEIGHT,
+    }
+
+
+def year_embedding(year):
+    return embedding("reports:year_detail", "reports:year_badge", year.year, words=year_title(year.year))
+
+
+def plan_embedding(plan, words):
+    facts = {"number": words.digits(plan.number), "year": words.year_name(plan.year.year)}
+    alt = _("Progress of action plan %(number)s of %(year)s") % facts
+    return embedding("reports:plan_detail", "reports:plan_badge", plan.year.year, plan.number, words=alt)

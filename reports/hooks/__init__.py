@@ -1,0 +1,1 @@
+"""What this app registers with lower apps."""

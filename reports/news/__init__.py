@@ -1,1 +1,0 @@
-"""Public news items: their pages, feed and admin."""

@@ -1,0 +1,98 @@
+"""What the yearly page counts of courses, indicators, gaps and the hand-over, asked for together with the year itself.
+
+They are subqueries of the question that reads the years; what rests on every enrolment is added by ``people_counts``.
+"""
+
+from functools import cache
+
+from django.db.models import Case, Exists, JSONField, OuterRef, Subquery, Value, When
+from django.db.models.functions import JSONObject
+
+from actionplans.domain.indicators.indicator_results import verified_value
+from actionplans.models import ActionPlan, Indicator, IndicatorReading, Verification
+from core.db.pagination import how_many
+from council.models import Decision, ProgramYear
+from handover.models import Criterion
+from market.domain.findings.standing import gaps_addressed_in, gaps_closed_in
+from reports.domain.json_lists import JSONList
+
+_more = {}  # what rooms above this one count of a year: name -> function that gives the expression
+
+
+def register_count(name, expression):
+    """A room above adds a count of a year, so that the page tells it without a question of its own.
+
+    ``expression()`` gives a subquery that may speak of ``OuterRef("pk")`` of the year. Called in ``AppConfig.ready()``,
+    before the first page is asked for.
+    """
+    _more[name] = expression
+
+
+def with_registered_counts(years):
+    """Add what rooms above count, for the list of years."""
+    return years.annotate(**{name: expression() for name, expression in _more.items()})
+
+
+@cache
+def summarised_years():
+    """The years with their gaps and handover criteria. ``counted_is_sample`` is None without a counted indicator.
+
+    Put together once a process: Django takes longer for that than a database for the answer.
+    """
+    samples_first = measured_indicators().order_by("-plan__is_sample").values("plan__is_sample")
+    return with_registered_counts(ProgramYear.objects.all()).annotate(
+        counted_is_sample=Subquery(samples_first[:1]),
+        has_plans=Exists(ActionPlan.objects.approved().filter(year=OuterRef("pk"))),
+        has_decisions=Exists(Decision.objects.adopted().filter(agenda_item__meeting__year=OuterRef("pk"))),
+        gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))), different="pk"),
+        gaps_closed=how_many(gaps_closed_in(OuterRef("pk")), different="pk"),
+        sample_gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))).filter(is_sample=True), different="pk"),
+        criteria=Subquery(assessed_criteria(), output_field=JSONField()),
+    )
+
+
+@cache
+def counted_years():
+    """The same with the ``counted`` indicators and their readings."""
+    return summarised_years().annotate(counted=Subquery(counted_indicators(), output_field=JSONField()))
+
+
+def measured_indicators():
+    indicators = Indicator.objects.current().filter(plan__year=OuterRef("pk"), plan__approved_by__isnull=False)
+    return indicators.exclude(measure="").order_by()
+
+
+def counted_indicators():
+    """The indicators of approved plans that the portal counts: names, newest reading and its verdict."""
+    newest = IndicatorReading.objects.counting().filter(indicator=OuterRef("pk")).order_by("-as_of", "-pk")
+    rows = measured_indicators().annotate(
+        read_on=Subquery(newest.values("as_of")[:1]),
+        verdict=Subquery(newest.values("verdict")[:1]),
+        reading=Case(
+            When(verdict=Verification.Verdict.VERIFIED, then=verified_value(OuterRef("pk"))),
+            default=Subquery(newest.values("value")[:1]),
+        ),
+    )
+    fields = {
+        "pk": "pk",
+        "plan": "plan__number",
+        "plan_key": "plan",
+        "number": "number",
+        "measure": "measure",
+        "title": "title",
+        "title_en": "title_en",
+        "unit": "unit",
+        "unit_en": "unit_en",
+        "is_sample": "plan__is_sample",
+        "reading": "reading",
+        "read_on": "read_on",
+        "verdict": "verdict",
+    }
+    return rows.values("plan__year").annotate(rows=JSONList(JSONObject(**fields))).values("rows")
+
+
+def assessed_criteria():
+    """The criteria of the hand-over with the newest score up to the year's last day."""
+    criteria = Criterion.objects.with_newest(OuterRef(OuterRef("end"))).order_by()
+    fields = {name: name for name in ("weight", "threshold", "must_have", "score", "is_sample")}
+    return criteria.annotate(all=Value(1)).values("all").annotate(rows=JSONList(JSONObject(**fields))).values("rows")

@@ -1,0 +1,122 @@
+"""The home page and the list of years."""
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from reports.domain.wording.addresses import Addresses, as_of_form
+from reports.domain.wording.words import Words, sentence
+from reports.registries.year_notices import notices_of
+from reports.views.pages import home_blocks
+from reports.views.pages.plan.plan_list import MOST_ROWS, columns, plan_rows, tally
+from reports.views.pages.year.status import year_state
+from reports.views.pages.year.year import decisions, plans_title, year_frame
+
+
+def home_context(rows):
+    """The context of ``reports/home.html``. No query."""
+    words, year_rows = Words(), rows.year_rows
+    facts, listings = home_blocks.key_figures(rows, words), home_blocks.listings(rows, words)
+    current = current_year(year_rows, words) if year_rows else None
+    samples = [
+        current and current["sample"],
+        rows.purchases and rows.purchases.is_sample,
+        rows.meeting and rows.meeting.is_sample,
+        *(fact["sample"] for fact in facts),
+        *(row["is_sample"] for listing in listings for row in listing["rows"]),
+        *(row.is_sample for row in [*rows.sections, *rows.partners]),
+    ]
+    return {
+        "room": "home",
+        "sample": any(samples),
+        "facts": facts,
+        "current": current,
+        "purchases": rows.purchases,
+        "listings": listings,
+        "meeting": rows.meeting,
+        "partners": home_blocks.partners(rows.partners, words),
+        "sections": sections(rows, words),
+        "sections_sample": any(section.is_sample for section in rows.sections),
+    }
+
+
+def current_year(rows, words):
+    """What the home page shows of the year: its headline, its plans or their count, its latest decision."""
+    frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
+    decision = next(iter(decisions(rows, words)), None)
+    plans = plan_rows(rows, addresses, words) if len(rows.progress.plans) <= MOST_ROWS else []
+    new = next((year for year in rows.years if year.year > rows.year.year and year.approved_on), None)
+    return frame | {
+        "sample": frame["sample_plans"] or rows.year.is_sample or (decision and decision["is_sample"]),
+        "url": addresses.progress(),
+        "new_year": new and {"name": words.year_name(new.year), "url": Addresses(new, None).path},
+        "decision": decision,
+        "plans": plans,
+        "columns": columns(plans),
+        "plans_title": plans_title(rows.progress.approved_count, words),
+        "tally": tally(rows, words),
+    }
+
+
+def index_context(years):
+    """The context of ``reports/progress_index.html``. No query."""
+    words, years = Words(), list(reversed(years))
+    cards = zip(year_cards(years, words), years, strict=True)
+    return {
+        "room": "progress",
+        "sample": any(year.is_sample for year in years),
+        "years": [card | {"notices": notices_of(year, words)} for card, year in cards],
+    }
+
+
+def year_cards(years, words):
+    return [
+        {
+            "year": words.year_name(year.year),
+            "url": Addresses(year, None).path,
+            "ordinal": _("The network’s year") if year.is_network_year else words.nth_year(year.ordinal),
+            "state": sentence(year_state(year)),
+            "reported": reported(year, words),
+        }
+        for year in years
+    ]
+
+
+def reported(year, words):
+    """«Nine action plans, as reported», if a source said so."""
+    amount = year.reported_plan_count
+    if not amount:
+        return ""
+    text = ngettext(
+        "%(count)s action plan, according to the source", "%(count)s action plans, according to the source", amount
+    )
+    return sentence(text % {"count": words.count(amount)})
+
+
+def sections(rows, words):
+    return [
+        {
+            "name": words.name(section.name, section.name_en),
+            "url": reverse("reports:section_detail", args=[section.order]),
+            "is_sample": section.is_sample,
+            "market": words.name(section.market, section.market_en) if section.market else "",
+        }
+        for section in rows.sections
+    ]
+
+
+def refusal_context(year, refusal, plan):
+    """The context of ``reports/day_refused.html``: what is wrong with the asked day, and the way to another one."""
+    words = Words()
+    addresses = Addresses(year, None)
+    return {
+        "room": "progress",
+        "sample": False,
+        "year": words.year_name(year.year),
+        "year_url": addresses.path,
+        "message": refusal.message,
+        "asked_for": words.digits(refusal.asked),
+        "asked": as_of_form(year, None, words) | {"value": words.digits(refusal.asked), "refused": True},
+        "here": addresses.here(plan) if plan else addresses.path,
+        "plan": words.digits(plan) if plan else "",
+    }

@@ -1,0 +1,1 @@
+"""The parts of a year's public pages."""

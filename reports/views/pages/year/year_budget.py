@@ -1,0 +1,112 @@
+"""A year's budget by plan and by funder, in one unit and on one scale."""
+
+from decimal import ROUND_HALF_UP, Decimal
+from typing import Any, NamedTuple
+
+from django.utils.html import format_html
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from actionplans.domain.budget.money import Sums, grouped
+from core.charts.bars import meter
+from persian.numbers import number, with_percent_sign
+from reports.domain.reading.reading import YearRows
+from reports.domain.wording.addresses import Addresses
+from reports.domain.wording.words import Words
+from reports.views.pages.money import CENT, institution_url, paid_of_budget, unit_for
+
+ON_PHONE, ON_WIDE_SCREEN = 3, 10  # plans that are shown unfolded
+Block = dict[str, Any]
+
+
+class Share(NamedTuple):
+    """What one plan received, or one funder gave."""
+
+    name: str
+    url: str
+    sums: Sums
+
+
+def year_budget(rows: YearRows, addresses: Addresses, words: Words) -> Block | None:
+    """The context of ``reports/year_budget.html``; None without an approved budget."""
+    if not rows.money:
+        return None
+    total, plans, funders = Sums.of(rows.money), by_plan(rows, addresses, words), by_funder(rows, words)
+    scale = max(share.sums.approved for share in plans + funders)
+    lines = [line(share, scale, words) for share in plans]
+    first = ON_PHONE if rows.progress.figures.is_final else 0  # a running year needs the room for its chart
+    all_funders = ngettext("Show %(count)s funder", "Show the %(count)s funders", len(funders))
+    return {
+        **paid_of_budget(total, words),
+        "sample": any(row.funding.plan.is_sample for row in rows.money),
+        "url": addresses.money(),
+        "day": words.day(rows.money_day),
+        "list_unit": unit_for(scale)[1],
+        "plans_finding": finding(_("{share} went to {name}"), plans[0], total, words),
+        "plans": lines[:first],
+        "more_plans": lines[first:ON_WIDE_SCREEN],
+        "more_title": other_plans(lines, first, words),
+        "last_plans": lines[ON_WIDE_SCREEN:],
+        "last_title": other_plans(lines, ON_WIDE_SCREEN, words),
+        "funders_finding": finding(_("{share} came from {name}"), funders[0], total, words),
+        "funders": [line(share, scale, words) for share in funders],
+        "funders_title": all_funders % {"count": words.count(len(funders))},
+    }
+
+
+def by_plan(rows: YearRows, addresses: Addresses, words: Words) -> list[Share]:
+    plans, shares = {row.plan.pk: row.plan for row in rows.progress.plans}, []
+    for funded, lines in grouped(rows.money, lambda row: row.funding.plan):
+        plan = plans.get(funded.pk, funded)  # the year's rows have the short titles
+        name = words.name(plan.short_title or plan.title, plan.short_title_en or plan.title_en)
+        shares.append(Share(name, addresses.history(plan.number, "#money"), Sums.of(lines)))
+    return sorted(shares, key=largest_paid)
+
+
+def by_funder(rows: YearRows, words: Words) -> list[Share]:
+    anchor = f"#money-{rows.year.year}" if rows.money_is_of_today else ""
+    shares = [
+        Share(words.name(funder.name, funder.name_en), institution_url(funder, anchor), Sums.of(lines))
+        for funder, lines in grouped(rows.money, lambda row: row.funding.institution)
+    ]
+    return sorted(shares, key=largest_paid)
+
+
+def largest_paid(share: Share) -> tuple[int, int]:
+    return -share.sums.paid, -share.sums.approved
+
+
+def other_plans(plans: list[Block], shown: int, words: Words) -> str:
+    """The title of the fold that holds all but the first ``shown`` plans."""
+    if not shown:
+        return _("Show the plans")
+    count = len(plans[shown:])
+    text = ngettext("Show %(count)s more plan", "Show the other %(count)s plans", count)
+    return text % {"count": words.count(count)}
+
+
+def finding(text: str, largest: Share, total: Sums, words: Words) -> str:
+    """The largest share of the payments, in whole percent. Only the whole is 100%."""
+    if not total.paid:
+        return _("No payments are recorded")
+    percent = (Decimal(100 * largest.sums.paid) / total.paid).to_integral_value(ROUND_HALF_UP)
+    shown = min(int(percent), 100 if largest.sums.paid == total.paid else 99)
+    return format_html(text, share=with_percent_sign(words.figure(shown)), name=largest.name)
+
+
+def line(share: Share, scale: int, words: Words) -> Block:
+    unit = unit_for(scale)[0]
+    return {
+        "name": share.name,
+        "url": share.url,
+        "paid": amount(share.sums.paid, unit, words),
+        "approved": amount(share.sums.approved, unit, words),
+        "bar": meter(share.sums.paid, scale=scale, track=share.sums.approved),
+    }
+
+
+def amount(rials: int, unit: int, words: Words) -> str:
+    """With two decimals, so that a list lines up. A small amount gets more, so that it does not read as zero."""
+    exact = Decimal(rials) / unit
+    rounded = exact.quantize(CENT, ROUND_HALF_UP)
+    return str(number(rounded, 2, words.language) if rounded and unit > 1 else words.figure(exact))

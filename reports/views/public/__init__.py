@@ -1,0 +1,1 @@
+"""The views of the home page and the progress pages."""

@@ -1,0 +1,1 @@
+"""The screen that issues a course's certificates."""

@@ -1,0 +1,82 @@
+"""A certificate as PDF, from its payload and the brand at its issue: these always give the same bytes."""
+
+import datetime as dt
+import io
+from pathlib import Path
+
+from django.utils.translation import get_language
+
+from documents.brand import DEFAULT_BRAND
+from documents.typesetting import FONTS, as_input, sources
+from persian.wording import gettext as _
+from persian.wording import pgettext, released
+from trainings.services.certifying.checking import certificate_words, check_address
+
+TEMPLATE = Path(__file__).with_name("certificate.typ")
+QR_MASK = 2  # any is read as well; trying all eight for the prettiest costs 20 ms a certificate
+
+
+def certificate_pdf(payload, sha256, compiler=None, brand=DEFAULT_BRAND):
+    """The bytes in the language that is active, accessible (PDF/UA-1). ``compiler`` from ``make_compiler`` for many."""
+    with released(when=payload.get("format", 1) < 2):
+        made, data = compiler or make_compiler(), as_input(pdf_data(payload, sha256))
+    inputs = {"data": data, "brand": brand.as_input()}
+    # A compiler forgets in-memory sources after one use, so they are given each time.
+    return made.compile(input=sources(TEMPLATE), format="pdf", sys_inputs=inputs, pdf_standards=["ua-1"])
+
+
+def make_compiler():
+    """Knows template and fonts; one of them sets any number of certificates."""
+    import typst  # noqa: PLC0415  (slow to import, needed for PDF only)
+
+    return typst.Compiler(sources(TEMPLATE), font_paths=[str(FONTS)], ignore_system_fonts=True)
+
+
+def pdf_data(payload, sha256):
+    """All that the template sets: it formats nothing itself. Texts reach it as data, so that none can be markup."""
+    words = certificate_words(payload)
+    issued = dt.date.fromisoformat(payload["issued_on"])
+    address = check_address(payload["code"])
+    return words | {
+        "language": get_language(),
+        "date": [issued.year, issued.month, issued.day],
+        "title": _("Certificate: %(course)s, %(person)s") % {"course": words["course"], "person": words["person"]},
+        "heading": _("Certificate of completion"),
+        "hash": sha256,
+        "has_stamp": "signatory" in payload,
+        "address": address,
+        "qr": qr_code(address),
+        "sample": _("Sample") if words["is_sample"] else "",
+        "labels": labels(),
+    }
+
+
+def labels():
+    return {
+        "says": _("This certifies that"),
+        "completed": _("has completed the course"),
+        "kind": _("Kind"),
+        "hours": _("Duration"),
+        "provider": _("Provider"),
+        "held": pgettext("trainings", "Dates"),
+        "attended": _("Attendance"),
+        "issued_on": _("Issued on"),
+        "code": _("Code"),
+        "stamp": _("Signature and stamp"),
+        "check": _("To check this certificate, scan the QR code or enter the code at"),
+        "qr": _("QR code for checking this certificate"),
+        "hash": _("Checksum (SHA-256)"),
+        "host": _("Issued by the portal"),
+        "sample_note": _("Sample: not a valid certificate."),
+    }
+
+
+def qr_code(text):
+    """An SVG of the address, dark on white; of its parts 15 percent may be damaged."""
+    import segno  # noqa: PLC0415  (needed for PDF only)
+
+    out = io.BytesIO()
+    segno.make(text, error="m", micro=False, mask=QR_MASK).save(
+        out, kind="svg", xmldecl=False, border=2, dark="#16262b", light="#fff"
+    )
+    return out.getvalue().decode()

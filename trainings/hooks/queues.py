@@ -1,0 +1,94 @@
+"""What waits among the courses; each number leads to exactly that list of courses."""
+
+import datetime as dt
+
+from django.db.models import Exists, F, OuterRef, Q
+from django.utils import timezone
+from django.utils.translation import gettext_lazy
+
+from accounts.registries.waiting import Kind, Queue, items_of
+from persian.jalali import today
+from post.channels import can_send_messages
+from trainings.models import Certificate, Course, Enrolment
+from trainings.services.attendance import courses_with_gaps
+
+SOON = dt.timedelta(days=7)
+ANNOUNCE = "trainings.announce_course"
+
+
+def soon_not_full():
+    """Announced courses that begin within a week and have a free place or an offer that nobody has taken up."""
+    day = today()
+    offers = Enrolment.objects.filter(course=OuterRef("pk"), state=Enrolment.State.OFFERED)
+    coming = Course.objects.filter(state=Course.State.OPEN, starts_on__range=(day, day + SOON))
+    return coming.filter(Q(taken__lt=F("seats")) | Exists(offers))
+
+
+def with_offers():
+    """Courses with a place on offer, to one person or to the whole waiting list."""
+    enrolments = Enrolment.objects.filter(course=OuterRef("pk"))
+    to_one = Exists(enrolments.filter(state=Enrolment.State.OFFERED, offered_until__gt=timezone.now()))
+    to_all = Q(taken__lt=F("seats")) & Exists(enrolments.waiting().eligible())
+    return Course.objects.filter(to_one | to_all, state=Course.State.OPEN)
+
+
+def with_gaps():
+    return courses_with_gaps(today())
+
+
+def past_their_end():
+    return Course.objects.filter(state__in=[Course.State.OPEN, Course.State.RUNNING], ends_on__lt=today())
+
+
+def certificates_owed():
+    """Ended courses in which somebody completed and has no certificate that is valid."""
+    return Course.objects.filter(pk__in=without_certificate().values("course_id"))
+
+
+def without_certificate():
+    valid = Certificate.objects.valid().filter(enrolment=OuterRef("pk"))
+    return Enrolment.objects.filter(~Exists(valid), state=Enrolment.State.COMPLETED)
+
+
+QUEUES = {
+    "offers": Queue(
+        "trainings.enrol_learner",
+        with_offers,
+        gettext_lazy("Courses with an offered place to confirm"),
+        gettext_lazy("Phone the learner, then confirm the place or withdraw the enrolment."),
+        kind=Kind.PERSON,
+    ),
+    "soon": Queue(
+        ANNOUNCE,
+        soon_not_full,
+        gettext_lazy("Courses in the next seven days that are not full"),
+        gettext_lazy("A place is available, or an offer has not been accepted yet."),
+    ),
+    "lists": Queue(
+        ANNOUNCE,
+        with_gaps,
+        gettext_lazy("Courses with incomplete attendance"),
+        gettext_lazy("A session has ended, but not everyone was marked present or absent."),
+        kind=Kind.LATE,
+    ),
+    "over": Queue(
+        ANNOUNCE,
+        past_their_end,
+        gettext_lazy("Courses past their last day that have not been ended"),
+        gettext_lazy("Ending a course records everyone’s result."),
+        kind=Kind.LATE,
+    ),
+    "certificates": Queue(
+        ANNOUNCE,
+        certificates_owed,
+        gettext_lazy("Courses with certificates to issue"),
+        gettext_lazy("Some people completed the course but have no certificate."),
+        kind=Kind.PERSON,
+    ),
+}
+
+
+def waiting_items(user):
+    """The queues of this room, for who runs the courses. A query each. Learners who get messages confirm offers."""
+    queues = {name: queue for name, queue in QUEUES.items() if name != "offers" or not can_send_messages()}
+    return items_of(queues, user, "admin:trainings_course_changelist")

@@ -1,0 +1,1 @@
+"""Checking a certificate, and issuing many in the background."""
