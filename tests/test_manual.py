@@ -5,15 +5,20 @@ import re
 from django.core.management import BaseCommand, get_commands, load_command_class
 
 from cluster_portal.command import SERVERS
+from compat.aliases import OLD_MODULES
 from core import modules
 from opendata.tables import TABLES
 from ops.upgrade.pending_migrations import rooms
 from ops.upgrade.steps import checks
 from tests.cluster_portal.test_handbook import words_of_the_product
+from tests.releases.names import exists
+from tests.test_architecture import CODE
 from tests.test_house import ROOT, read, variables_read_by_settings
 
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), ROOT / "benchmarks/RESULTS.md", ROOT / "samples/README.md"]
 READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "ops/loading/accounts/loading.py", "deploy/demo.py"]
+FOLDERS = [*CODE, "docs", "samples", "static", "templates", ".ci", ".github"]
+EXAMPLE_PATHS = {"templates/market/email/offer_closed.txt"}
 OPTION = re.compile(r"`(--[a-z-]+)")
 
 
@@ -109,20 +114,24 @@ def test_the_pages_that_messages_and_comments_name_exist():
     assert [name for name in named if not (ROOT / name).exists()] == []
 
 
-def test_the_tests_that_the_security_page_names_exist():
-    named = re.findall(r"`(tests/[^`]+)`", read("docs/development/security.md"))
+def named_in_pages(pattern):
+    """The names that begin with a folder of the project and go on with this pattern."""
+    texts = [page.read_text(encoding="utf-8") for page in PAGES]
+    return {name for text in texts for name in re.findall(rf"[` ]((?:{'|'.join(FOLDERS)}){pattern})", text)}
 
-    assert len(named) > 50
-    assert [path for path in named if not (ROOT / path).exists()] == []
+
+def test_every_path_in_the_manual_exists():
+    named = named_in_pages(r"/[\w/.*-]*(?<!\.)")
+
+    assert len(named) > 150
+    assert {path for path in named if not any(ROOT.glob(path))} == EXAMPLE_PATHS
 
 
-def test_the_files_in_the_tables_of_rules_exist():
-    page = read("docs/development/architecture.md")
-    tables = page.partition("## Where each kind of rule lives")[2].partition("## Data flows")[0]
-    named = re.findall(r"`(\w+/[\w/.]*)`", tables)
+def test_every_python_name_in_the_manual_exists_without_an_alias():
+    named = named_in_pages(r"\.(?!py\b|md\b|csv\b)[a-z][\w.]*(?=[`(])")
 
-    assert len(named) > 50
-    assert [path for path in named if not (ROOT / path).exists()] == []
+    assert len(named) > 30
+    assert {name for name in named if name in OLD_MODULES or not exists(name)} == set()
 
 
 def test_the_persian_page_installs_with_the_same_commands():
