@@ -1,5 +1,5 @@
 """Who may enter. Signing up and in, codes, forgotten passwords, authenticator apps, passkeys and recovery codes are
-django-allauth's, with our templates and words, and these seams:
+django-allauth's, with our templates and words, and these seams (the first four are in ``views/sign_in/``):
 
 - ``adapters.py``: people, messages, guesses, encryption. Messages go through the outbox; a recipient without ``@`` is
   a mobile number and gets an SMS, also for a forgotten password, which allauth knows by e-mail only.
@@ -12,8 +12,8 @@ django-allauth's, with our templates and words, and these seams:
   ``request.user`` and not at a list of addresses, so that no page can be forgotten.
 
 An address is confirmed when a code or the link of an invitation came back, or the shell or another room saw such a
-proof (``proof.py``). One that staff type beside a proved one is a claim that opens nothing. Who signs up and never
-confirms is deleted after three days; who was invited stays.
+proof (``services/proof.py``). One that staff type beside a proved one is a claim that opens nothing. Who signs up and
+never confirms is deleted after three days; who was invited stays.
 
 Guesses are counted in Django's cache, a table, without a lock before a try and written after a failure only:
 allauth's own lock refused 24 people behind one address on SQLite. There is no limit on right passwords. A sign-in
@@ -23,7 +23,7 @@ in an address. Authenticator secrets are encrypted with a key made from ``SECRET
 
 An update of allauth may move what we know of its inside: the names of its templates for messages,
 ``_delete_login_attempts_cached_email``, the state of a code that is being confirmed, the keys and times of its
-counters (``waits.py``). The tests play each flow from end to end.
+counters (``domain/waits.py``). The tests play each flow from end to end.
 """
 
 import compat  # resolves the paths of modules that moved out of this package

@@ -1,7 +1,7 @@
 """Import aliases: an old module path gives a proxy that forwards to the new module."""
 
 import warnings
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
@@ -18,10 +18,19 @@ def attribute(path: str) -> Any:
     return getattr(import_module(module), name)
 
 
+def public_names(module: str, source: str | None, moved: Iterable[str]) -> list[str]:
+    """What ``from module import *`` gives: the names in ``source``, and those that have left ``module``."""
+    present = vars(import_module(source)) if source else {}
+    left = [old.rpartition(".")[2] for old in moved if old.rpartition(".")[0] == module]
+    return [name for name in [*present, *left] if not name.startswith("_")]
+
+
 def moved_names(module: str) -> Callable[[str], Any]:
     """A module's ``__getattr__``, for its entries in ``ATTRIBUTES``."""
 
     def find(name: str) -> Any:
+        if name == "__all__":
+            return public_names(module, module, ATTRIBUTES)
         new = ATTRIBUTES.get(f"{module}.{name}")
         if new is None:
             raise AttributeError(f"module {module!r} has no attribute {name!r}")
@@ -41,7 +50,7 @@ class AliasModule(ModuleType):
     def __getattr__(self, name: str) -> Any:
         old = f"{self.__name__}.{name}"
         if name == "__all__":
-            return self._public_names()
+            return public_names(self.__name__, MODULES.get(self.__name__), NAMES)
         if name.startswith("__") or (old not in NAMES and self.__name__ not in MODULES):
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
         if old in OLD_MODULES and old not in NAMES:
@@ -52,7 +61,7 @@ class AliasModule(ModuleType):
         return value
 
     def __setattr__(self, name: str, value: Any) -> None:
-        """Assignments reach the new module, so that ``mock.patch`` works with an old path."""
+        """Assignments reach the new module, so that ``mock.patch`` works with an old path that is not in ``NAMES``."""
         if isinstance(value, AliasModule):
             return  # an imported submodule must not hide the package's function of the same name
         if name.startswith("__") or self.__name__ not in MODULES:
@@ -70,11 +79,6 @@ class AliasModule(ModuleType):
             setattr(module, name, self._replaced[name].pop())
         else:
             delattr(module, name)
-
-    def _public_names(self) -> list[str]:
-        module = vars(import_module(MODULES[self.__name__])) if self.__name__ in MODULES else {}
-        single = [old.rpartition(".")[2] for old in NAMES if old.rpartition(".")[0] == self.__name__]
-        return [name for name in [*module, *single] if not name.startswith("_")]
 
 
 class AliasFinder(MetaPathFinder, Loader):

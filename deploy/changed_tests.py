@@ -12,9 +12,10 @@ LAYOUT = ("look", "cluster_portal", "test_template_lengths.py")
 TESTS_BY_PATTERN = {
     "*.md": ("test_manual.py",),
     "compat/*": ("releases", "test_old_import_paths.py"),
+    "core/data_files/*": ("council", "reports"),
     "deploy/*": ("test_setup_scripts.py", "test_safe_versions.py", "test_changed_tests.py"),
     "documents/*": ("council", "editions", "handover", "reports", "trainings"),
-    "ops/loading/*": ("reports",),
+    "ops/loading/*": ("ops", "reports"),
     "ops/monitoring/*": ("monitoring", "post/test_channel_faults.py"),
     "samples/*": ("reports", "ops"),
     "static/*": ("look", "cluster_portal/test_brand.py", "persian/test_widgets.py"),
@@ -29,6 +30,8 @@ def tests_for(paths: Iterable[str]) -> list[str]:
     names = set(ALWAYS)
     for path in paths:
         package = path.removeprefix("tests/").removeprefix("templates/").removeprefix("admin/").partition("/")[0]
+        if path.startswith("ops/loading/"):  # a loader is tested with its app
+            package = path.split("/")[2].removesuffix(".py")
         if package.startswith("test_") or any((ROOT / "tests" / package).glob("test_*.py")):
             names.add(package)
         elif path.startswith("templates/"):

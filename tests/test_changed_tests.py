@@ -10,6 +10,8 @@ from deploy.changed_tests import tests_for as select
     ("path", "expected"),
     [
         ("ops/monitoring/channels.py", "tests/monitoring"),
+        ("ops/loading/dues.py", "tests/dues"),
+        ("ops/loading/ideas/loading.py", "tests/reports"),
         ("documents/brand.typ", "tests/editions"),
         ("static/css/base.css", "tests/look"),
         ("static/css/base.css", "tests/cluster_portal/test_brand.py"),

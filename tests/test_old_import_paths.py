@@ -61,6 +61,25 @@ def test_importing_a_submodule_does_not_hide_the_function_of_the_same_name():
     assert importlib.import_module("council.subjects").display is module.display
 
 
+def test_a_star_import_includes_the_names_that_left_a_module():
+    assert {"amount_on", "check_reduction"} <= set(importlib.import_module("actionplans.services.reductions").__all__)
+
+
+def test_shared_forms_and_admin_classes_can_be_imported_before_autodiscovery(tmp_path):
+    """As another app's admin does, if it comes first in INSTALLED_APPS."""
+    (tmp_path / "early").mkdir()
+    (tmp_path / "early/admin.py").write_text(
+        "import actionplans.forms.scan_form\nfrom accounts.replaced_forms import ReplacedFormAdmin\nprint('imported')"
+    )
+    program = (
+        "import django; from django.conf import settings; settings.INSTALLED_APPS.insert(0, 'early'); django.setup()"
+    )
+    environment = {"PYTHONPATH": str(tmp_path), "DJANGO_SETTINGS_MODULE": "cluster_portal.settings"}
+    environment |= {"ENV_FILE": "/dev/null", "DEBUG": "1", "DATABASE_URL": "sqlite:///:memory:"}
+
+    assert subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, env=environment) == b"imported\n"
+
+
 def test_no_alias_hides_a_real_module():
     paths = [ROOT.joinpath(*name.split(".")) for name in OLD_MODULES]
 

@@ -1,3 +1,6 @@
+import allauth.account.admin
+import allauth.mfa.admin
+import allauth.usersessions.admin
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.usersessions.models import UserSession
@@ -33,6 +36,7 @@ from post.channels import can_send_messages
 from post.outcome import Outcome, can_reach
 
 # Addresses, second factors and sessions belong to their owners: the desk sees the user's row only.
+# Their admins are imported above, because this package can load before autodiscovery reaches them.
 for model in (EmailAddress, Authenticator, UserSession):
     admin.site.unregister(model)
 

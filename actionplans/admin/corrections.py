@@ -10,7 +10,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from accounts.domain.current_user import signed_in_user
-from actionplans.admin.desks.forms import FigureField, figure_box
+from actionplans.forms.desks.forms import FigureField, figure_box
 from actionplans.models import LeadReport, ProgressEntry, SupervisionVisit, Verification
 from actionplans.services import leading, returns, visits
 from core.admin.actions import Action

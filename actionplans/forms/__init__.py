@@ -8,8 +8,8 @@ from django.db.models import Case, Q, When
 from django.urls import reverse
 from django.utils.translation import get_language
 
-from actionplans.admin.desks.forms import FigureField, PercentField
 from actionplans.forms.deferred_form import DeferredChangesForm
+from actionplans.forms.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Funding
 from actionplans.models.undecided import undecided
 from core.governance import gettext_lazy as _

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.admin.desks.attachments import kept_files, kept_token
+from actionplans.forms.desks.attachments import kept_files, kept_token
 from council.services.paper_decisions import store_scan
 from filing.models import StoredFile
 

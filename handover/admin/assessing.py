@@ -16,7 +16,7 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from accounts.domain.current_user import signed_in_user
 from accounts.models import User
-from actionplans.admin.desks.attachments import keep_files, kept_token
+from actionplans.forms.desks.attachments import keep_files, kept_token
 from core.admin.cells import badge
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in

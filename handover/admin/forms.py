@@ -4,7 +4,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
-from actionplans.admin.desks.forms import Refusable
+from actionplans.forms.desks.forms import Refusable
 from core.admin.autocomplete import NewestOrFound
 from core.forms.choices import ManyRowsField
 from council.forms import adopted_label, newest_adopted
@@ -40,7 +40,7 @@ class ScoreField(forms.TypedChoiceField):
 
 
 class ManyFiles(forms.FileInput):
-    """Several files at once; what is sent is read by ``actionplans.admin.desks.attachments``."""
+    """Several files at once; what is sent is read by ``actionplans.forms.desks.attachments``."""
 
     allow_multiple_selected = True
 
@@ -52,7 +52,7 @@ class ManyFiles(forms.FileInput):
 
 
 class AssessForm(Refusable):
-    """A score with its reason. ``kept`` and ``refused_files``: see ``actionplans.admin.desks.attachments``."""
+    """A score with its reason. ``kept`` and ``refused_files``: see ``actionplans.forms.desks.attachments``."""
 
     score = ScoreField(label=_("score"))
     note = NormalisedCharField(label=_("reason for this score"), max_length=2000, widget=forms.Textarea({"rows": 2}))

@@ -1,1 +1,1 @@
-"""PDF and Word documents."""
+"""Downloads and share images."""

@@ -2,7 +2,7 @@
    Load it before desk.js, which handles the keys and announces each row's value with a "figure" event. */
 "use strict";
 (() => {
-  const BEHIND = 10; /* points, as in actionplans/admin/desks/forms.py */
+  const BEHIND = 10; /* points, as in actionplans/forms/desks/forms.py */
   const form = document.getElementById("desk");
   const shown = value => value.toLocaleString(document.documentElement.lang, {maximumFractionDigits: 2});
 

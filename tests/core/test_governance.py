@@ -18,7 +18,7 @@ from tests import build
 BOARD = governance.Names("هیئت‌مدیره", "board", "بازرس", "inspector", is_network=True)
 APPS = ("accounts", "actionplans", "cluster_portal", "council", "ideas", "market", "reports")
 FIXED_TEXTS = re.compile(
-    r"/(migrations|documents)/|verdict|subjects\.py|council/(hooks/elections|importing|models/institution)"
+    r"/migrations/|verdict|subjects\.py|council/(documents/(?!paper)|hooks/elections|importing|models/institution)"
 )
 FILTERED = re.compile(r"{% filter renamed %}.*?{% endfilter %}")
 VARIABLE = re.compile(r"{{ (.*?) }}")

@@ -9,7 +9,7 @@ from django.http import HttpResponse
 from django.utils.datastructures import MultiValueDict
 from django.utils.translation import override
 
-from actionplans.admin.desks.forms import FigureField
+from actionplans.forms.desks.forms import FigureField
 from filing.form_merge import MergingForm
 from filing.versions import RowVersionField
 from persian.forms import JalaliDateField, JalaliDateTimeField, LocalTimeField, RialField

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 
-from actionplans.admin.desks.forms import FigureField, PercentField
+from actionplans.forms.desks.forms import FigureField, PercentField
 from council.admin.editor.kinds import Clock
 from members.views.desk.forms import ReviewedForm
 from notices.views.buying.forms import AmountField

@@ -1,1 +1,1 @@
-"""PDF and Word documents."""
+"""Certificates and attendance lists as PDF."""

@@ -4,9 +4,9 @@ from decimal import Decimal
 
 from django.core.exceptions import ValidationError
 
-from actionplans.admin.desks.forms import PercentField
 from actionplans.admin.editing.agenda import AgendaForm
 from actionplans.forms import FigureInput
+from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan
 from core.forms.reasons import reason_field
 from core.governance import gettext_lazy as _

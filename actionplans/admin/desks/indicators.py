@@ -12,9 +12,9 @@ from django.db.models import OuterRef, Q, Subquery
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
-from actionplans.admin.desks.forms import FigureField, ManyFiles, Refusable, figure_box, row_text
 from actionplans.admin.desks.sent import refuse_answered
 from actionplans.domain.indicators.indicator_results import share_of_target
+from actionplans.forms.desks.forms import FigureField, ManyFiles, Refusable, figure_box, row_text
 from actionplans.models import ActionPlan, Indicator, IndicatorReading, LeadReport, Verification
 from actionplans.services import record_reading, take_over
 from core.db.related import attach

@@ -12,10 +12,10 @@ from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from actionplans import services
-from actionplans.admin.desks.forms import TEXT_LENGTH
 from actionplans.admin.desks.money_forms import PaymentForm
 from actionplans.domain.budget.money import running_payments
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
+from actionplans.forms.desks.forms import TEXT_LENGTH
 from actionplans.models import ActionPlan, Funding, Payment
 from actionplans.services.payments import ask_about_similar
 from core.admin.confirmation import confirm_step

@@ -3,8 +3,8 @@
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from actionplans.admin.desks.attachments import keep_files, kept_token
-from actionplans.admin.desks.forms import TEXT_LENGTH, Refusable, one_of_a_kind
+from actionplans.forms.desks.attachments import keep_files, kept_token
+from actionplans.forms.desks.forms import TEXT_LENGTH, Refusable, one_of_a_kind
 from actionplans.models import ActionPlan
 from filing.file_types import ACCEPTED
 from filing.idempotency import new_key

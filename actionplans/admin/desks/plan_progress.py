@@ -14,14 +14,14 @@ from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 
 from accounts.views.guards.closed_forms import closed_form
-from actionplans.admin.desks.attachments import keep_files, kept_token
-from actionplans.admin.desks.forms import DayForm, RowForm
 from actionplans.admin.desks.indicators import ReadingRowForm, indicator_lines
 from actionplans.admin.desks.progress import carry_over, filled_forms, record, tell
 from actionplans.admin.desks.sent import AnswerForm, answer, answer_forms, dismissed_for, with_taken
 from actionplans.admin.desks.sheet import Line, Sheet, day_refusal, open_days
 from actionplans.admin.detail.selectors import progress_summary
 from actionplans.domain.progress.figures import default_day
+from actionplans.forms.desks.attachments import keep_files, kept_token
+from actionplans.forms.desks.forms import DayForm, RowForm
 from actionplans.models import ActionPlan
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in

@@ -6,10 +6,10 @@ from django.db import transaction
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
 
-from actionplans.admin.desks.attachments import keep_files
-from actionplans.admin.desks.forms import RowForm
 from actionplans.admin.desks.sent import refuse_answered
 from actionplans.admin.desks.sheet import Sheet
+from actionplans.forms.desks.attachments import keep_files
+from actionplans.forms.desks.forms import RowForm
 from actionplans.models import Activity, ProgressEntry
 from actionplans.services import record_entry, take_over
 from core.forms.errors import add_refusal

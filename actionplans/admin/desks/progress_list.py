@@ -12,10 +12,10 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from accounts.admin.replaced_forms import lead_to
-from actionplans.admin.desks.forms import DayForm
 from actionplans.admin.desks.progress import chosen_year
 from actionplans.admin.desks.progress_groups import GROUPS, plan_rows
 from actionplans.admin.desks.sheet import Sheet, day_refusal, default_day, open_days
+from actionplans.forms.desks.forms import DayForm
 from actionplans.models import MonthLock, ProgressEntry
 from actionplans.services.months import has_ended, may_unlock
 from core.admin.pages import framed, read_or_write

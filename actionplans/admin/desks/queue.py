@@ -8,11 +8,11 @@ from django.db.models import F, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce, Greatest, Least
 from django.utils.translation import gettext as _
 
-from actionplans.admin.desks.forms import BEHIND, DecisionForm
 from actionplans.admin.desks.indicators import IndicatorLine
 from actionplans.domain.indicators.indicator_results import verified_value
 from actionplans.domain.progress import arithmetic
 from actionplans.domain.progress.facts_read import put_together, read_baselines, read_entries
+from actionplans.forms.desks.forms import BEHIND, DecisionForm
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import (
     ActionPlan,

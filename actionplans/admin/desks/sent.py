@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from accounts.domain.current_user import signed_in_user
-from actionplans.admin.desks.attachments import kept_token
-from actionplans.admin.desks.forms import Refusable, row_text
+from actionplans.forms.desks.attachments import kept_token
+from actionplans.forms.desks.forms import Refusable, row_text
 from actionplans.models import ActionPlan, LeadReport
 from actionplans.services import pass_over
 from core.forms.errors import refusal_in

@@ -6,10 +6,10 @@ from fractions import Fraction
 from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.utils.translation import gettext as _
 
-from actionplans.admin.desks.forms import BEHIND, RowForm
 from actionplans.admin.desks.sent import sent_in
 from actionplans.domain.progress.arithmetic import ActivityFigures, Status
 from actionplans.domain.progress.figures import PlanProgress, year_progress
+from actionplans.forms.desks.forms import BEHIND, RowForm
 from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, Verification
 from actionplans.models.month import HOW_TO_REOPEN
 from council.models import ProgramYear

@@ -14,11 +14,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext_lazy
 
 from actionplans import services
-from actionplans.admin.desks.forms import DecisionForm
 from actionplans.admin.desks.progress import chosen_year
 from actionplans.admin.desks.queue import Queue, decided_meanwhile
 from actionplans.admin.desks.queue_pages import by_plan, page_of
 from actionplans.domain.working_years import waiting_by_year
+from actionplans.forms.desks.forms import DecisionForm
 from actionplans.hooks.queues import oldest_waiting
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.services.progress import hold_year

@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils.translation import get_language
 
-from actionplans.admin.desks.forms import FigureField, PercentField
 from actionplans.admin.editing.routes import AT_ONCE, CORRECTABLE, is_translation
 from actionplans.admin.editing.workspace import APPROVED, LOCKED, OPEN, PLEDGE_ONLY, PROPOSE, STATUS, Mode, can_add_rows
 from actionplans.domain.amendments.change_lines import ROW_NAMES, Describer, label_of
@@ -28,6 +27,7 @@ from actionplans.domain.amendments.snapshots import (
 from actionplans.domain.amendments.typos import is_typo
 from actionplans.domain.shares import fitted, sum_of
 from actionplans.forms import FigureInput
+from actionplans.forms.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Activity
 from actionplans.registries import measures
 from core.governance import gettext_lazy as _

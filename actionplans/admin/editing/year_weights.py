@@ -6,11 +6,11 @@ from decimal import Decimal
 from django import forms
 from django.utils.translation import gettext as _
 
-from actionplans.admin.desks.forms import PercentField
 from actionplans.admin.editing.forms import typed_total
 from actionplans.domain.shares import FULL, scaled, sum_of
 from actionplans.forms import FigureInput
 from actionplans.forms.deferred_form import DeferredChangesForm
+from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from council.models import ProgramYear

@@ -8,10 +8,10 @@ from django.db import transaction
 from django.db.models import F
 from django.utils.translation import gettext as _
 
-from actionplans.admin.desks.forms import PercentField
 from actionplans.domain.defaults import share_weights, typed_weight
 from actionplans.domain.shares import fitted, sum_of
 from actionplans.forms import FigureInput
+from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import hold_open_year
 from council.models import ProgramYear

@@ -1,1 +1,1 @@
-"""Reports from lead institutions to the facilitator: their page and notifications."""
+"""The page on which lead institutions report to the facilitator."""

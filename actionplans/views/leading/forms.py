@@ -6,9 +6,9 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
-from actionplans.admin.desks.forms import TEXT_LENGTH, FigureField, PercentField, one_of_a_kind
 from actionplans.admin.desks.indicators import IndicatorLine
 from actionplans.admin.desks.money_forms import WithFile
+from actionplans.forms.desks.forms import TEXT_LENGTH, FigureField, PercentField, one_of_a_kind
 from actionplans.models import Activity
 from actionplans.services.leading import send_lead_report, send_lead_value
 from filing.file_types import ACCEPTED

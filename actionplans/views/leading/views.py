@@ -18,7 +18,7 @@ from django.views.decorators.cache import never_cache
 from accounts.domain.current_user import signed_in_user
 from accounts.views.guards.closed_forms import closed_form
 from actionplans import services
-from actionplans.admin.desks.attachments import keep_files, kept_token
+from actionplans.forms.desks.attachments import keep_files, kept_token
 from actionplans.models import LeadReport, institutions_of
 from actionplans.views.leading.forms import AnyLeadForm, form_for, prefix_of
 from actionplans.views.leading.reading import led_plans

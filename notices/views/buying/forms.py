@@ -7,8 +7,8 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from actionplans.admin.desks.forms import FigureField
 from actionplans.forms import FigureInput
+from actionplans.forms.desks.forms import FigureField
 from notices.domain.senders import Sender
 from notices.models import Notice
 from persian.forms import JalaliDateField, NormalisedCharField, RialField

@@ -7,9 +7,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from accounts.domain.current_user import signed_in_user
-from actionplans.admin.desks.forms import DayForm
 from actionplans.admin.desks.sheet import default_day, open_days
 from actionplans.domain.report_date import ReportDate
+from actionplans.forms.desks.forms import DayForm
 from actionplans.importing.progress.columns import monthly_sheet
 from actionplans.importing.progress.importer import progress_importer, year_refusal
 from actionplans.models import ProgressEntry

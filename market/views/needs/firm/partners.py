@@ -8,8 +8,8 @@ from django import forms
 from django.utils.translation import gettext_lazy
 
 from accounts.models import User
-from actionplans.admin.desks.forms import PercentField
 from actionplans.forms import FigureInput
+from actionplans.forms.desks.forms import PercentField
 from market.models import AnswerPartner, Need, NeedAnswer
 from market.models.need import WHOLE
 from market.services.answers import stands_with_buyer

@@ -1,0 +1,1 @@
+"""The fields and attachments of progress reports, which other screens use too."""
