@@ -76,6 +76,7 @@ ATTRIBUTES = {
     "accounts.views.second_factors": "accounts.views.account.views.second_factors",
     "actionplans.models.progress.Evidence": "actionplans.models.evidence.Evidence",
     "actionplans.models.progress.EvidenceQuerySet": "actionplans.models.evidence.EvidenceQuerySet",
+    "actionplans.services.reductions.REDUCTIONS": "actionplans.domain.amendments.snapshots.REDUCTIONS",
     "actionplans.services.reductions.Reduction": "actionplans.domain.budget.reductions.Reduction",
     "actionplans.services.reductions.amount_on": "actionplans.domain.budget.reductions.amount_on",
     "actionplans.services.reductions.reductions_of": "actionplans.domain.budget.reductions.reductions_of",
