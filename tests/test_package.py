@@ -146,8 +146,8 @@ def test_the_installed_demo_opens_its_pages_and_makes_pdfs_after_an_interrupted_
 
 def test_the_installed_demo_opens_the_database_of_an_earlier_release(program, tmp_path):
     port, log = free_port(), tmp_path / "log"
-    restore_sqlite(RELEASES / "3ce93a35", "sample", tmp_path).rename(tmp_path / "db.sqlite3")
-    unpack(RELEASES / "3ce93a35" / "sample-media.tar.gz", tmp_path)
+    restore_sqlite(RELEASES / "a54099ce", "sample", tmp_path).rename(tmp_path / "db.sqlite3")
+    unpack(RELEASES / "a54099ce" / "sample-media.tar.gz", tmp_path)
 
     with begun(program, "demo", "--port", str(port), folder=tmp_path, log=log) as process:
         until(lambda: is_ready(port), process, log)
