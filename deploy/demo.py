@@ -46,7 +46,7 @@ def main():
     household = ProcessGroup({"PYTHONUNBUFFERED": "1"} | os.environ | secret | defaults)
     try:
         server = household.start(sys.executable, __file__, "serve")
-        print("Starting the demo. The first start takes about a minute; Ctrl-C stops it.", flush=True)
+        print("Starting the demo. The first start takes a minute or two; Ctrl-C stops it.", flush=True)
         wait_until_served(port, server)
         household.start(sys.executable, str(ROOT / "manage.py"), "worker")
         has_tours = is_ready(port, "/demo/", timeout=60)  # not in a database that the demo did not create
