@@ -10,5 +10,7 @@ def count_rows_anew() -> None:
     transaction too: a vacuum cannot see its rows and records none, and some queries then take minutes.
     """
     if connection.vendor == "postgresql":
+        # Without names, a superuser also locks the catalogs that all databases share, until the transaction ends.
+        tables = map(connection.ops.quote_name, connection.introspection.table_names())
         with connection.cursor() as cursor:
-            cursor.execute("ANALYZE")
+            cursor.execute(f"ANALYZE {', '.join(tables)}")

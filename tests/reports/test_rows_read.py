@@ -9,6 +9,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from actionplans.models import ProgressEntry
+from core.db.statistics import count_rows_anew
 from council.models import Decision
 from filing.models import StateChange
 from reports.domain.reading.courses_kept import WINDOW, read_mark
@@ -82,8 +83,7 @@ def test_postgresql_stops_at_the_newest_rows():
         )
         for number in range(500)
     )
-    with connection.cursor() as cursor:
-        cursor.execute("ANALYZE")
+    count_rows_anew()
 
     adopted = Decision.objects.visible_to(AnonymousUser()).adopted().order_by("-adopted_on", "-number")
     read = {
