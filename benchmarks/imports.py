@@ -38,9 +38,9 @@ from members.services import imports
 from spreadsheets.importing.wizard import check as check_list
 from spreadsheets.importing.wizard import opened
 from spreadsheets.reading.limits import MAX_ROWS
-from tests.cluster_portal import importers as cluster
 from tests.members import test_import_limits as beyond
 from tests.members.build_sheets import HEADS, firm_row, xlsx
+from tests.spreadsheets import importers as cluster
 from trainings.importing.people import importer_of
 from trainings.models import Course
 

@@ -11,7 +11,8 @@ from deploy.changed_tests import tests_for as select
     [
         ("ops/monitoring/channels.py", "tests/monitoring"),
         ("ops/loading/dues.py", "tests/dues"),
-        ("ops/loading/ideas/loading.py", "tests/reports"),
+        ("ops/loading/ideas/loading.py", "tests/ops"),
+        ("ops/loading/ideas/loading.py", "tests/reports/khuzestan"),
         ("documents/brand.typ", "tests/editions"),
         ("static/css/base.css", "tests/look"),
         ("static/css/base.css", "tests/cluster_portal/test_brand.py"),
@@ -24,6 +25,15 @@ from deploy.changed_tests import tests_for as select
 )
 def test_change_selects_its_tests(path, expected):
     assert expected in select([path])
+
+
+@pytest.mark.parametrize(
+    ("path", "test_file"),
+    [("spreadsheets/importing/undo.py", "test_import_undo.py"), ("ops/loading/loading.py", "test_load_cluster.py")],
+)
+def test_tests_lie_in_the_folder_of_their_package(path, test_file):
+    (found,) = ROOT.glob(f"tests/**/{test_file}")
+    assert any(found.is_relative_to(ROOT / folder) for folder in select([path]))
 
 
 def test_every_package_has_tests():

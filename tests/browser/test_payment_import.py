@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster_portal.importers import SKILLS, TVTO, address_of, build_cluster, stored
+from tests.spreadsheets.importers import SKILLS, TVTO, address_of, build_cluster, stored
 from tests.spreadsheets.workbooks import Page, as_xlsx
 
 ROWS = [

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster_portal.importers import address_of, build_cluster, stored
+from tests.spreadsheets.importers import address_of, build_cluster, stored
 from tests.spreadsheets.workbooks import Page, as_xlsx
 
 ROWS = [["برنامه سالانه خوشه"], ["سرفصل", "کارها", "موعد", "ملاحظات"], ["بازار", "خبرنامه", "ماهانه", "با اعضا " * 9]]

@@ -20,7 +20,7 @@ from core.terminal import VARIABLES
 from ops.management.commands import grow, load_cluster, remove_sample
 from ops.upgrade.pending_migrations import rooms
 from tests.live import database_url
-from tests.reports import build_files
+from tests.ops.loading import build_files
 
 pytestmark = pytest.mark.django_db
 

@@ -19,10 +19,10 @@ from members.services.merging import merge_firms
 from persian.jalali import today
 from post.models import Message
 from spreadsheets.importing.undo import undo_import
-from tests.cluster_portal.importers import Wizard
 from tests.dues import build_dues
 from tests.dues.statements import BANK, DAY, LIST, ROW, selected, told, written
 from tests.members import build_firms
+from tests.spreadsheets.importers import Wizard
 from tests.trainings import build_trainings
 
 

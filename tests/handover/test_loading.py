@@ -11,8 +11,8 @@ from ops.loading.handover import loading
 from ops.loading.loading import load_cluster, remove_sample
 from persian.jalali import parse_day
 from tests.handover import build_handover as build_here
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, refuse_each, replace
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 FILE = "sample-handover.toml"

@@ -14,9 +14,9 @@ from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import today
 from post.models import Message
 from tests.ideas import build_ideas
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
-from tests.reports.counted import rows
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, refuse_each, replace
+from tests.ops.loading.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 IDEAS = """

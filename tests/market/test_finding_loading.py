@@ -13,8 +13,8 @@ from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from ops.loading.market import findings
 from tests import build
 from tests.market import build_findings as make
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, replace
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, replace
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 FINDINGS = """

@@ -13,7 +13,7 @@ from ops.demo.plans import activity_of
 from ops.demo.progress import ON_TIME, percent_done
 from ops.loading.council import DataFile
 from persian.jalali import month_ends, to_gregorian, to_jalali, year_bounds, year_of
-from tests.reports.build_files import KHUZESTAN
+from tests.ops.loading.build_files import KHUZESTAN
 
 
 def days_of(first_year, last_year):

@@ -4,8 +4,8 @@ import pytest
 from django.conf import settings
 
 from tests.conftest import taken_back
-from tests.reports.build_files import KHUZESTAN
-from tests.reports.conftest import with_sample
+from tests.ops.loading.build_files import KHUZESTAN
+from tests.ops.loading.conftest import with_sample
 
 
 @pytest.fixture(scope="package")

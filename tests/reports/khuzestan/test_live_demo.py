@@ -43,8 +43,8 @@ from reports.models import PriceIndex
 from reports.registries.year_counts import summarised_years
 from tests.conftest import taken_back
 from tests.editions.read_outputs import book_of, shown, words_of
-from tests.reports.counted import rows
-from tests.reports.sample_records import miscounted, texts_shared_by_plans, values_by_day
+from tests.ops.loading.counted import rows
+from tests.ops.loading.sample_records import miscounted, texts_shared_by_plans, values_by_day
 from tests.reports.shown import section
 from tests.word_text import Word
 from trainings.models import CourseSession

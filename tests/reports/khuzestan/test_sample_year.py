@@ -41,7 +41,7 @@ from market.services.findings import require_proof
 from ops.loading.loading import remove_sample
 from persian.jalali import to_gregorian
 from tests.editions.test_schema import LATEST
-from tests.reports.counted import rows
+from tests.ops.loading.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long]
 HALF_YEAR = to_gregorian(1403, 6, 31)

@@ -6,9 +6,9 @@ from django.utils import translation
 from council.models import ProgramYear
 from ops.loading.council import DataFileError
 from ops.loading.loading import load_cluster
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, replace
-from tests.reports.counted import rows
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, replace
+from tests.ops.loading.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts")]
 SUMS = "weights of the approved plans add up to 99.50. They must add up to 100."

@@ -9,8 +9,8 @@ from council.models import Cluster, Institution, Source
 from filing.models import StateChange
 from ops.loading.council import DataFileError
 from ops.loading.loading import load_cluster
-from tests.reports import build_files
-from tests.reports.build_files import replace
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import replace
 
 pytestmark = pytest.mark.django_db
 NO_SOURCE_FILE = "news-99.fa.txt: The file does not exist or cannot be read."

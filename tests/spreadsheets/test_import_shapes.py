@@ -10,10 +10,10 @@ from council.models import ProgramYear
 from market.models import Need
 from members.models import Firm
 from persian.typed_days import MONTHS_FA
-from tests.cluster_portal.importers import GOVERNORATE, MARKET, TOWNS, TVTO, Wizard, drafts, pledges
-from tests.cluster_portal.importing_fixtures import desk
 from tests.filing.office_files import old_office, open_document
 from tests.members.test_import_limits import repacked
+from tests.spreadsheets.importers import GOVERNORATE, MARKET, TOWNS, TVTO, Wizard, drafts, pledges
+from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.sheets import text
 from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, as_ods, as_xls, as_xlsx, percent
 from trainings.models import Course

@@ -9,9 +9,9 @@ from django.conf import settings
 from core.db.statistics import count_rows_anew
 from ops.loading.accounts.loading import load_accounts
 from ops.loading.loading import load_cluster
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, folder
-from tests.reports.counted import rows
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, folder
+from tests.ops.loading.counted import rows
 
 
 @pytest.fixture(scope="module")

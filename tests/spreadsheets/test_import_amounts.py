@@ -11,8 +11,8 @@ from actionplans.models import Indicator, Payment
 from filing.models import ListWord
 from tests import build
 from tests.actionplans import build_money
-from tests.cluster_portal.importers import SATISFIED, SHARE, SKILLS, TOWNS, TRAINED, TVTO, Wizard, stored
-from tests.cluster_portal.importing_fixtures import desk
+from tests.spreadsheets.importers import SATISFIED, SHARE, SKILLS, TOWNS, TRAINED, TVTO, Wizard, stored
+from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.sheets import text
 from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, as_xlsx, percent
 

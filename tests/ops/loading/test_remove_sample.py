@@ -21,7 +21,7 @@ from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import today
 from post.models import Message
 from tests import build
-from tests.reports.counted import rows, stored_bytes
+from tests.ops.loading.counted import rows, stored_bytes
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 

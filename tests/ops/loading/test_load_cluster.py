@@ -24,7 +24,7 @@ from council.models import (
 from filing.models import StateChange
 from ops.loading.loading import load_cluster, remove_sample
 from persian.text import normalise
-from tests.reports import build_files
+from tests.ops.loading import build_files
 
 pytestmark = pytest.mark.django_db
 REPORTED = build_files.KHUZESTAN / "reported.toml"

@@ -12,9 +12,9 @@ from ops.loading import council as council_part
 from ops.loading.accounts.loading import load_accounts
 from ops.loading.council import Context, DataFile
 from ops.loading.loading import load_cluster, remove_sample, schema
-from tests.reports.build_files import refuse_each, replace
-from tests.reports.counted import rows, stored_bytes
-from tests.reports.test_load_money import with_money
+from tests.ops.loading.build_files import refuse_each, replace
+from tests.ops.loading.counted import rows, stored_bytes
+from tests.ops.loading.test_load_money import with_money
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 

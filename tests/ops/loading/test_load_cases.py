@@ -12,8 +12,8 @@ from ops.loading.market import cases
 from post.models import Message
 from tests.market import build_cases
 from tests.members import build_firms
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, refuse_each, replace
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 CASE = """

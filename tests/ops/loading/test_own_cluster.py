@@ -15,7 +15,7 @@ from ops.loading.loading import load_cluster
 from ops.loading.own_cluster import empty_cluster_text
 from persian import jalali
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 PAGE = ROOT / "docs" / "operations" / "cluster-file.md"
 PLAIN = '[cluster]\nname = "خوشه پوشاک"\nprovince = "یزد"\nfirst_year = 1404\nyears = 3\n'
 

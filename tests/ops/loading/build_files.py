@@ -9,7 +9,7 @@ import pytest
 from ops.loading.council import DataFile, DataFileError
 from ops.loading.loading import schema
 
-KHUZESTAN = Path(__file__).resolve().parents[2] / "samples" / "khuzestan"
+KHUZESTAN = Path(__file__).resolve().parents[3] / "samples" / "khuzestan"
 
 SMALL_SAMPLE = """
 sample = true

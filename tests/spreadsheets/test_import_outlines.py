@@ -3,8 +3,8 @@
 import pytest
 
 from actionplans.models import ActionPlan
-from tests.cluster_portal.importers import TVTO, Wizard, pledges
-from tests.cluster_portal.importing_fixtures import desk
+from tests.spreadsheets.importers import TVTO, Wizard, pledges
+from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.workbooks import WRITERS, Page, as_xlsx
 
 __all__ = ["desk"]  # a fixture

@@ -8,8 +8,8 @@ import pytest
 from actionplans.models import Activity
 from filing.models import ListWord
 from members.models import ImportJob
-from tests.cluster_portal.importers import Wizard, drafts
-from tests.cluster_portal.importing_fixtures import desk
+from tests.spreadsheets.importers import Wizard, drafts
+from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.workbooks import Page, as_xlsx
 
 __all__ = ["desk"]  # a fixture

@@ -5,7 +5,7 @@ import pytest
 from members.models import Capability, ReviewReason
 from ops.loading.council import DataFileError
 from ops.loading.loading import load_cluster
-from tests.reports import build_files
+from tests.ops.loading import build_files
 
 pytestmark = pytest.mark.django_db
 

@@ -3,8 +3,8 @@
 import pytest
 
 from actionplans.models import ActionPlan, Activity, Indicator
-from tests.cluster_portal.importers import TVTO, Wizard, drafts
-from tests.cluster_portal.importing_fixtures import desk
+from tests.spreadsheets.importers import TVTO, Wizard, drafts
+from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.workbooks import Page
 
 __all__ = ["desk"]  # a fixture

@@ -9,8 +9,8 @@ from actionplans.models import Funding, Payment
 from actionplans.services.payments import record_payments
 from filing.models import StateChange
 from persian.contacts import read_phone
-from tests.cluster_portal.importers import NOW, Wizard
-from tests.cluster_portal.importing_fixtures import desk
+from tests.spreadsheets.importers import NOW, Wizard
+from tests.spreadsheets.importing_fixtures import desk
 
 __all__ = ["desk"]  # a fixture
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]

@@ -15,8 +15,8 @@ from members.services.directory import rebuild_directory
 from members.services.returns import summed_anew
 from ops.loading.loading import remove_sample
 from tests.members import build_firms
-from tests.reports.build_files import SMALL_SAMPLE, folder
-from tests.reports.conftest import with_sample
+from tests.ops.loading.build_files import SMALL_SAMPLE, folder
+from tests.ops.loading.conftest import with_sample
 from trainings.models import Certificate, Course, Enrolment, Learner
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("sample")]

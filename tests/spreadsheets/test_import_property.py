@@ -4,9 +4,9 @@ import random
 
 import pytest
 
-from tests.cluster_portal.importers import Wizard, pledges, stored
-from tests.cluster_portal.importing_fixtures import desk
-from tests.cluster_portal.random_lists import TABLES, RandomList
+from tests.spreadsheets.importers import Wizard, pledges, stored
+from tests.spreadsheets.importing_fixtures import desk
+from tests.spreadsheets.random_lists import TABLES, RandomList
 
 __all__ = ["desk"]  # a fixture
 pytestmark = [pytest.mark.django_db, pytest.mark.long]

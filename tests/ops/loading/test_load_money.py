@@ -18,9 +18,9 @@ from filing.uploads import store_file
 from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import to_gregorian
 from tests import build
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE
-from tests.reports.counted import rows
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE
+from tests.ops.loading.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 MONEY = """

@@ -15,9 +15,9 @@ from ops.loading.loading import load_cluster, remove_sample
 from ops.loading.trainings import loading
 from persian.jalali import today
 from post.models import Message
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, refuse_each
-from tests.reports.counted import rows
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, refuse_each
+from tests.ops.loading.counted import rows
 from tests.trainings import build_trainings as make
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
 

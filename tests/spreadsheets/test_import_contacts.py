@@ -6,9 +6,9 @@ from council.models import Seat
 from members.models import Firm
 from persian.contacts import read_email, read_phone, read_website
 from spreadsheets.importing.contacts import read_contact
-from tests.cluster_portal.importers import Wizard
-from tests.cluster_portal.importing_fixtures import desk
 from tests.members import build_firms
+from tests.spreadsheets.importers import Wizard
+from tests.spreadsheets.importing_fixtures import desk
 
 __all__ = ["desk"]  # a fixture
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]

@@ -4,7 +4,7 @@ import pytest
 import time_machine
 
 from tests import build
-from tests.cluster_portal.importers import NOW, build_cluster
+from tests.spreadsheets.importers import NOW, build_cluster
 
 
 @pytest.fixture

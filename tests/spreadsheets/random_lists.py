@@ -9,7 +9,7 @@ from decimal import Decimal
 from persian.digits import to_persian
 from persian.jalali import to_gregorian
 from persian.typed_days import MONTHS_FA
-from tests.cluster_portal.importers import MARKET, SATISFIED, SHARE, SKILLS, TOWNS, TRAINED, TVTO
+from tests.spreadsheets.importers import MARKET, SATISFIED, SHARE, SKILLS, TOWNS, TRAINED, TVTO
 from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, percent
 
 UNITS = {1: "ریال", 10: "تومان", 10**3: "هزار ریال", 10**6: "میلیون ریال", 10**7: "میلیون تومان"}

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from persian.text import normalise
-from tests.reports.build_files import KHUZESTAN
+from tests.ops.loading.build_files import KHUZESTAN
 
 HALF_SPACE_MISSING = re.compile(r"(?<![آ-ی])(?:ن?می) [آ-ی]|[آ-ی] (?:ها|های|هایی)(?![آ-ی])")
 

@@ -11,8 +11,8 @@ from council.models import Cluster, Decision, Meeting, ProgramYear
 from ops.loading.loading import load_cluster, remove_sample
 from persian.jalali import to_gregorian
 from tests.images import image
-from tests.reports.build_files import replace
-from tests.reports.counted import rows
+from tests.ops.loading.build_files import replace
+from tests.ops.loading.counted import rows
 
 pytestmark = pytest.mark.django_db
 

@@ -10,8 +10,8 @@ from actionplans.models import ActionPlan, Baseline, Evidence, IndicatorReading,
 from council.models import Attendance, Decision, Institution
 from filing.models import StateChange
 from persian.jalali import to_gregorian
-from tests.reports.build_files import replace
-from tests.reports.test_load_cluster_sample import run
+from tests.ops.loading.build_files import replace
+from tests.ops.loading.test_load_cluster_sample import run
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("small_sample", "demo_mode")]
 

@@ -19,9 +19,9 @@ from post.models import Message
 from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
-from tests.reports import build_files
-from tests.reports.build_files import SMALL_SAMPLE, refuse_each, replace
-from tests.reports.counted import rows
+from tests.ops.loading import build_files
+from tests.ops.loading.build_files import SMALL_SAMPLE, refuse_each, replace
+from tests.ops.loading.counted import rows
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 NEEDS = """
