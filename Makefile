@@ -15,7 +15,7 @@ MINUTES ?= 10
 # A production-like environment for the deployment check; none of these values is used anywhere else.
 PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.example SITE_URL=https://portal.example \
 	EMAIL_URL=smtp+tls://portal:password@mail.example:587 DATABASE_URL=sqlite:///:memory: \
-	SMS_GATEWAY=tests.gateway.SilentSms \
+	SMS_GATEWAY=tests.support.gateway.SilentSms \
 	SECRET_KEY=$$($(PYTHON) -c "import secrets; print(secrets.token_urlsafe(64))")
 ON_SQLITE := env -u DATABASE_URL
 QUIET_ENV := ENV_FILE=/dev/null DEBUG=1 DATABASE_URL=sqlite:///:memory:

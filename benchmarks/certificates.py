@@ -23,7 +23,7 @@ from accounts.domain.roles import apply_roles
 from accounts.models import User
 from benchmarks.aims import report_aim
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Certificate, CertificateJob, Course, Enrolment, Learner, SessionAttendance
 from trainings.services.certifying import jobs

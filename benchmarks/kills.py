@@ -25,7 +25,7 @@ LONGEST = 0.3  # seconds that a writer lives after its first acknowledgement
 def main():
     if os.environ.get("DATABASE_URL"):
         sys.exit(measure())
-    from tests.debian_postgres import DebianPostgres
+    from tests.support.debian_postgres import DebianPostgres
 
     faults = measure()
     with DebianPostgres() as server:

@@ -32,8 +32,8 @@ from notices.services import send_notice, untold, write_letters
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.post.mail_server import MailServer
+from tests.support import build
 
 FIRMS = int(os.environ.get("ROWS", "10000"))
 PART = max(FIRMS // 10, 1)

@@ -24,10 +24,10 @@ from hypothesis import settings as hypothesis_settings
 
 from accounts.domain import roles
 from persian import holidays
-from tests import build, first_rows, fixtures, prepared_databases, serials, widths
-from tests.live import LivePortal
-from tests.scheduling import SampleTogether
 from tests.settings import SCRATCH
+from tests.support import build, first_rows, fixtures, prepared_databases, serials, widths
+from tests.support.live import LivePortal
+from tests.support.scheduling import SampleTogether
 
 # The guard of the branch needs no luck: the same generated cases every time. HYPOTHESIS_PROFILE=default searches anew.
 hypothesis_settings.register_profile("steady", derandomize=True, deadline=None)
@@ -141,7 +141,7 @@ def strict_widths():
 @pytest.fixture(scope="session")
 def django_db_setup(django_test_environment, django_db_blocker):
     """The database of this process, from the schema snapshot. The groups are made once for all tests,
-    and what a test committed is undone (see ``tests/first_rows.py``).
+    and what a test committed is undone (see ``tests/support/first_rows.py``).
     """
     database = ExitStack()
     with django_db_blocker.unblock():

@@ -198,7 +198,7 @@ def main():
     given = parser.parse_args()
     if given.command == "compare":
         return compare(given.before, given.after)
-    return pytest.main(["-q", "-p", "no:cacheprovider", "tests/draw_pages.py"], plugins=[Wanted(given)])
+    return pytest.main(["-q", "-p", "no:cacheprovider", "tests/support/draw_pages.py"], plugins=[Wanted(given)])
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ import os
 
 from cluster_portal.settings import *  # noqa: F403
 from cluster_portal.settings import INSTALLED_APPS, STORAGES
-from tests import clock
+from tests.support import clock
 
 if clock.OFFSET in os.environ:
     clock.start()

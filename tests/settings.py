@@ -10,7 +10,7 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from tests import clock
+from tests.support import clock
 
 if "PYTEST_VERSION" in os.environ:  # before the apps load, because some modules note the time at import
     clock.start()
@@ -47,7 +47,7 @@ else:
     DATABASES["default"]["OPTIONS"].pop("pool")
     DATABASES["default"]["TEST"] = {"NAME": f"test_portal_{os.getpid()}"}
 
-MIDDLEWARE = [*MIDDLEWARE, "tests.empty_urls.reject_empty_urls"]
+MIDDLEWARE = [*MIDDLEWARE, "tests.support.empty_urls.reject_empty_urls"]
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
 WHITENOISE_AUTOREFRESH = True
@@ -55,6 +55,6 @@ SECURE_SSL_REDIRECT = False  # the test client speaks plain HTTP; test_headers.p
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = False
 SECURE_HSTS_SECONDS = 0
 EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
-SMS_GATEWAY = "tests.gateway.SilentSms"  # without one, pages offer no mobile numbers
+SMS_GATEWAY = "tests.support.gateway.SilentSms"  # without one, pages offer no mobile numbers
 LOGGING = {"version": 1, "disable_existing_loggers": False}
 SILENCED_SYSTEM_CHECKS = ["async.E001"]  # a process that once opened a browser allows it: tests/browser/conftest.py

@@ -17,14 +17,14 @@ from django.apps import apps
 from django.contrib.auth.models import AnonymousUser
 from django.utils import translation
 
-from tests import build
-from tests.addresses import address, named_addresses
 from tests.council.build_minutes import rich_meeting, secret_plan
-from tests.crawling import MEANS, Crawl, Drawing, Visitor, letter_of
-from tests.first_rows import count_from_the_first
-from tests.page_faults import faults_of, write_markup
-from tests.walking_rules import WALKERS, unreached
-from tests.world import make_world
+from tests.support import build
+from tests.support.addresses import address, named_addresses
+from tests.support.crawling import MEANS, Crawl, Drawing, Visitor, letter_of
+from tests.support.first_rows import count_from_the_first
+from tests.support.page_faults import faults_of, write_markup
+from tests.support.walking_rules import WALKERS, unreached
+from tests.support.world import make_world
 
 TABLE = Path(__file__).with_name("access_table.txt")
 ROLES = [

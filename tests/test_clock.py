@@ -5,7 +5,7 @@ import os
 import time
 
 from core import maintenance
-from tests import clock
+from tests.support import clock
 
 
 def test_the_run_and_its_imports_start_at_the_fixed_moment():

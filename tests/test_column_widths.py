@@ -39,7 +39,7 @@ from search.indexing import refresh_entries
 from search.models import SearchEntry
 from search.pages import known_pages
 from spreadsheets.importing import saved_answers
-from tests import build, widths
+from tests.support import build, widths
 from tests.trainings import build_trainings
 from trainings.notifications.places import certificate_key
 from trainings.services import certificates, courses

@@ -24,7 +24,7 @@ from council.models import Section
 from filing.services import record_change
 from ops.demo import startup
 from post.models import Message
-from tests.processes import is_alive
+from tests.support.processes import is_alive
 
 DEPLOY = Path(__file__).resolve().parent.parent / "deploy"
 SLEEPER = "import os, time; os.fork(); os.write(1, b'%d\\n' % os.getpid()); time.sleep(60)"

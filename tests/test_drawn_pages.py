@@ -5,8 +5,8 @@ import sys
 
 from django.urls import reverse
 
-from tests.draw_pages import Sender, draw_role
 from tests.drawn_pages import Page, compare
+from tests.support.draw_pages import Sender, draw_role
 
 FORM = """<main><h1>Town</h1><form method="post">
 <label for="id_town">Town</label><p id="said">Write the town.</p>

@@ -7,7 +7,7 @@ from django.db import connection
 from core.db.timeouts import limit_waits
 from council.models import ProgramYear
 from market.models import CaseReason
-from tests import build, first_rows
+from tests.support import build, first_rows
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.engines]
 

@@ -7,12 +7,12 @@ from django.contrib import admin
 from django.db import connection
 from django.test import Client
 
-from tests.addresses import address
 from tests.conftest import taken_back
-from tests.form_filling import filled_forms
+from tests.support.addresses import address
+from tests.support.form_filling import filled_forms
+from tests.support.walking import LEAVING, name_of
+from tests.support.world import make_world
 from tests.test_access import ROLES, addresses, read_table
-from tests.walking import LEAVING, name_of
-from tests.world import make_world
 
 pytestmark = pytest.mark.long
 # The first of these roles that may open a page sends its forms.

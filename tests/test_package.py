@@ -15,10 +15,10 @@ from django.conf import settings
 from packaging.requirements import Requirement
 
 from deploy.demo import is_ready
-from tests.live import free_port
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
 from tests.releases.stored import RELEASES, restore_sqlite, unpack
+from tests.support.live import free_port
 from tests.support.package import asked_by, build, call, install, own_environment
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite]  # what is installed is the same for both databases

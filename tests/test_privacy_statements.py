@@ -19,13 +19,13 @@ from members.services.directory import publish_firms
 from members.services.enquiries import write_to_firm
 from persian.digits import to_latin
 from search.pages import refresh_pages
-from tests import build
-from tests.addresses import address, admin_model, named_addresses
-from tests.crawling import Visitor
 from tests.handover.test_export import exported
 from tests.members import build_firms
-from tests.papers import PDF
-from tests.world import make_world
+from tests.support import build
+from tests.support.addresses import address, admin_model, named_addresses
+from tests.support.crawling import Visitor
+from tests.support.papers import PDF
+from tests.support.world import make_world
 from trainings.models import Application, CourseFeedback, Enrolment
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long]

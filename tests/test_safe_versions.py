@@ -9,7 +9,7 @@ import pytest
 from django.conf import settings
 from packaging.version import Version
 
-from tests.live import free_port
+from tests.support.live import free_port
 
 SAFE = tomllib.loads((settings.BASE_DIR / "deploy" / "safe_versions.toml").read_text(encoding="utf-8"))
 PINNED = re.compile(r"^([a-z0-9-]+)(?:\[[^]]*\])?==(\S+)", re.MULTILINE)

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.handover import build_handover
-from tests.serials import next_serial
+from tests.support.serials import next_serial
 
 
 @pytest.fixture(scope="module")

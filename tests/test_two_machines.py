@@ -19,8 +19,8 @@ from django.test import Client
 from django.urls import reverse
 
 from tests.conftest import make_person
-from tests.debian_postgres import DebianPostgres
-from tests.live import LivePortal
+from tests.support.debian_postgres import DebianPostgres
+from tests.support.live import LivePortal
 
 WITHIN, A_MOMENT = 60, 0.5  # seconds: on a busy machine; between two tries
 PAUSED = "تا چند دقیقه امکان ذخیره تغییرات در سامانه وجود ندارد"

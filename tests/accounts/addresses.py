@@ -3,7 +3,7 @@
 from django.urls import reverse
 
 from tests.accounts.codes import code_sent_to
-from tests.build import PASSWORD
+from tests.support.build import PASSWORD
 
 
 def sign_in(client, user):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests import build
+from tests.support import build
 
 
 @pytest.fixture

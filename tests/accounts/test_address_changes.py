@@ -14,10 +14,10 @@ from accounts.services.proof import note_earlier, settle_addresses
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.accounts.addresses import change_email, change_mobile, sign_in
 from tests.accounts.codes import code_sent_to
 from tests.accounts.test_proof import edit
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 OLD, NEW, OLD_MOBILE, NEW_MOBILE = "old@example.org", "new@example.org", "+989120000001", "+989120000002"

@@ -19,9 +19,9 @@ from ops.loading.members.loading import remove_firms
 from post import printed
 from post.channels import PrintedSms
 from post.delivery import deliver_due
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms, registering
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/accounts/login/"

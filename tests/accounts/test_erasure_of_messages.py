@@ -6,8 +6,8 @@ from django.urls import reverse
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.accounts.test_proof import edit
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

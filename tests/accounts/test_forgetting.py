@@ -20,9 +20,9 @@ from ideas.models import IdeaDraft
 from members.models import Firm, RegistrationDraft, Representative
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
 from tests.members import build_firms
+from tests.support import build
 from trainings.models import Learner
 
 pytestmark = pytest.mark.django_db

@@ -7,8 +7,8 @@ import time_machine
 from django.test import Client
 from django.urls import reverse
 
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NOON = dt.datetime(2026, 9, 21, 12, 0, tzinfo=dt.UTC)

@@ -8,9 +8,9 @@ from accounts.notifications.invitations import tell_appointed, token_of
 from accounts.services.editing import account_words
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.accounts.test_proof import edit
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Section
-from tests.page_forms import form_with
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 ADD = "/admin/council/section/add/"

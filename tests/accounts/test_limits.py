@@ -11,9 +11,9 @@ from django.test import Client
 from django.urls import reverse
 
 from accounts.domain import waits, words
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
-from tests.responses import queued_messages
+from tests.support import build
+from tests.support.responses import queued_messages
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"

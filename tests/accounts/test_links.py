@@ -16,8 +16,8 @@ from accounts.services.proof import note_earlier
 from accounts.views.guards.link_pages import link_view
 from cluster_portal import urls
 from post.models import Message
-from tests import build
 from tests.accounts.links import ask_for_code, code_sent_to, confirm_by_code, enter_code
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.urls(__name__)]
 GUEST = "guest@example.org"

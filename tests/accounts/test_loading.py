@@ -7,7 +7,7 @@ from django.utils import translation
 
 from accounts.models import User
 from ops.loading.accounts.loading import load_accounts, remove_accounts
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADDRESSES = {

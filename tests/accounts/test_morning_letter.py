@@ -12,7 +12,7 @@ from accounts.registries import waiting
 from accounts.registries.waiting import WaitingItem
 from post.delivery import deliver_due
 from post.models import Message
-from tests.forms import submit_form
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 FIRST = dt.datetime(2026, 12, 19, 8, 5, tzinfo=dt.timezone(dt.timedelta(hours=3, minutes=30)))

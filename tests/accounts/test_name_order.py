@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from accounts.models import User
 from accounts.services import describe_oneself
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.engines
 NAMES = ["پروین", "تارا", "کاوه", "مینا"]

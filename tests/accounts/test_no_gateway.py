@@ -8,7 +8,7 @@ from ops.checks import TAG
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 
 pytestmark = pytest.mark.django_db
@@ -45,7 +45,7 @@ def test_no_door_offers_or_takes_a_mobile_number(client, doors):
 
 
 def test_with_a_gateway_every_door_offers_it(client, doors, settings):
-    settings.SMS_GATEWAY = "tests.gateway.SilentSms"
+    settings.SMS_GATEWAY = "tests.support.gateway.SilentSms"
 
     assert [address for address, _box, _more in doors if "همراه" not in client.get(address).text] == []
 
@@ -75,7 +75,7 @@ def test_an_sms_did_not_leave_and_staff_see_it():
         ("post.channels.ConsoleSms", ["portal.W004"]),
         ("post.channels.PrintedSms", ["portal.W004"]),
         ("nowhere.Gateway", ["portal.E005"]),
-        ("tests.gateway.SilentSms", []),
+        ("tests.support.gateway.SilentSms", []),
     ],
 )
 def test_the_check_before_deployment_says_so(settings, gateway, found):

@@ -14,8 +14,8 @@ from django.urls import reverse
 from persian.templatetags.persian import contact
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a fresh long phrase"

@@ -5,7 +5,7 @@ from django.core.exceptions import ValidationError
 
 from accounts.models import User
 from accounts.services import open_account
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -8,7 +8,7 @@ from accounts.domain.browsers import browser_words
 from accounts.services import describe_oneself
 from filing.models import StateChange
 from persian.text import sort_key
-from tests import build
+from tests.support import build
 
 PATH = "/accounts/name/"
 

@@ -23,7 +23,7 @@ from filing.models import StateChange
 from filing.services import record_change
 from post.models import Message
 from post.services import send_later
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"

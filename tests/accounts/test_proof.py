@@ -22,8 +22,8 @@ from handover.services import appoint_officer
 from members.models import Network
 from members.services.registration import take_over
 from post.models import Message
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 User = get_user_model()

@@ -13,8 +13,8 @@ from accounts.models import User
 from accounts.services import give_role
 from filing import data_checks
 from persian.jalali import today
-from tests import build
 from tests.accounts.test_proof import link_sent_to
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADD, ADMIN = reverse("admin:accounts_user_add"), reverse("admin:index")

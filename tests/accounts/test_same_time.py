@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from members.models import RegistrationDraft
 from persian.digits import localised
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 WARM_UP, TRIES, WITHIN = 2, 2, 0.15  # what is loaded once, and after it how much more one side may take

@@ -16,7 +16,7 @@ from accounts.services import remove_second_factors
 from accounts.views.sign_in.adapters import SecondFactorAdapter
 from filing.models import StateChange
 from persian.digits import to_persian
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"

@@ -11,9 +11,9 @@ from django.urls import reverse
 from accounts.domain import waits, words
 from accounts.models import CacheRow
 from persian.digits import to_persian
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"

@@ -9,7 +9,7 @@ from django.urls import reverse
 from accounts.registries.start import Ask, Offer, Panel, Place, on_start
 from accounts.registries.waiting import Desk
 from persian.jalali import today
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 HOME = "/accounts/"

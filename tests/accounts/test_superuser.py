@@ -7,10 +7,10 @@ from django.contrib.auth.models import Permission
 
 from accounts.domain import roles
 from accounts.models import User
-from tests import build
-from tests.addresses import address, named_addresses
-from tests.first_rows import count_from_the_first
-from tests.world import make_world
+from tests.support import build
+from tests.support.addresses import address, named_addresses
+from tests.support.first_rows import count_from_the_first
+from tests.support.world import make_world
 
 pytestmark = pytest.mark.django_db
 RESERVED = {

@@ -10,7 +10,7 @@ from django.urls import reverse
 from accounts.domain import words
 from accounts.domain.roles import ROLES, WORDS, apply_roles
 from accounts.models import User, canonical_address, canonical_mobile
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PERMISSION = ("content_type__app_label", "codename")

@@ -8,7 +8,7 @@ from django.urls import reverse
 from accounts.domain import roles
 from post.models import Message
 from post.services import send_later
-from tests.forms import submit_form
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("english")
 

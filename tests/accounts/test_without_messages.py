@@ -21,9 +21,9 @@ from notices.domain import links as notice_links
 from post.channels import can_send_messages
 from post.delivery import deliver_due
 from post.services import send_later
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings
 from trainings.domain import links as course_links
 
@@ -50,7 +50,7 @@ def can_sign_in(address, password):
         ("DEBUG", True),
         ("DEMO", True),
         ("EMAIL_BACKEND", "django.core.mail.backends.smtp.EmailBackend"),
-        ("SMS_GATEWAY", "tests.gateway.SilentSms"),
+        ("SMS_GATEWAY", "tests.support.gateway.SilentSms"),
     ],
 )
 def test_any_channel_ends_the_mode(settings, name, value):

@@ -7,9 +7,9 @@ from actionplans import services
 from actionplans.models import ActionPlan, PlanProposal
 from council.models import Decision, Meeting, Seat
 from council.services import adopt_decision
-from tests import build
 from tests.actionplans import build_plans
 from tests.council.build_council import council
+from tests.support import build
 
 NOW, MEETING_DAY = "2024-11-10T10:00+03:30", dt.date(2024, 11, 24)
 START, FINISH = dt.date(2024, 4, 1), dt.date(2024, 12, 20)

@@ -4,7 +4,7 @@ import datetime as dt
 
 from council.models import Ballot, MailRule, Meeting
 from persian.jalali import today
-from tests import build
+from tests.support import build
 
 
 def by_mail():

@@ -8,7 +8,7 @@ from django.utils.translation import override
 
 from actionplans.models import ActionPlan, Evidence
 from filing.models import StoredFile
-from tests import build
+from tests.support import build
 
 PROGRESS = "admin:actionplans_progress_desk"
 VERIFY = "admin:actionplans_verify_desk"

@@ -4,8 +4,8 @@ import datetime as dt
 
 from actionplans import services
 from council.services import adopt_decision
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
+from tests.support import build
 
 DAY = dt.date(2024, 7, 21)  # 31 Tir 1403
 

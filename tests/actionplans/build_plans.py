@@ -8,7 +8,7 @@ from actionplans import services
 from actionplans.models import ActionPlan, Evidence, PlanProposal
 from council.models import Decision, ProgramYear
 from filing.uploads import store_file
-from tests import build
+from tests.support import build
 
 State = ActionPlan.State
 

@@ -3,8 +3,8 @@
 import pytest
 
 from actionplans.models import ActionPlan
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 
 @pytest.fixture(scope="module")

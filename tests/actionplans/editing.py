@@ -3,7 +3,7 @@
 from django.urls import reverse
 from lxml import html
 
-from tests.page_forms import form_with
+from tests.support.page_forms import form_with
 
 
 def url(plan, page="actionplan_change"):

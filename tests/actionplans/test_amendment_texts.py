@@ -7,8 +7,8 @@ import pytest
 from actionplans.domain.amendments.amendment_texts import requested_changes
 from actionplans.models import PlanProposal
 from council.models import Decision
-from tests import build
 from tests.actionplans import editing
+from tests.support import build
 from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]

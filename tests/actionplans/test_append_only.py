@@ -8,8 +8,8 @@ from django.db import DatabaseError, connection, transaction
 
 from actionplans import models, services
 from filing.append_only import AppendOnlyError
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 COLUMNS = {

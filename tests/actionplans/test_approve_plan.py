@@ -9,9 +9,9 @@ from actionplans import services
 from actionplans.models import ActionPlan, Activity, Baseline, PlanProposal
 from council.models import ProgramYear
 from filing.models import StateChange
-from tests import build
 from tests.actionplans import build_plans
-from tests.refusals import refusal_messages
+from tests.support import build
+from tests.support.refusals import refusal_messages
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 APPROVE, AMEND, STOP = PlanProposal.Act.APPROVE, PlanProposal.Act.AMEND, PlanProposal.Act.STOP

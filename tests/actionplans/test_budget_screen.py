@@ -8,10 +8,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from actionplans import services
 from actionplans.admin.budget.rows import Totals
 from actionplans.models import Payment
-from tests import build
 from tests.actionplans.build_desk import PDF
 from tests.actionplans.build_money import approved_funding, approved_plan, closed_year_plan
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 BUDGET = "/en/admin/actionplans/budget/"

@@ -16,10 +16,10 @@ from actionplans.registries import year_guards
 from council.models import ProgramYear
 from filing.models import StateChange
 from persian.jalali import to_gregorian
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import entries, row, save
-from tests.refusals import refusal_messages
+from tests.support import build
+from tests.support.refusals import refusal_messages
 
 pytestmark = pytest.mark.django_db
 CLOSE = "/en/admin/actionplans/actionplan/year/1403/close/"

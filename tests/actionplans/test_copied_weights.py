@@ -4,7 +4,7 @@ import pytest
 
 from actionplans.models import ActionPlan
 from actionplans.services.opening import take_along
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -24,8 +24,8 @@ from filing.models import ImportBatch
 from filing.withholding.registry import change_page
 from post.models import Message
 from reports.hooks.following import news_of_plans
-from tests import build
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 JUNE, JULY, AUGUST = (dt.date(2024, month, 20) for month in (6, 7, 8))

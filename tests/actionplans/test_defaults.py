@@ -15,11 +15,11 @@ from actionplans.models import BaselineActivity
 from actionplans.services.opening import take_along
 from council.models import Institution
 from council.services import revoke_decision
-from tests import build
 from tests.actionplans import build_plans, editing
 from tests.filing.sending import go_on, send
-from tests.forms import submit_form
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.page_forms import form_with
 from tests.support.paper import approve_on_paper, drafts, scan, weights
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]

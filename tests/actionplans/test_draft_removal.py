@@ -8,10 +8,10 @@ from actionplans.models import ActionPlan, Baseline, ProgressEntry
 from actionplans.services.dropping import drop_draft
 from council.services import revoke_decision
 from ideas.services import convert_to_activity
-from tests import build
 from tests.actionplans import build_plans, editing
-from tests.forms import submit_form
 from tests.ideas import build_ideas
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.paper import approve_on_paper, drafts, weights
 from tests.trainings import build_trainings
 

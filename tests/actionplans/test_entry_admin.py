@@ -9,8 +9,8 @@ from django.urls import reverse
 from actionplans import services
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry
 from filing.models import StateChange
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 SHAHRIVAR = dt.date(2024, 9, 21)

@@ -13,8 +13,8 @@ from actionplans.models import ActionPlan, Activity, ProgressEntry, Verification
 from council.models import Revocation
 from filing.models import ValueCorrection
 from persian import jalali
-from tests import build
 from tests.actionplans.test_figures import write_worked_case
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NOW = dt.datetime(2025, 1, 5, 9, tzinfo=dt.UTC)

@@ -17,8 +17,8 @@ from actionplans.models import (
     Verification,
 )
 from persian import jalali
-from tests import build
 from tests.actionplans import oracle
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ANYBODY = AnonymousUser()

@@ -17,9 +17,9 @@ from council.services import adopt_decision, revoke_decision
 from filing import data_checks
 from filing.corrections import correct, write
 from filing.models import ValueCorrection
-from tests import build
 from tests.actionplans import build_plans
 from tests.council.build_council import council, held_meeting, proposal
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 Act = PlanProposal.Act

@@ -13,9 +13,9 @@ from council.models import Decision
 from council.registries import effects
 from council.services import adopt_decision, settle_decision
 from filing.models import StateChange
-from tests import build
 from tests.actionplans import build_money, build_plans
 from tests.council.build_council import stays_proposed
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -10,9 +10,9 @@ from django.urls import reverse
 from openpyxl import Workbook, load_workbook
 
 from actionplans.models import ActionPlan
-from tests import build
 from tests.actionplans import build_plans
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 HEADS = ["ردیف", "عنوان برنامه", "وزن برنامه", "شرح فعالیت", "وزن فعالیت", "تاریخ شروع", "تاریخ پایان"]

@@ -13,7 +13,6 @@ from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, V
 from actionplans.services.undoing import undo_plans
 from editions.domain.document.records import Records
 from filing.models import StateChange
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.progress_files import (
     HEADS,
@@ -28,6 +27,7 @@ from tests.actionplans.progress_files import (
 )
 from tests.filing.sending import downloaded, saved
 from tests.simulation.browser import Browser
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "plan")]
 DAY = dt.date(2024, 9, 21)

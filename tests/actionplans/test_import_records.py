@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 
 from actionplans.models import IndicatorReading, Payment
-from tests import build
 from tests.actionplans import build_money, build_plans
 from tests.filing.sending import downloaded, go_on, problems, saved, send
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PAYMENTS = "admin:actionplans_payment_import"

@@ -13,8 +13,8 @@ from actionplans.models import Indicator, Verification
 from editions.documents.interim.reading import state_document
 from reports.domain.reading.year_results import read_plan_results
 from reports.registries.year_counts import counted_years
-from tests import build
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
 

@@ -10,8 +10,8 @@ from django.utils import translation
 from actionplans import services
 from actionplans.models import ActionPlan, Activity, PlanProposal
 from persian.jalali import to_jalali, today
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 Act = PlanProposal.Act

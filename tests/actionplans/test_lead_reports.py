@@ -18,11 +18,11 @@ from council.models import InstitutionAgent
 from filing.models import StateChange, StoredFile
 from ops.loading.actionplans.removal import remove_progress
 from post.models import Message
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import PDF, entries, plan_url, problems, row, save
-from tests.forms import submit_form
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 OWN = "/progress/own/"

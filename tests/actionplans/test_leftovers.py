@@ -6,8 +6,8 @@ import pytest
 
 from actionplans.domain.leftovers import unfinished_activities
 from actionplans.models import ActionPlan, PlanProposal
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -15,10 +15,10 @@ from council.registries import subjects
 from filing import data_checks
 from filing.corrections import correct
 from filing.services import record_change
-from tests import build
 from tests.actionplans import build_plans, editing
 from tests.actionplans.build_ballots import by_mail, send
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 LOCKED = "The council is voting on this by correspondence"

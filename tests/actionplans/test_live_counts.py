@@ -12,10 +12,10 @@ from django.core.exceptions import ValidationError
 from actionplans.admin.desks import live
 from actionplans.models import Evidence, IndicatorReading, MonthLock
 from actionplans.services import take_reading
-from tests import build
 from tests.actionplans.editing import edit, groups, url
 from tests.reports.build_courses import two_courses
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 URL = "/admin/actionplans/counts/"

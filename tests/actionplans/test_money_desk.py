@@ -10,8 +10,8 @@ from actionplans.admin import FundingAdmin
 from actionplans.models import ActionPlan, Funding, Payment, PaymentReversal
 from council.services import adopt_decision
 from filing.models import StoredFile
-from tests import build
 from tests.actionplans import build_money, build_plans, editing
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADD = "admin:actionplans_funding_add"

@@ -7,9 +7,9 @@ import time_machine
 from django.contrib.auth.models import Permission
 
 from actionplans.models import ActionPlan, MonthLock
-from tests import build
 from tests.actionplans.build_desk import approved_plan, plan_url, waiting
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 LIST = "/en/admin/actionplans/progress/"

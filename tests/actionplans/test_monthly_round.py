@@ -6,9 +6,9 @@ from decimal import Decimal
 import pytest
 
 from actionplans.models import ActionPlan, MonthLock, Verification
-from tests import build
 from tests.actionplans.build_desk import SHAHRIVAR_31, approved_plan, evidence, plan_url, waiting
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 LIST = "/en/admin/actionplans/progress/?year=1403&as_of=1403-06-31"

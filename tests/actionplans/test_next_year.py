@@ -11,10 +11,10 @@ from actionplans import services
 from actionplans.models import ActionPlan, Indicator
 from actionplans.services.drafts import Draft, write_drafts
 from council.models import Cluster, ProgramYear
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_ballots import by_mail, send
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 AUTUMN, WINTER = dt.date(2024, 9, 21), dt.date(2025, 1, 19)

@@ -27,11 +27,11 @@ from editions.services import begin_edition, freeze_edition
 from editions.services.verifying import faults
 from filing.services import record_change
 from persian.jalali import today
-from tests import build
 from tests.actionplans import build_plans, editing
 from tests.conftest import make_person
 from tests.editions.build_editions import cheap_files
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.paper import approve_on_paper, drafts, scan, weights
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]

@@ -11,9 +11,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from actionplans import services
 from actionplans.models import Funding, Payment, PaymentReversal
 from filing.models import StateChange, StoredFile
-from tests import build
 from tests.actionplans import build_money
 from tests.actionplans.build_money import DAY
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

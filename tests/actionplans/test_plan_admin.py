@@ -8,10 +8,10 @@ from django.urls import reverse
 from lxml import html
 
 from actionplans.models import ActionPlan, Activity
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.editing import edit, groups, submit, text_of, url
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 ADD = "/admin/actionplans/actionplan/add/"

@@ -10,8 +10,8 @@ from django.urls import reverse
 
 from actionplans.models import ActionPlan, Evidence, IndicatorReading, ProgressEntry
 from council.models import InstitutionAgent, ProgramYear
-from tests import build
 from tests.actionplans.build_desk import PDF, approved_plan, entries, row
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 TODAY = dt.date(2024, 11, 10)

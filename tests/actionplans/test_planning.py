@@ -9,8 +9,8 @@ from django.urls import reverse
 from actionplans.hooks import planning_queues as queues
 from actionplans.models import ActionPlan, PlanProposal
 from council.models import Cluster, Decision, Meeting, ProgramYear
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PLANNING = "admin:actionplans_planning"

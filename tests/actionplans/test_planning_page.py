@@ -7,10 +7,10 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from actionplans.models import ActionPlan
-from tests import build
 from tests.actionplans import build_plans
-from tests.forms import submit_form
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 URL = "/en/admin/actionplans/actionplan/year/1403/"

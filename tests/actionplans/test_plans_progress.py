@@ -6,9 +6,9 @@ from decimal import Decimal
 import pytest
 import time_machine
 
-from tests import build
 from tests.actionplans import build_plans
 from tests.simulation.browser import Browser, words_of
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PLANS = "/en/admin/actionplans/actionplan/planning/"

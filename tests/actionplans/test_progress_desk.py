@@ -10,7 +10,6 @@ from django.urls import reverse
 from actionplans.models import Evidence, ProgressEntry
 from filing.models import StateChange, StoredFile
 from persian.jalali import format_day
-from tests import build
 from tests.actionplans.build_desk import (
     PDF,
     PROGRESS,
@@ -25,6 +24,7 @@ from tests.actionplans.build_desk import (
     row,
     save,
 )
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

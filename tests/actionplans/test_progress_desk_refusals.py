@@ -11,7 +11,6 @@ from django.urls import reverse
 
 from actionplans.models import Evidence, MonthLock, ProgressEntry
 from filing.models import StoredFile
-from tests import build
 from tests.actionplans.build_desk import (
     PDF,
     PROGRESS,
@@ -25,6 +24,7 @@ from tests.actionplans.build_desk import (
     row,
     save,
 )
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

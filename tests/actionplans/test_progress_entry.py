@@ -12,9 +12,9 @@ from actionplans import services
 from actionplans.models import Evidence, IndicatorReading, PlanProposal, ProgressEntry
 from council.models import ProgramYear
 from filing.models import StateChange, StoredFile
-from tests import build
 from tests.actionplans import build_plans
-from tests.refusals import refusal_by_field
+from tests.support import build
+from tests.support.refusals import refusal_by_field
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 SHAHRIVAR = dt.date(2024, 9, 21)

@@ -13,7 +13,7 @@ from actionplans.notifications.letters import ask_for_reports
 from council.models import Seat
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -8,8 +8,8 @@ import time_machine
 
 from actionplans.hooks import queues
 from actionplans.models import PlanProposal, ProgressEntry
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 AZAR = "2024-12-20T12:00+03:30"

@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from actionplans import services
 from council.services.ballots import withdraw_ballot
-from tests import build
 from tests.actionplans import build_ballots, build_plans
 from tests.council.build_proposals import adopt, hold
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

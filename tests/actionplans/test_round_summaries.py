@@ -7,8 +7,8 @@ import pytest
 import time_machine
 
 from actionplans.models import MonthLock
-from tests import build
 from tests.actionplans.build_desk import approved_plan, confirm, waiting
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 LIST = "/en/admin/actionplans/progress/?year=1403&as_of=1403-06-31"

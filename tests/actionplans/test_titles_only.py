@@ -8,8 +8,8 @@ from actionplans.services.opening import take_along
 from actionplans.services.paper import submit_correction
 from filing.corrections import correct
 from filing.models import ValueCorrection
-from tests import build
 from tests.actionplans import editing
+from tests.support import build
 from tests.support.paper import approve_on_paper
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]

@@ -5,10 +5,10 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import SHAHRIVAR_31, approved_plan, entries, plan_url, problems
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 WHY = {"obstacle": "قرارداد امضا نشد.", "corrective_action": "پیگیری از اداره کل."}

@@ -9,8 +9,8 @@ import time_machine
 from actionplans import services
 from actionplans.models import MonthLock, Verification
 from filing.models import StateChange
-from tests import build
-from tests.refusals import refusal_by_field, refusal_messages
+from tests.support import build
+from tests.support.refusals import refusal_by_field, refusal_messages
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -9,7 +9,6 @@ import pytest
 from actionplans.models import IndicatorReading, Verification
 from council.models import ProgramYear
 from filing.models import StateChange
-from tests import build
 from tests.actionplans.build_desk import (
     SHAHRIVAR_31,
     VERIFY,
@@ -21,6 +20,7 @@ from tests.actionplans.build_desk import (
     evidence,
     waiting,
 )
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

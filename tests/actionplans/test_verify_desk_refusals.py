@@ -6,9 +6,9 @@ from itertools import product
 import pytest
 
 from actionplans.models import Verification
-from tests import build
 from tests.actionplans.build_desk import VERIFY, address, approved_plan, confirm, decide, evidence, waiting
 from tests.actionplans.test_progress_desk_refusals import HOSTILE, IN_ADDRESS
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

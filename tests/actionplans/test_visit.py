@@ -13,8 +13,8 @@ from actionplans import services
 from actionplans.models import IndicatorReading, SupervisionVisit, Verification
 from council.models import ProgramYear
 from filing.models import StateChange
-from tests import build
 from tests.actionplans import build_money
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 DAY = build_money.DAY

@@ -9,8 +9,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from actionplans.models import SupervisionVisit, Verification
-from tests import build
 from tests.actionplans.build_desk import VERIFY, address, approved_plan, confirm, decide, waiting
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 RECORD = "admin:actionplans_visit_record"

@@ -11,8 +11,8 @@ from actionplans.models import SupervisionVisit
 from actionplans.notifications import visits
 from persian.jalali import to_gregorian
 from post.models import Message
-from tests import build
 from tests.actionplans.build_desk import approved_plan
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DUE = to_gregorian(1403, 3, 1)  # two months after the first day of the year

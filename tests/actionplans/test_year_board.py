@@ -8,8 +8,8 @@ from django.urls import reverse
 
 from actionplans.models import ActionPlan, PlanProposal
 from council.models import Decision, ProgramYear
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 BOARD = "admin:actionplans_year"

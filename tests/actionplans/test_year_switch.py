@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from council.models import Cluster, ProgramYear
 from persian.jalali import today, year_of
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PLANNING = reverse("admin:actionplans_planning")

@@ -12,7 +12,7 @@ from pathlib import Path
 from axe_playwright_python.base import AXE_FILE_PATH
 
 from tests.browser.serving import AXE
-from tests.live import ROOT
+from tests.support.live import ROOT
 
 KEPT = ROOT / ".run" / "tests"
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]

@@ -1,7 +1,7 @@
 """A real browser that forgives nothing: a console error or a refused resource fails the test.
 
-So does a call to another host: each page has a policy that allows none (``tests/page_faults.py``). To hear of every
-request itself takes longer than to make it.
+So does a call to another host: each page has a policy that allows none (``tests/support/page_faults.py``).
+To hear of every request itself takes longer than to make it.
 """
 
 import os

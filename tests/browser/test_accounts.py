@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 
 from accounts.models import User
-from tests import build
 from tests.accounts.codes import code_sent_to
+from tests.support import build
 
 DEVICE = {
     "protocol": "ctap2",

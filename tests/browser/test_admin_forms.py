@@ -5,9 +5,9 @@ from django.test import Client
 from django.urls import reverse
 
 from council.domain.proposal_links import proposal_url
-from tests import build
 from tests.actionplans.build_ballots import by_mail
 from tests.handover import build_handover
+from tests.support import build
 
 ADDING = [
     "/admin/council/meeting/add/",

@@ -2,9 +2,9 @@
 
 from playwright.sync_api import expect
 
-from tests import build
 from tests.market import build_needs
 from tests.members.build_firms import firm
+from tests.support import build
 
 MEMBERS = "/admin/members/firm/"
 

@@ -9,7 +9,7 @@ from council.domain.calling.guests import Guest
 from council.domain.calling.links import answer_token
 from council.models import Invitation
 from persian.jalali import today
-from tests import build
+from tests.support import build
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ from council import services
 from council.domain.signing import token_of
 from council.models import Ballot, BallotPaper, ProgramYear, Seat
 from persian.jalali import format_day, today
-from tests import build
 from tests.council import voting_by_mail
 from tests.council.build_council import held_meeting, proposal
+from tests.support import build
 
 
 @pytest.fixture

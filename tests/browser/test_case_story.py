@@ -5,10 +5,10 @@ from django.test import Client
 from django.urls import reverse
 
 from market.models import ProcurementCase
-from tests import build
 from tests.browser.buttons import press
 from tests.market import build_cases
 from tests.members import build_firms
+from tests.support import build
 
 
 @pytest.fixture

@@ -8,10 +8,10 @@ import time_machine
 from django.test import Client
 
 from actionplans.models import Evidence, IndicatorReading
-from tests import build
 from tests.actionplans.approved_plan import MEETING_DAY, NOW, running_plan
 from tests.actionplans.build_desk import PDF
 from tests.browser.counting import Hand
+from tests.support import build
 
 
 @pytest.fixture

@@ -1,7 +1,7 @@
 """A closed year's page in a browser."""
 
-from tests import build
 from tests.reports.build_year import small_year
+from tests.support import build
 
 
 def unfold(page):

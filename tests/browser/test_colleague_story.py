@@ -13,12 +13,12 @@ from market.models import NeedAnswer
 from notices import services as notices
 from persian.digits import to_latin
 from persian.jalali import format_day, today
-from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.browser.buttons import press
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.notices import build_notices
+from tests.support import build
 
 OWNER, OLD, NEW = "owner@example.org", "sara@example.org", "sara.nouri@example.org"
 BID = "نصب با دو سال ضمانت"

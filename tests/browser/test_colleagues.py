@@ -4,8 +4,8 @@ from django.urls import reverse
 
 from members.services.colleagues import remove_representative
 from members.services.enquiries import reply_to_enquiry, write_to_firm
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 
 def test_the_pages_are_right(look_over, firm_a, staff):

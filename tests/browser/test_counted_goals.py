@@ -5,9 +5,9 @@ from decimal import Decimal
 from actionplans.models import ProgressEntry
 from council.models import Decision, Meeting, Minutes, Seat
 from persian.jalali import format_day, today, year_of
-from tests import build
 from tests.actionplans import build_plans
 from tests.browser.meeting_keys import Keyboard
+from tests.support import build
 
 INTERACTIONS = 60
 KEY, PRESS = 0.28, 1.5  # seconds: forty words a minute, and a hand that goes to the mouse and back

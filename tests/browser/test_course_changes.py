@@ -5,8 +5,8 @@ import re
 from django.test import Client
 
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import day
 from trainings.models import Enrolment

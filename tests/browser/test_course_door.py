@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
 

@@ -9,9 +9,9 @@ from django.test import Client
 from django.urls import reverse
 
 from post.models import Message
-from tests import build
 from tests.browser.counting import Hand
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings.course_forms import day
 from trainings.models import Certificate, Course, CourseSession, SessionAttendance
 

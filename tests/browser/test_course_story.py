@@ -12,9 +12,9 @@ from django.utils import timezone
 from actionplans.models import IndicatorReading
 from persian.jalali import format_day, today, year_of
 from post.models import Message
-from tests import build
 from tests.browser.buttons import press
-from tests.outbox import code_in
+from tests.support import build
+from tests.support.outbox import code_in
 from trainings.models import Certificate, Course, CourseSession, Enrolment
 
 pytestmark = pytest.mark.usefixtures("empty_cache")

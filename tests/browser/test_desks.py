@@ -5,7 +5,6 @@ from decimal import Decimal
 import pytest
 
 from actionplans.models import MonthLock, ProgressEntry, Verification
-from tests import build
 from tests.actionplans.build_desk import (
     PDF,
     PROGRESS,
@@ -16,6 +15,7 @@ from tests.actionplans.build_desk import (
     evidence,
     plan_url,
 )
+from tests.support import build
 
 TALL = 3000  # nothing lies under the bar at the lower edge
 AS_OF = "?as_of=1403-06-31"

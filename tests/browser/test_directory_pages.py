@@ -7,8 +7,8 @@ import pytest
 from members.domain.confirmation_links import confirmation_token
 from members.models import JointAction, Network, NetworkMember
 from persian.jalali import today
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 PAGES = ["/members/", "/members/?q=شبکه&city=اهواز", "/members/?q=هیچ", "/members/karun/", "/members/networks/",
          "/members/networks/buyers/"]  # fmt: skip

@@ -4,8 +4,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from actionplans.services.earlier_approval import record_earlier_approval
 from council.services.paper_decisions import Paper
-from tests import build
-from tests.world import PDF
+from tests.support import build
+from tests.support.world import PDF
 
 
 def test_pages_are_accessible(look_over, staff):

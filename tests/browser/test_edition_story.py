@@ -10,12 +10,12 @@ from actionplans.models import ActionPlan
 from council.models import Decision
 from editions.models import YearEdition
 from editions.services.freezing_jobs import run_waiting
-from tests import build
 from tests.browser.buttons import adopt_by_consensus, press_first
 from tests.council.build_council import council, held_meeting
 from tests.editions import build_editions as build_here
 from tests.editions.test_verifying import behind_the_back
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.usefixtures("empty_cache")
 PREPARE = "/admin/editions/yearedition/prepare/1403/"

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import learner_token
 

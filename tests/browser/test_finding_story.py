@@ -7,8 +7,8 @@ from django.test import Client
 
 from council.models import ProgramYear
 from market.models import Finding
-from tests import build
 from tests.market import build_findings as make
+from tests.support import build
 
 FORM = {
     "title": "کمبود نیروی ماهر شبکه", "title_en": "Too few network engineers", "text": "بنگاه‌ها نیرو نمی‌یابند.",

@@ -9,7 +9,6 @@ from django.urls import reverse
 from members.models import Firm, ReviewReason
 from members.services.returns import close_round
 from post.models import Message
-from tests import build
 from tests.browser.buttons import press
 from tests.browser.test_registration import PDF
 from tests.members import build_firms
@@ -17,6 +16,7 @@ from tests.members.build_firms import account_url
 from tests.members.build_review import CHECKS, application, reason
 from tests.reports.build_year import small_year
 from tests.reports.test_firms_block import file_many
+from tests.support import build
 
 LETTER = "آگهی ثبت خوانا نیست؛ دوباره بفرستید."
 REFUSAL = "فعالیت بنگاه در حوزه فناوری اطلاعات نیست."

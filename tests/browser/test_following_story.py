@@ -6,10 +6,10 @@ import pytest
 
 from notices.domain.following_links import mine_token, stop_token
 from notices.models import Follower
-from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.browser.buttons import press_first
 from tests.notices.build_follows import READER, an_hour_ago, follower, next_morning
+from tests.support import build
 
 
 @pytest.fixture

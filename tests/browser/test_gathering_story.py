@@ -8,9 +8,9 @@ from django.test import Client
 from notices.models import Notice
 from persian.jalali import format_day, today
 from post.models import Message
-from tests import build
 from tests.browser.buttons import press
 from tests.members import build_firms
+from tests.support import build
 
 
 def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look_over):

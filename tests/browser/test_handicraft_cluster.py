@@ -10,7 +10,7 @@ from persian.jalali import today, year_of
 from post.models import Message
 from tests.browser import test_first_hour as first_hour
 from tests.cluster_portal.test_brand import IMAGE
-from tests.images import image
+from tests.support.images import image
 from tests.support.newcomer import Newcomer
 
 WEAVERS = {"Golnar Ahmadi": "09130000001", "Zivar Karimi": "09130000002", "Rahim Moradi": "09130000003"}

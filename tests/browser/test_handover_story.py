@@ -5,10 +5,10 @@ from django.test import Client
 
 from council.models import Meeting
 from handover.models import Criterion, Duty, HandoverClosing
-from tests import build
 from tests.browser.buttons import adopt_by_consensus, press_first
 from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.usefixtures("empty_cache")
 OVERVIEW = "/admin/handover/overview/"

@@ -5,11 +5,11 @@ from django.test import Client
 
 from council.models import Decision
 from ideas.models import Idea
-from tests import build
 from tests.browser.buttons import press
 from tests.ideas import build_ideas
 from tests.members import build_firms
-from tests.outbox import code_in, last_message
+from tests.support import build
+from tests.support.outbox import code_in, last_message
 
 pytestmark = pytest.mark.usefixtures("empty_cache")
 TYPED = {

@@ -9,10 +9,10 @@ from django.test import Client
 from actionplans.models import Indicator
 from actionplans.registries.measures import with_live
 from post.models import Message
-from tests import build
 from tests.browser.buttons import press
 from tests.members import build_firms
-from tests.outbox import code_in
+from tests.support import build
+from tests.support.outbox import code_in
 from tests.trainings import build_jobs
 from trainings.domain.links import learner_token
 from trainings.models import Learner, Vacancy

@@ -12,11 +12,11 @@ from members.models import Firm, NetworkMember
 from notices.models import Notice
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.browser.buttons import press
 from tests.browser.test_need_story import post_need
 from tests.market import build_joint, build_needs
 from tests.members import build_firms
+from tests.support import build
 
 OFFER = "سامانه و میزبانی در یک قرارداد"
 

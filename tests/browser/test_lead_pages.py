@@ -7,10 +7,10 @@ import pytest
 from actionplans.services import pass_over, send_lead_report
 from actionplans.services.leading import send_lead_value
 from council.models import InstitutionAgent
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import plan_url
 from tests.handover import build_handover
+from tests.support import build
 
 TALL = 3000  # nothing lies under the bar at the lower edge
 

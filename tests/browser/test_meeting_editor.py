@@ -20,8 +20,8 @@ from council.models import (
     Remark,
     Seat,
 )
-from tests import build
 from tests.browser.meeting_keys import Keyboard, enter_the_meeting, write_agenda
+from tests.support import build
 
 MOST = 60
 OFFICES = {

@@ -11,8 +11,8 @@ from actionplans.models import ActionPlan
 from council.models import Invitation, Meeting, Minutes, Seat
 from persian.jalali import format_day, to_jalali, today
 from post.models import Message
-from tests import build
 from tests.browser.meeting_keys import Keyboard
+from tests.support import build
 
 OFFICES = {
     "governorate": "استانداری خوزستان",

@@ -10,10 +10,10 @@ from django.test import Client
 from market.models import Need, NeedAnswer
 from members.models import Capability, Firm
 from post.models import Message
-from tests import build
 from tests.browser.buttons import press
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.support import build
 
 NAMES = ("کارون داده", "دز شبکه", "اروند وب")
 OFFER = "سامانه آماده با شش ماه پشتیبانی"

@@ -11,10 +11,10 @@ import pytest
 from django.conf import settings
 from django.urls import reverse
 
-from tests import build
 from tests.actionplans.build_desk import SHAHRIVAR_31, VERIFY, approved_plan
 from tests.browser.old.firefox import firefox, look
 from tests.reports.build_year import small_year
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import teacher_token
 

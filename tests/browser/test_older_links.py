@@ -4,10 +4,10 @@ import pytest
 from django.core import signing
 
 from post.models import Message
-from tests import build
 from tests.accounts.links import code_sent_to
 from tests.members import build_firms
 from tests.notices import build_notices
+from tests.support import build
 
 ADDRESS = "nader@example.org"
 

@@ -9,12 +9,12 @@ from django.core.management import call_command
 
 from council.models import Meeting
 from persian.jalali import format_day, today
-from tests import build
 from tests.accounts.codes import code_sent_to, letters_to
 from tests.browser.test_course_changes import link_of
 from tests.browser.test_firm_story import FIGURES
 from tests.browser.test_nothing_typed_is_lost import lose_the_session
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Enrolment
 from trainings.services.places import enrol

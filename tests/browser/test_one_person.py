@@ -14,8 +14,8 @@ from persian.jalali import today, year_of
 from post.models import Message
 from tests.actionplans.build_desk import PDF
 from tests.browser.conftest import Contexts
-from tests.build import PASSWORD
 from tests.members.build_firms import entity_id
+from tests.support.build import PASSWORD
 from tests.support.newcomer import Newcomer
 from tests.support.production import ProductionPortal
 from trainings.models import Enrolment

@@ -2,7 +2,7 @@
 
 import re
 
-from tests import build
+from tests.support import build
 
 PAGES = ["/open-data/", "/open-data/entries/"]
 # Names of rules and formats keep the digits of their language; what a program reads stands in <code> or isolated.

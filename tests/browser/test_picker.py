@@ -7,7 +7,7 @@ import pytest
 
 from council.models import ProgramYear
 from persian.text import sort_key
-from tests import build
+from tests.support import build
 
 MEETING = "/admin/council/meeting/add/"
 ICU = Path(__file__).parent.parent / "data" / "jalali-months-1370-1451.csv"

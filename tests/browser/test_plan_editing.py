@@ -7,9 +7,9 @@ import time_machine
 from django.test import Client
 
 from council.models import Institution, Meeting
-from tests import build
 from tests.actionplans.approved_plan import MEETING_DAY, NOW, pending, running_plan
 from tests.browser.counting import Hand
+from tests.support import build
 
 WORDS = {
     "/en": ("Plans", "Cooperation", "Edit", "Review and save", "to the council", "2025-01-14"),

@@ -6,9 +6,9 @@ from actionplans import services
 from actionplans.models import ActionPlan
 from council.models import Meeting
 from persian.jalali import today
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_ballots import by_mail, send
+from tests.support import build
 
 
 def test_their_pages_are_accessible(look_over, person_in):

@@ -7,10 +7,10 @@ from django.test import Client
 
 from actionplans.models import ActionPlan, PlanProposal
 from council.models import Cluster, Decision, ProgramYear
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.build_sheets import PLANS, last_years_plans
 from tests.browser.counting import Hand
+from tests.support import build
 
 WEIGHTS = ["10", "15", "10", "12", "15", "10", "10", "8", "10"]
 ACTIVITIES = [5, 5, 5, 5, 4, 4, 4, 4, 4]  # 40

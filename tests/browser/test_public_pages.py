@@ -7,9 +7,9 @@ import pytest
 from actionplans.models import ActionPlan
 from council.models import ProgramYear, Section, Statement
 from search.indexing import refresh_entries
-from tests import build
 from tests.market import build_findings
 from tests.reports.build_year import day, evidence, small_year
+from tests.support import build
 
 FIGURES = ["/", "/progress/", "/progress/1403/?as_of=1403-06-31", "/progress/1403/plans/1/?as_of=1403-06-31"]
 PLANS, MONEY = "/progress/1403/plans/?as_of=1403-06-31", "/progress/1403/money/"

@@ -5,8 +5,8 @@ from django.test import Client
 from playwright.sync_api import expect
 
 from persian.jalali import today
-from tests import build
-from tests.images import image
+from tests.support import build
+from tests.support.images import image
 
 
 def test_record_is_accessible(look_over, facilitator):

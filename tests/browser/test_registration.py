@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from members.models import Firm, RegistrationDraft
 from post.models import Message
-from tests import build
 from tests.members import build_firms
-from tests.outbox import code_in, last_message
+from tests.support import build
+from tests.support.outbox import code_in, last_message
 
 WITHIN = 180  # seconds, for a prepared person
 KEY = 0.15  # seconds that a person needs for one letter on a phone

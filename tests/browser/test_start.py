@@ -5,11 +5,11 @@ import re
 import pytest
 
 from members.models import Firm
-from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.browser.test_accounts import BUTTON
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.usefixtures("empty_cache")

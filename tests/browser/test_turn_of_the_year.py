@@ -7,9 +7,9 @@ import pytest
 
 from actionplans.models import ActionPlan, Activity, PlanProposal, ProgressEntry
 from council.models import Cluster, Decision, Meeting, ProgramYear, Seat
-from tests import build
 from tests.actionplans import build_plans
 from tests.browser.meeting_keys import Keyboard
+from tests.support import build
 
 OLD, NEW = 1403, 1404
 TO_VERIFY = "گزارش‌های پیشرفت در انتظار تأیید"  # as the first page calls what waits

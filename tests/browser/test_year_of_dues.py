@@ -10,9 +10,9 @@ from accounts.domain import roles
 from dues.models import Charge
 from dues.services import charge_new_members
 from persian.jalali import to_gregorian, today, year_of
-from tests import build
 from tests.dues import build_dues
 from tests.members import build_firms
+from tests.support import build
 
 
 def follow(page, name, within="main"):

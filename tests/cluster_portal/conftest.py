@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests import build
 from tests.simulation.browser import Browser
+from tests.support import build
 
 
 @pytest.fixture

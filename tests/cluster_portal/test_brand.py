@@ -14,9 +14,9 @@ from council.models import Cluster
 from post.delivery import deliver_due
 from post.services import send_later
 from tests.council.build_minutes import rich_meeting
-from tests.images import image
+from tests.support.images import image
+from tests.support.word_text import Word
 from tests.trainings import certifying
-from tests.word_text import Word
 
 pytestmark = pytest.mark.django_db
 RED = "#9a2b35"

@@ -6,10 +6,10 @@ from django.utils import translation
 
 from council.models import Cluster, Institution
 from members.models import FirmReturn
-from tests import build
 from tests.cluster_portal.test_brand import new_certificate
 from tests.members import build_firms
 from tests.simulation.browser import Browser
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db

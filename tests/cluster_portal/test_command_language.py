@@ -19,8 +19,8 @@ from core.commands import TranslatedCommand
 from core.terminal import VARIABLES
 from ops.management.commands import grow, load_cluster, remove_sample
 from ops.upgrade.pending_migrations import rooms
-from tests.live import database_url
 from tests.ops.loading import build_files
+from tests.support.live import database_url
 
 pytestmark = pytest.mark.django_db
 

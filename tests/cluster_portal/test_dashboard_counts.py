@@ -17,10 +17,10 @@ from filing import data_checks
 from members.models import Firm, FirmReview
 from post.models import Message
 from post.queue_stats import TRIES_IN_AN_HOUR
-from tests import build
 from tests.actionplans import build_plans
 from tests.members import build_firms
-from tests.world import make_world
+from tests.support import build
+from tests.support.world import make_world
 
 pytestmark = pytest.mark.django_db
 ROLES = ["staff", "facilitator", "supervisor", "administrator"]

@@ -13,8 +13,8 @@ from cluster_portal.dashboard.recent import KEYED_BY, recent_actions
 from filing.services import record_change
 from persian.jalali import format_day, today
 from persian.sample_english import translate_sample_page
-from tests import build
 from tests.ideas import build_ideas
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NOTE = "کار آغاز شد و زمان‌بندی آن با نهاد مسئول هماهنگ شد."

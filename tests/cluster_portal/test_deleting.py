@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Seat
-from tests import build
 from tests.actionplans.editing import elements
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -8,9 +8,9 @@ from django.urls import reverse
 from council.models import Agreement, Institution, Seat
 from filing.versions import VersionedAdmin
 from members.models import Capability, Network, NetworkMember, ReviewReason
-from tests import build
 from tests.members import build_firms
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 

@@ -14,8 +14,8 @@ from django.utils import timezone
 from core.admin.admin import ListedAdmin
 from ops.message_kinds import ALERT
 from post.services import send_later
-from tests import build
 from tests.members.build_firms import firm
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 LISTS = ["council/meeting", "actionplans/progressentry", "members/firm", "market/finding", "council/decision"]

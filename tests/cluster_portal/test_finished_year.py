@@ -11,8 +11,8 @@ from accounts.domain import roles
 from accounts.models import User
 from actionplans.models import ActionPlan, Activity, ProgressEntry
 from tests.actionplans.build_desk import PDF
-from tests.journeys import Person, press
 from tests.simulation.browser import Form
+from tests.support.journeys import Person, press
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 HEADS = [

@@ -15,8 +15,8 @@ from cluster_portal.dashboard.recent import recent_actions
 from council import services
 from filing.services import record_change
 from persian.jalali import today
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ROW = re.compile(r'<a href="([^"]*)"[^>]*>\s*<span>(.*?)</span>\s*<span class="count">(.*?)</span>')

@@ -13,10 +13,10 @@ from django.test import Client
 
 from market.services.answers import set_letters
 from members.models import Firm
-from tests.addresses import address, named_addresses
-from tests.page_forms import Forms
+from tests.support.addresses import address, named_addresses
+from tests.support.page_forms import Forms
+from tests.support.world import make_world
 from tests.test_access import read_table
-from tests.world import make_world
 
 # Behind these links stands no form of their own.
 FORMLESS = {

@@ -6,10 +6,10 @@ import pytest
 from django.urls import reverse
 
 from cluster_portal.help import PAGES
-from tests import build
 from tests.dues import build_dues
 from tests.ideas import build_ideas
 from tests.market import build_findings
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db

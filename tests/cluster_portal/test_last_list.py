@@ -6,8 +6,8 @@ from django.urls import reverse
 from lxml import html
 
 from cluster_portal.menu.last_list import menu_views
-from tests import build
 from tests.market import build_needs
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 LIST, QUERY = "/en/admin/council/institution/", "?q=Bank&kind__exact=bank&o=-1"

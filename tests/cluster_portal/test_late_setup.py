@@ -15,8 +15,8 @@ from council.models import Cluster, ProgramYear
 from council.services import adopt_decision
 from filing.services import record_change
 from persian.jalali import today, year_bounds, year_of
-from tests import build
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils import translation
 
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -22,11 +22,11 @@ from members.admin.reviewing import views as reviewing
 from members.views.directory.confirming import RUNG_AFTER
 from persian.digits import localised
 from persian.jalali import today
-from tests import build
 from tests.actionplans.build_ballots import by_mail
 from tests.members import build_firms
 from tests.members.build_review import application
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 

@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from accounts.registries import waiting
 from accounts.registries.waiting import Kind, WaitingItem
-from tests import build
-from tests.crawling import Crawl, Drawing, Visitor
-from tests.dead_ends import DeadEnds
+from tests.support import build
+from tests.support.crawling import Crawl, Drawing, Visitor
+from tests.support.dead_ends import DeadEnds
 
 pytestmark = pytest.mark.django_db
 
@@ -81,7 +81,7 @@ def test_the_council_page_is_offered_to_seat_holders_only(client, supervisor):
 
 
 def test_the_crawl_sees_a_link_and_a_button_that_are_refused(client, supervisor, monkeypatch):
-    """Negative control of ``tests/dead_ends.py``."""
+    """Negative control of ``tests/support/dead_ends.py``."""
     crawl = Crawl("supervisor", Visitor(client, supervisor, monkeypatch), Drawing(monkeypatch), lambda *_given: [])
     page, users = crawl.visitor.ask("get", "/admin/help/"), "/admin/accounts/user/"
     page.links = [(users, "admin:accounts_user_changelist")]

@@ -8,10 +8,10 @@ from cluster_portal.menu.items import Position
 from cluster_portal.menu.table import GROUPS
 from core import modules
 from council.services.modules import switch_modules
-from tests import build
 from tests.dues import build_dues
 from tests.handover import build_handover
 from tests.simulation.browser import Browser, words_of
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 SIDEBAR = "//nav[@id='nav-sidebar']//a[not(@id)]/span[1]"

@@ -26,12 +26,12 @@ from post.models import Message
 from post.services import send_later
 from post.tasks import clock
 from search.models import Kind
-from tests import build
-from tests.addresses import named_addresses
 from tests.ideas import build_ideas
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.simulation.browser import Browser
+from tests.support import build
+from tests.support.addresses import named_addresses
 from tests.test_architecture import ROOT, rooms_files
 from tests.trainings import build_jobs
 

@@ -4,8 +4,8 @@ import pytest
 
 from core import modules
 from council.services.modules import switch_modules
-from tests.addresses import address
-from tests.crawling import Drawing, Visitor
+from tests.support.addresses import address
+from tests.support.crawling import Drawing, Visitor
 from tests.test_access import ROLES, addresses, media, read_table, world  # noqa: F401  (the crawl's fixtures)
 
 # Records that cite a published page of a module as their evidence, and the list of what somebody already follows.

@@ -15,10 +15,10 @@ from members.models import Firm
 from persian.jalali import today
 from post.models import Message
 from post.related import links_of
-from tests import build
 from tests.council import build_proposals, voting_by_mail
 from tests.council.editing import board
-from tests.world import make_world
+from tests.support import build
+from tests.support.world import make_world
 
 pytestmark = pytest.mark.django_db
 

@@ -9,8 +9,8 @@ from django.urls import reverse
 
 from accounts.domain import roles
 from council import services
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -2,10 +2,10 @@
 
 from django.urls import reverse
 
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.simulation.browser import Browser, words_of
+from tests.support import build
 
 
 def open_page(user, view, *args):

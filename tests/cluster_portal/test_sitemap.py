@@ -10,11 +10,11 @@ from cluster_portal.sitemaps import SITEMAPS, BilingualSitemap
 from council.models import Meeting
 from ideas.models import Idea
 from members.models import Network
-from tests import build
-from tests.first_rows import reset_sequence
 from tests.ideas import build_ideas
 from tests.market import build_findings, build_needs
 from tests.members import build_firms
+from tests.support import build
+from tests.support.first_rows import reset_sequence
 from tests.trainings import build_jobs, build_trainings
 
 pytestmark = pytest.mark.django_db

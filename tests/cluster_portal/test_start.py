@@ -14,9 +14,9 @@ from members.models import FirmReview, Network
 from ops.setup.prompts import Draft, Talk
 from ops.setup.steps import ask_cluster
 from persian.jalali import today, year_of
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings
 from trainings.models import Course
 
@@ -161,7 +161,7 @@ def test_planning_is_not_overdue_yet(owner, year):
 
 def test_note_goes_with_sms(owner, year, no_messages, settings):
     assert "sends nothing" in owner.get("/en/admin/").text
-    settings.SMS_GATEWAY = "tests.gateway.SilentSms"
+    settings.SMS_GATEWAY = "tests.support.gateway.SilentSms"
     assert "sends nothing" not in owner.get("/en/admin/").text
 
 

@@ -12,8 +12,8 @@ from cluster_portal.try_it import edit_tour, evidence_tour
 from filing.uploads import store_file
 from persian.jalali import today
 from persian.templatetags.persian import paired_year
-from tests import build
 from tests.actionplans.approved_plan import NOW, running_plan
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -9,12 +9,12 @@ from django.utils import timezone
 from accounts.models import User
 from market.models import NeedAnswer
 from persian.jalali import today
-from tests import build
 from tests.accounts.test_start import titles
 from tests.handover import build_handover
 from tests.ideas import build_ideas
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Certificate, Course, EnrolmentRequest
 

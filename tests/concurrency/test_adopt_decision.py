@@ -9,10 +9,10 @@ import pytest
 from council.admin.editor.cells import fingerprint
 from council.models import Attendance, Decision, EditorDraft, Meeting, Minutes, Vote
 from filing.models import StateChange
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import board
 from tests.council.test_council_admin import change_url, meeting_data
+from tests.support import build
 
 pytestmark = pytest.mark.race
 ROUNDS = 6

@@ -8,8 +8,8 @@ from django.urls import reverse
 from actionplans.models import ActionPlan, PlanProposal
 from council.models import Decision, Seat, SeatElection
 from council.registries import subjects
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
+from tests.support import build
 
 pytestmark = pytest.mark.race
 ROUNDS = 5

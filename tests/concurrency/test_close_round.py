@@ -10,9 +10,9 @@ from members.domain.surveys.aggregates import measured, moved
 from members.models import FirmReturn, ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew
-from tests import build
 from tests.concurrency.parallel import at_once
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 YEARS = (1401, 1402, 1403, 1404)

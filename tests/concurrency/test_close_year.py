@@ -14,10 +14,10 @@ from django.core.exceptions import ValidationError
 from actionplans import services
 from actionplans.models import ActionPlan, ProgressEntry
 from actionplans.services import closing, progress, verification
-from tests import build
 from tests.actionplans import build_plans
 from tests.concurrency.gate import Gate
 from tests.concurrency.test_publish_editions import is_somebody_waiting
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 

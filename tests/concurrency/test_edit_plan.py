@@ -11,11 +11,11 @@ from django.urls import reverse
 from actionplans.models import ActionPlan, Baseline, PlanProposal
 from council.models import Decision
 from council.services import adopt_decision
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.editing import changed
 from tests.actionplans.test_plan_admin import new_row
-from tests.page_forms import Forms
+from tests.support import build
+from tests.support.page_forms import Forms
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.race]
 

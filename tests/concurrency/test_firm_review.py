@@ -10,10 +10,10 @@ from members.models import Firm, FirmReview
 from members.services.people import token_of
 from members.services.states import move_firm
 from post.models import Message
-from tests import build
 from tests.concurrency.parallel import at_once
 from tests.members import build_firms
 from tests.members.build_review import application, posted, reason
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 ROUNDS = 4

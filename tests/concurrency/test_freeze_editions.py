@@ -15,9 +15,9 @@ from editions.services.freezing_jobs import begin_freezing, run_waiting
 from editions.services.verifying import faults
 from filing.models import StateChange
 from post.tasks.leases import LEASE
-from tests import build
 from tests.concurrency.gate import PATIENCE, Gate
 from tests.editions.build_editions import cheap_files
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.race]
 UNIQUE = {"yearedition_place_once_a_chain", "yearedition_one_successor"}

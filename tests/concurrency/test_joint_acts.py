@@ -12,11 +12,11 @@ from notices.services import answer_notice
 from notices.services.buying import note_purchase
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.concurrency.test_edit_plan import at_once
 from tests.concurrency.test_rooms import trying
 from tests.market import build_joint, build_needs
 from tests.notices import build_notices
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 ROUNDS = 4

@@ -7,7 +7,7 @@ from django.db import connection
 
 from council.admin.editor import drafts
 from council.models import EditorDraft
-from tests import build
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 TIMES = 150

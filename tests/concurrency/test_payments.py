@@ -5,9 +5,9 @@ from django.db.models import Sum
 from django.urls import reverse
 
 from actionplans.models import Payment
-from tests import build
 from tests.actionplans import build_money
 from tests.concurrency.parallel import post_at_once
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 AT_ONCE = 8

@@ -22,9 +22,9 @@ from spreadsheets.importing.spec import Answers
 from spreadsheets.importing.wizard import Sent
 from spreadsheets.reading.source import Source
 from spreadsheets.reading.workbooks import Grid
-from tests import build
-from tests.live import LivePortal
 from tests.members import build_firms
+from tests.support import build
+from tests.support.live import LivePortal
 from tests.trainings import build_trainings as make
 from trainings.importing.columns import HEADS
 from trainings.importing.people import importer_of

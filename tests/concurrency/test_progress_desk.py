@@ -5,9 +5,9 @@ from decimal import Decimal
 import pytest
 
 from actionplans.models import ProgressEntry, Verification
-from tests import build
 from tests.actionplans.build_desk import SHAHRIVAR_31, VERIFY, address, approved_plan, plan_url, row
 from tests.concurrency.parallel import post_at_once
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 

@@ -13,9 +13,9 @@ from django.db import IntegrityError, connection, connections, transaction
 
 from editions.models import EditionFile, YearEdition
 from editions.services import publishing, run_publication
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.editions.build_editions import states
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.race, pytest.mark.usefixtures("cheap_files")]
 PATIENCE = 60  # seconds

@@ -8,11 +8,11 @@ from filing.models import StateChange
 from handover.services import accept_duty
 from ideas import services as ideas
 from market.services.findings import close_finding
-from tests import build
 from tests.concurrency.test_edit_plan import at_once
 from tests.handover import build_handover
 from tests.ideas import build_ideas
 from tests.market import build_findings
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 ROUNDS = 4

@@ -9,10 +9,10 @@ from accounts.services.contact_codes import confirm_contact
 from accounts.services.drafts import draft_token
 from members.models import Firm, FirmReview, RegistrationDraft, Representative
 from post.models import Message
-from tests import build
 from tests.members import registering
 from tests.members.registering import address, begin, fill_all
-from tests.outbox import code_in, last_message
+from tests.support import build
+from tests.support.outbox import code_in, last_message
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 AT_ONCE = 5  # as many as the code may be tried

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.contrib.sessions.models import Session
 
-from tests import build
+from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.engines]
 PEOPLE = 24

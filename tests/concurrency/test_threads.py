@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.live import LivePortal
+from tests.support.live import LivePortal
 from tests.test_demo import DEPLOY
 
 pytestmark = [pytest.mark.race, pytest.mark.engines, pytest.mark.django_db(transaction=True)]

@@ -17,8 +17,8 @@ from filing.models import StateChange
 from persian.forms import JalaliDateTimeField
 from persian.widgets import JalaliDateTimeInput
 from post.models import Message
-from tests import build
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 ADD = "admin:council_meeting_add"
 

@@ -5,8 +5,8 @@ from simple_history.utils import bulk_create_with_history
 
 from core.db.bulk_history import begin_histories
 from members.models import Firm
-from tests import build
 from tests.members.build_firms import entity_id
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
 

@@ -13,9 +13,9 @@ from core.cache import data_version as versions
 from core.cache.data_version import data_version
 from core.models import ContentChange
 from post.tasks import clock
-from tests import first_rows
-from tests.live import database_url
-from tests.prepared_databases import empty_database
+from tests.support import first_rows
+from tests.support.live import database_url
+from tests.support.prepared_databases import empty_database
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
 commits = pytest.mark.django_db(transaction=True)

@@ -13,7 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from cluster_portal import command
 from core.env_file import values_in
 from ops import checks
-from tests.live import free_port
+from tests.support.live import free_port
 
 KEY = "SECRET_KEY=invented-key-for-a-test-0123456789-abcdefghijklmnopqrstuvwxyz\n"
 

@@ -9,8 +9,8 @@ from django.urls import reverse
 
 from accounts.models import User
 from core.forms.layouts import Drawn, English, Group, laid_out
-from tests import build
-from tests.page_forms import Forms
+from tests.support import build
+from tests.support.page_forms import Forms
 
 pytestmark = pytest.mark.usefixtures("english")
 

@@ -13,7 +13,7 @@ from actionplans.models import Verification
 from core import governance
 from council.models import Seat
 from ideas.models import Idea
-from tests import build
+from tests.support import build
 
 BOARD = governance.Names("هیئت‌مدیره", "board", "بازرس", "inspector", is_network=True)
 APPS = ("accounts", "actionplans", "cluster_portal", "council", "ideas", "market", "reports")

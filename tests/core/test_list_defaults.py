@@ -8,8 +8,8 @@ from lxml import html
 
 from persian.jalali import today, year_bounds, year_of
 from reports.models import NewsItem
-from tests import build
 from tests.council.build_council import proposal
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 TASKS, NEWS = "/en/admin/council/actionitem/", "/en/admin/reports/newsitem/"

@@ -8,8 +8,8 @@ from core.admin.titles import title_reader, with_related
 from council.models import Meeting
 from market.models import ProcurementCase
 from persian.digits import to_latin, to_persian
-from tests import build
-from tests.world import make_world
+from tests.support import build
+from tests.support.world import make_world
 from trainings.models import Certificate
 
 pytestmark = pytest.mark.django_db

@@ -15,8 +15,8 @@ from django.test import Client, RequestFactory
 from core.cache import page_cache
 from core.cache.page_cache import PageCache
 from council.models import Cluster
-from tests import build
 from tests.reports.build_year import small_year
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db

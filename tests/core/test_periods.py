@@ -6,7 +6,7 @@ import pytest
 
 from core.db.periods import in_force, in_force_between, is_in_force
 from council.models import Seat
-from tests import build
+from tests.support import build
 
 FIRST, LAST, DAY = dt.date(2024, 4, 1), dt.date(2024, 4, 30), dt.timedelta(days=1)
 DAYS = [FIRST - DAY, FIRST, LAST - DAY, LAST, LAST + DAY]

@@ -4,9 +4,9 @@ import pytest
 from lxml import html
 
 from council import services
-from tests import build
-from tests.forms import submit_form
 from tests.simulation.browser import words_of
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 BUTTON = "//*[@class='object-tools']"

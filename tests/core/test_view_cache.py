@@ -28,10 +28,10 @@ from council.models import Cluster
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.reports.build_year import small_year
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -1,7 +1,7 @@
 """A council of one size, and a meeting at which some of it is there."""
 
 from council.models import Attendance, Decision, Seat
-from tests import build
+from tests.support import build
 
 
 def council(voting=7, chair=True):

@@ -5,7 +5,7 @@ import datetime as dt
 from actionplans.models import PlanProposal
 from council import services
 from council.models import CouncilRule, Decision, Meeting, Remark, Seat
-from tests import build
+from tests.support import build
 
 FAR = dt.date(2099, 1, 1)  # 12 Dey 1477
 SECRET, SECRET_EN, SECRET_TASK = "خرید زمین جنوبی", "Buying the southern plot", "استعلام زمین جنوبی"

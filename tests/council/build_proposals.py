@@ -11,10 +11,10 @@ from actionplans.models import ActionPlan, Funding
 from council import services
 from council.models import Attendance, Meeting, Seat
 from persian.jalali import today
-from tests import build
 from tests.actionplans import build_plans
 from tests.council.editing import board, send
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 PLANS = ("آموزش جوشکاران", "بازار مشترک")
 TEXT, PLEDGE, PLEDGE_FA = "دو برنامه و اعتبار آن تصویب شود.", 400_000_000, "۴۰۰٬۰۰۰٬۰۰۰"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests import build
 from tests.council.editing import table_meeting
+from tests.support import build
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from council.admin.editor.cells import base_of
 from council.admin.editor.reading import Reader
 from council.admin.editor.views import find_meeting
 from council.models import Seat
-from tests import build
+from tests.support import build
 
 
 def board(meeting):

@@ -10,8 +10,8 @@ from council import services
 from council.models import Attendance, CouncilRule, Decision, Meeting, Seat
 from council.registries import effects
 from filing.models import StateChange
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal, ready, stays_proposed
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -9,7 +9,7 @@ from accounts.registries.personal_data import pseudonymise_user
 from council.models import InstitutionAgent
 from council.services.agents import appoint_agent, dismiss_agent
 from filing.models import StateChange
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

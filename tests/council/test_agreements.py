@@ -7,8 +7,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from council.models import Agreement, Remark
-from tests import build
 from tests.actionplans.build_desk import PDF
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

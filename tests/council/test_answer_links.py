@@ -14,7 +14,7 @@ from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message
 from post.redaction import hide_links
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 LINK = re.compile(r"https://portal\.example(/council/answer/\S+/)")

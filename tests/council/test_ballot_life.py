@@ -17,12 +17,12 @@ from ops.loading.council.removal import remove_council
 from persian.digits import localised
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.links import confirm_by_code
 from tests.council.build_council import held_meeting
 from tests.council.build_council import proposal as at_meeting
 from tests.council.voting_by_mail import NOON, choices, close, link, members, newest, page, proposal, send
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 YESTERDAY = NOON.date() - dt.timedelta(days=1)

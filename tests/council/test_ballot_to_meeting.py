@@ -8,7 +8,6 @@ from actionplans.models import ActionPlan, PlanProposal
 from council import services
 from council.domain.proposal_links import proposal_url
 from council.models import AgendaItem, BallotPaper, Decision, Vote
-from tests import build
 from tests.council.build_minutes import FAR
 from tests.council.build_proposals import (
     PLEDGE_FA,
@@ -22,6 +21,7 @@ from tests.council.build_proposals import (
     proposal_at,
 )
 from tests.council.voting_by_mail import NOON, close, page, send
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -8,10 +8,10 @@ from council.models import CouncilRule, Meeting, Vote
 from council.services import adopt_decision, move_meeting
 from editions.domain.document import edition_document
 from editions.models import YearEdition
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import decide, post, send, text_of
 from tests.council.pdf_text import text_of as words_of_pdf
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DECIDED = "آرا برابر بود؛ رأی موافق رئیس تعیین‌کننده شد"

@@ -10,10 +10,10 @@ import time_machine
 from council.models import ActionItem, Decision, Remark
 from council.registries.panels import decision_panels
 from persian.jalali import today
-from tests import build
 from tests.council.build_minutes import FAR, SECRET, SECRET_EN, SECRET_TASK, rich_meeting, secret_plan
 from tests.council.editing import board, send
 from tests.council.pdf_text import text_of
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 CLOSED = "تا پایان ۱۲ دی ۱۴۷۷ محرمانه است."

@@ -4,8 +4,8 @@ import pytest
 
 from actionplans.services.paper import submit_correction
 from search.indexing import refresh_entries
-from tests import build
 from tests.reports.shown import section, shown, texts
+from tests.support import build
 from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = pytest.mark.django_db

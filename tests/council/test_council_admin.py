@@ -18,12 +18,12 @@ from council.models import (
     Seat,
 )
 from council.services import adopt_decision
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal, ready
 from tests.council.editing import send, stands
-from tests.page_forms import form_with
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 

@@ -10,7 +10,7 @@ from council import services
 from council.models import Invitation
 from post.models import Message
 from post.tasks import clock
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DUE = dt.date(2024, 7, 5)

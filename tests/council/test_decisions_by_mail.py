@@ -11,8 +11,8 @@ from council import services
 from council.domain.signing import token_of
 from council.models import Ballot, BallotPaper, Decision, MailRule, Meeting, Seat, SeatElection
 from post.models import Message
-from tests import build
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 NOON = dt.datetime(2024, 6, 1, 8, 30, tzinfo=dt.UTC)  # 12 Khordad 1403

@@ -5,9 +5,9 @@ from django.core.exceptions import ValidationError
 
 from council import services
 from council.models import Decision, Interest, Seat, Vote
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import errors, post, send, shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -26,10 +26,10 @@ from persian.jalali import today
 from post.models import Message
 from reports.domain.wording.words import Words
 from reports.hooks import following
-from tests import build
 from tests.filing.sending import go_on, send
-from tests.forms import submit_form
-from tests.world import PDF
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.world import PDF
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 URL = "/en/admin/earlier-decision/"

@@ -3,8 +3,8 @@
 import pytest
 
 from council.models import AgendaItem, Meeting, Remark
-from tests import build
 from tests.council.editing import board, clerk, send, type_line
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

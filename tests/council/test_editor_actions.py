@@ -11,9 +11,9 @@ from actionplans.models import Funding
 from council.domain.proposal_links import proposal_url
 from council.models import AgendaItem, Decision, Meeting
 from persian.jalali import today
-from tests import build
 from tests.actionplans import editing
 from tests.council.editing import board, post, table_meeting
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 BUTTON = re.compile(r'<button[^>]*?name="act"\s+value="([a-z]+(?:-[a-z]+)?)[-\d]*"([^>]*)>')

@@ -10,10 +10,10 @@ from council.models import (
 )
 from council.services import adopt_decision
 from filing.models import StateChange
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import errors, post, send, shown
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 

@@ -9,10 +9,10 @@ from django.test import Client
 
 from council.models import ActionItem, AgendaItem, Attendance, Decision, EditorDraft, Meeting, Remark, Vote
 from council.services import adopt_decision, close_action_item, drop_item
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import board, errors, keep, post, send, shown, stands, table_meeting, text_of
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"  # of build.user

@@ -14,10 +14,10 @@ from council.models import (
 )
 from filing.models import StateChange
 from persian.jalali import to_gregorian
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import board, errors, post, send, shown, text_of
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 

@@ -8,8 +8,8 @@ from django.urls import reverse
 
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Remark
 from persian.jalali import to_gregorian
-from tests import build
 from tests.council.editing import shown, type_line
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -6,9 +6,9 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from council.models import AgendaItem, Attendance, Decision, EditorDraft, Meeting, Remark, Seat, Vote
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.editing import board, post, send, shown, stands, text_of
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

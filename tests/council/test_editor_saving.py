@@ -5,10 +5,10 @@ from django.urls import reverse
 
 from council.models import AgendaItem, Attendance, EditorDraft, Meeting
 from filing.models import StateChange
-from tests import build
 from tests.council.build_council import held_meeting
 from tests.council.editing import board, post, send, shown, text_of
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 

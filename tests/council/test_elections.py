@@ -9,8 +9,8 @@ from django.urls import reverse
 from council import services
 from council.models import Decision, Seat, SeatElection
 from filing.models import StateChange
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal, stays_proposed
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DAY = build.APPROVAL_DAY

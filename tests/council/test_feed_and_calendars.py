@@ -10,9 +10,9 @@ from django.core.exceptions import ValidationError
 from council import services
 from council.models import Meeting
 from persian.jalali import today
-from tests import build
 from tests.council.build_minutes import FAR
-from tests.feeds import events, root_of
+from tests.support import build
+from tests.support.feeds import events, root_of
 
 pytestmark = pytest.mark.django_db
 ATOM = "{http://www.w3.org/2005/Atom}"

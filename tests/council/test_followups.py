@@ -12,7 +12,7 @@ from council.models import ActionItem
 from council.notifications import reminders
 from filing.models import StateChange
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DUE = dt.date(2024, 7, 5)

@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from council.models import Seat
 from filing.models import ListWord
-from tests import build
 from tests.filing.sending import downloaded, go_on, problems, saved, send
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADDRESS, BLANK = "admin:council_seat_import", "admin:council_seat_blank"

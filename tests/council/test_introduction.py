@@ -9,10 +9,10 @@ from PIL import Image
 
 from council.models import Cluster
 from filing.uploads import store_file
-from tests import build
 from tests.council.test_secretariat import shown_in
-from tests.images import home_picture, image
-from tests.papers import PDF
+from tests.support import build
+from tests.support.images import home_picture, image
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

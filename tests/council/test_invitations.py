@@ -15,7 +15,7 @@ from persian.jalali import format_day, today
 from persian.typed_days import weekday_name
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = Meeting.State

@@ -8,9 +8,9 @@ from django.urls import reverse
 from council.models import Attendance, Decision, Meeting
 from filing.models import StateChange
 from persian.jalali import today
-from tests import build
 from tests.council.build_council import proposal, ready
 from tests.council.editing import clerk, decide, errors, stands
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

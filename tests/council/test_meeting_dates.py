@@ -10,10 +10,10 @@ from council.domain.minutes.check import faults
 from council.models import Decision, Meeting, Seat, SeatElection
 from filing.models import ValueCorrection
 from persian.jalali import format_day
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
 from tests.council.build_proposals import publish
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)

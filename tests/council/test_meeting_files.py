@@ -8,13 +8,13 @@ from django.urls import reverse
 from council import services
 from council.models import Decision, Meeting, MeetingFile, Minutes
 from filing.models import StateChange
-from tests import build
 from tests.council.build_minutes import FAR, rich_meeting
 from tests.council.build_proposals import publish
 from tests.council.pdf_text import text_of as pdf_text
-from tests.papers import PDF
-from tests.responses import shown_messages
-from tests.word_text import Word
+from tests.support import build
+from tests.support.papers import PDF
+from tests.support.responses import shown_messages
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/"

@@ -9,8 +9,8 @@ from council import services
 from council.models import Decision, Meeting
 from filing.models import StateChange
 from persian.jalali import today
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal, ready
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = Meeting.State

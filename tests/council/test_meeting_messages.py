@@ -16,9 +16,9 @@ from persian.jalali import format_day, today, year_of
 from post.delivery import deliver_due
 from post.models import Message
 from post.outcome import Outcome
-from tests import build
 from tests.council.editing import clerk, post, send
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)

@@ -11,11 +11,11 @@ from actionplans.models import PlanProposal
 from council import services
 from council.models import Invitation, Meeting, ProgramYear, Seat, Vote
 from persian.jalali import today
-from tests import build
 from tests.council import voting_by_mail
-from tests.forms import submit_form
 from tests.ideas import build_ideas
 from tests.simulation.browser import Browser, words_of
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 URL, DAY = "/en/council/desk/", dt.timedelta(days=1)

@@ -11,8 +11,8 @@ from council import services
 from council.models import Comment, Invitation, Remark, Vote
 from council.services import comments
 from persian.jalali import format_day, today
-from tests import build
 from tests.council.editing import board, post, send
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DESK = "/council/desk/"

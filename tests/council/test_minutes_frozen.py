@@ -15,8 +15,8 @@ from council.domain.minutes.canonical import canonical, digest, minutes_document
 from council.models import AgendaItem, Attendance, Correction, Decision, Institution, Meeting, Minutes, Seat
 from filing.append_only import AppendOnlyError
 from filing.models import StateChange
-from tests import build
 from tests.council.build_minutes import rich_meeting
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -16,11 +16,11 @@ from council.domain.minutes.signatures import signature_grids
 from council.models import Cluster, Seat
 from council.registries.subjects import Item, text
 from documents.typesetting import set_pdf
-from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.council.pdf_text import text_of
 from tests.editions.read_outputs import in_order
-from tests.word_text import Word
+from tests.support import build
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 HASH = "c" * 64

@@ -9,7 +9,7 @@ from council.models import Seat
 from persian.jalali import today
 from post.kinds import still_applies
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

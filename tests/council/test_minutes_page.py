@@ -6,10 +6,10 @@ import pytest
 
 from council import services
 from council.models import Institution, Meeting
-from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.reports.shown import section
-from tests.responses import compact_html
+from tests.support import build
+from tests.support.responses import compact_html
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/"

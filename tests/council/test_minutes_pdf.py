@@ -7,9 +7,9 @@ import pytest
 from council import services
 from council.models import Meeting, Minutes
 from persian.digits import to_latin
-from tests import build
 from tests.council.build_minutes import SECRET_EN, rich_meeting
 from tests.council.pdf_text import text_of
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/minutes.pdf"

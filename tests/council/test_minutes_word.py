@@ -6,10 +6,10 @@ from docx.oxml.ns import qn
 from council import services
 from council.models import Meeting, Minutes
 from persian.digits import to_latin
-from tests import build
 from tests.council.build_minutes import SECRET_EN, rich_meeting
 from tests.council.test_minutes_pdf import shown_numbers
-from tests.word_text import Word
+from tests.support import build
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/minutes.docx"

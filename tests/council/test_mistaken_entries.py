@@ -6,9 +6,9 @@ from django.urls import reverse
 from council.services import adopt_decision
 from council.services.agents import appoint_agent, dismiss_agent
 from council.services.revoking import revoke_decision
-from tests import build
-from tests.forms import submit_form
-from tests.outbox import last_message
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.outbox import last_message
 
 pytestmark = pytest.mark.usefixtures("db", "english")
 

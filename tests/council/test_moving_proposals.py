@@ -15,7 +15,6 @@ from council.models import AgendaItem, Comment, Decision, Meeting, MeetingFile, 
 from filing import data_checks
 from persian.jalali import format_day
 from search.indexing import refresh_entries
-from tests import build
 from tests.council.build_minutes import FAR
 from tests.council.build_proposals import (
     NOTHING_APPROVED,
@@ -34,9 +33,10 @@ from tests.council.build_proposals import (
 )
 from tests.council.editing import board, post, send
 from tests.council.pdf_text import text_of as pdf_text
-from tests.papers import PDF
-from tests.responses import shown_messages
-from tests.word_text import Word
+from tests.support import build
+from tests.support.papers import PDF
+from tests.support.responses import shown_messages
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 DISCUSSION, VIEW, TASK = "گفتگوی رازگو", "دیدگاه رازگو", "استعلام رازگو"

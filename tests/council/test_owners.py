@@ -14,8 +14,8 @@ from council.notifications import reminders
 from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.council.editing import board
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DESK = "/council/desk/"

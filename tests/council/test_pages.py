@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 
 from council.models import Attendance, Decision, Meeting, Remark, Section, Statement
-from tests import build
 from tests.reports.shown import section
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -9,8 +9,8 @@ from django.urls import reverse
 from council import services
 from persian.jalali import format_day, today
 from post.models import Message
-from tests import build
 from tests.council.pdf_text import text_of
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -9,9 +9,9 @@ from council.models import Correction, Invitation, Meeting
 from persian.jalali import today
 from post.models import Message
 from post.outcome import Outcome
-from tests import build
 from tests.council.build_minutes import rich_meeting
-from tests.responses import compact_html, shown_messages
+from tests.support import build
+from tests.support.responses import compact_html, shown_messages
 
 pytestmark = pytest.mark.django_db
 

@@ -6,8 +6,8 @@ import pytest
 
 from core.public_filters import filter_context
 from persian.jalali import today
-from tests import build
 from tests.reports.shown import section, shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 COUNCIL, REGISTER, DECISION = "/en/council/", "/en/council/decisions/", "/en/council/decisions/1403-01-01/"

@@ -11,7 +11,7 @@ from council.domain.papers import missing_papers
 from council.hooks import queues
 from persian.jalali import today
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 SOON = dt.timedelta(days=3)

@@ -6,8 +6,8 @@ import pytest
 
 from council.domain.electorate import quorum_of
 from council.models import Attendance, Meeting, Seat
-from tests import build
 from tests.council.build_council import council, held_meeting
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DAY = build.APPROVAL_DAY

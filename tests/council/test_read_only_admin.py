@@ -5,7 +5,7 @@ from django.contrib.auth.models import Permission
 
 from accounts.models import User
 from council.models import Cluster
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

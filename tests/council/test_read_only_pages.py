@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from tests import build
 from tests.actionplans import build_ballots
 from tests.council.editing import board
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

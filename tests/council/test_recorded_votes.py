@@ -10,7 +10,7 @@ from council.models import BallotPaper
 from filing.audit.labels import WORDS
 from filing.models import StateChange
 from tests.council.voting_by_mail import NOON, choices, close, link, members, page, proposal, send
-from tests.forms import submit_form
+from tests.support.forms import submit_form
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from django.db.models import Q
 from council.models import Decision, Remark
 from council.registries import effects
 from council.views.public.register import PLAIN
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -12,7 +12,7 @@ from tests.council.build_council import ready
 from tests.council.build_minutes import FAR
 from tests.council.editing import board, clerk, decide, post, shown, table_meeting, type_line
 from tests.handover.build_handover import criterion
-from tests.page_forms import form_with
+from tests.support.page_forms import form_with
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -16,10 +16,10 @@ from council.registries import effects
 from filing.models import StateChange
 from ideas.models import Idea
 from ideas.services import propose_ideas
-from tests import build
 from tests.council.build_council import proposal, ready
 from tests.council.editing import board
 from tests.ideas import build_ideas
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 WHY = "مصوبه نادرست ثبت شد"

@@ -11,9 +11,9 @@ from accounts.registries import waiting
 from filing import data_checks
 from ideas.services.scoring import scorers
 from persian.jalali import today
-from tests import build
 from tests.council.build_minutes import FAR
 from tests.council.build_proposals import coming, paper_at
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from council.domain.rule_sentences import OVER_HALF
 from council.models import CouncilRule, MailRule
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADD = "/en/admin/council/councilrule/add/"

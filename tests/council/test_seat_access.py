@@ -6,9 +6,9 @@ from django.urls import reverse
 from accounts.domain import roles
 from accounts.models import User
 from council.models import Seat
-from tests import build
 from tests.actionplans.editing import elements, text_of
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 

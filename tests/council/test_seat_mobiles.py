@@ -13,10 +13,10 @@ from council.notifications.reminders import address_of
 from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.filing.sending import go_on, send
-from tests.page_forms import form_with
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 NUMBER, OTHER = "+989121234567", "+989127654321"

@@ -18,8 +18,8 @@ from filing import corrections, data_checks
 from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.council.build_council import council, held_meeting, proposal
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DAY, HELD = dt.timedelta(days=1), build.APPROVAL_DAY

@@ -12,8 +12,8 @@ from council import services
 from council.models import AgendaItem, Decision, Meeting, Vote
 from council.services.early_start import can_hold_today, hold_today
 from persian.jalali import format_day
-from tests import build
 from tests.council.build_council import ready
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

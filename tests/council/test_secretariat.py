@@ -8,7 +8,7 @@ from django.urls import reverse
 from council.domain.office_texts import as_html
 from council.models import Cluster, SitePage
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 SIGNATURE = re.compile(r"\{% signature %\}|\{\{ (cluster\.)?signature \}\}")

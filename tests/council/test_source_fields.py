@@ -3,7 +3,7 @@
 import pytest
 
 from council.models import Cluster
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 CLUSTER, INSTITUTIONS = "/en/admin/council/cluster/", "/en/admin/council/institution/"

@@ -9,9 +9,9 @@ from council import services
 from council.domain.minutes.check import faults
 from council.models import Decision, Meeting, Minutes, TakenBackMinutes
 from filing.models import StateChange
-from tests import build
 from tests.council.build_council import ready
 from tests.council.editing import decide
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -5,7 +5,7 @@ import pytest
 from actionplans import services as plans
 from council import services
 from council.models import Meeting, SeatElection
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -8,9 +8,9 @@ from django.urls import reverse
 from accounts.registries.waiting import items_for
 from council.domain.vacancies import vacant_seats
 from council.models import Seat
-from tests import build
-from tests.forms import submit_form
 from tests.reports.shown import shown
+from tests.support import build
+from tests.support.forms import submit_form
 
 END = dt.date(2024, 3, 19)
 

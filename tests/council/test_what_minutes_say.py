@@ -9,14 +9,14 @@ from council import services
 from council.domain.minutes.canonical import minutes_document
 from council.models import AgendaItem, Comment, Decision, Interest, Meeting, Minutes, Remark, Seat
 from persian.jalali import today
-from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.council.build_proposals import publish
 from tests.council.editing import errors, post, send, shown, type_line
 from tests.council.pdf_text import text_of as pdf_text
 from tests.reports.shown import section
-from tests.responses import compact_html
-from tests.word_text import Word
+from tests.support import build
+from tests.support.responses import compact_html
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 PATH = "/council/meetings/1403-02/"

@@ -14,7 +14,6 @@ from council.models import AgendaItem, Decision, Meeting, Minutes, Seat
 from council.registries import effects, subjects
 from council.templatetags.council import approved_items
 from post.models import Message
-from tests import build
 from tests.council.build_minutes import FAR, rich_meeting
 from tests.council.build_proposals import (
     NOTHING_APPROVED,
@@ -33,7 +32,8 @@ from tests.council.build_proposals import (
 )
 from tests.council.editing import board, post, send
 from tests.council.pdf_text import text_of as pdf_text
-from tests.word_text import Word
+from tests.support import build
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 SUBJECT = (*PLANS, PLEDGE_FA)

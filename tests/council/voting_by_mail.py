@@ -10,7 +10,7 @@ from accounts.domain import roles
 from council import services
 from council.models import BallotPaper, MailRule, SeatElection
 from post.models import Message
-from tests import build
+from tests.support import build
 
 NOON = dt.datetime(2024, 6, 1, 8, 30, tzinfo=dt.UTC)  # 12 Khordad 1403
 LINK = re.compile(r"https://portal\.example(/council/ballots/\S+/)")

@@ -6,7 +6,7 @@ from dues import services
 from dues.models import Charge, FeeSchedule
 from members.models import Network
 from persian.jalali import to_gregorian, today, year_of
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import learner_token
 

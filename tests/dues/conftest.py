@@ -8,10 +8,10 @@ from django.utils import translation
 
 from accounts.domain import roles
 from persian.jalali import to_gregorian
-from tests import build
 from tests.dues import build_dues
 from tests.members import build_firms
 from tests.spreadsheets.importers import Wizard
+from tests.support import build
 
 
 @pytest.fixture

@@ -17,10 +17,10 @@ from ops.demo.dues import collect_course_fees, refund_course_fees
 from ops.loading.trainings.loading import remove_courses
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.dues.build_dues import pay
 from tests.dues.pages import account, account_page, open_page, use
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import learner_token
 from trainings.importing.undo import UndoEnrolments

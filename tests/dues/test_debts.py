@@ -18,10 +18,10 @@ from members.models import Firm
 from members.services.erasure import erase_record
 from members.services.merging import merge_firms
 from post.models import Message
-from tests import build
 from tests.dues.build_dues import charge_of, fees, pay
 from tests.dues.pages import account, account_page, open_page, radios, use
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
 from trainings.services import courses, places

@@ -18,11 +18,11 @@ from ops.demo.context import Demo
 from ops.demo.dues import collect_course_fees, leave_work_for_the_treasurer
 from ops.loading import dues as sample
 from persian.jalali import today
-from tests import build
 from tests.dues import build_dues
 from tests.filing.sending import go_on, problems, send
 from tests.members import build_firms
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course
 

@@ -16,11 +16,11 @@ from members.services.merging import merge_firms
 from persian.jalali import to_gregorian, today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.dues import build_dues
 from tests.members import build_firms
-from tests.papers import PDF
 from tests.simulation.people.erasure import all_rows
+from tests.support import build
+from tests.support.papers import PDF
 
 
 def reminders():

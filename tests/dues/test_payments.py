@@ -17,11 +17,11 @@ from dues.models import Charge, FeeSchedule, Payment, Receipt
 from filing.models import StateChange
 from members.models import Firm
 from members.services.merging import merge_firms
-from tests import build
 from tests.dues import build_dues
 from tests.dues.conftest import signed_in
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 from tests.trainings import build_trainings
 
 EARLY = dt.date(2023, 1, 1)

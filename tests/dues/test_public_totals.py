@@ -19,10 +19,10 @@ from members.services.merging import merge_firms
 from ops.loading import dues as sample
 from persian.jalali import to_gregorian, today
 from post.tasks import clock
-from tests import build
 from tests.dues import build_dues
 from tests.dues.conftest import signed_in
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.engines
 EARLY = dt.date(2023, 1, 1)

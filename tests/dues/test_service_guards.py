@@ -17,8 +17,8 @@ from members.models import Firm
 from persian.jalali import to_gregorian, today
 from post.models import Message
 from tests.dues.build_dues import charge_of, fees, pay
-from tests.images import image
 from tests.members import build_firms
+from tests.support.images import image
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.usefixtures("english")

@@ -5,8 +5,8 @@ from council.models import ProgramYear
 from editions.documents.outputs.making import Made, expected_files
 from editions.models import EditionNote, YearEdition
 from editions.services import begin_edition, freeze_edition, propose_edition, run_publication, write_note
-from tests import build
 from tests.reports.build_year import small_year
+from tests.support import build
 
 UNSEEN = "1403/1/1@2024-07-21#1"  # the report of ``small_year`` on which the supervisor said nothing yet
 

@@ -29,12 +29,12 @@ from ops.loading.editions.loading import remove_sample
 from persian.jalali import format_day, today
 from reports.domain.wording.words import Words
 from reports.models import PriceIndex
-from tests import build
 from tests.editions import build_editions
 from tests.editions.read_outputs import in_order
 from tests.editions.rows import published
 from tests.editions.test_schema import FOURTH, LATEST
 from tests.reports.build_results import BILLION, index, members, survey, visit
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PDF, WORD = "/en/progress/closing-report.pdf", "/en/progress/closing-report.docx"

@@ -12,9 +12,9 @@ from council.models import ProgramYear
 from editions.hooks.compared import figures_of
 from editions.models import YearEdition
 from reports.registries.comparing import read_comparison
-from tests import build
 from tests.editions import build_document
 from tests.editions import build_editions as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -13,9 +13,9 @@ from editions.services import begin_edition, propose_edition, run_publication, t
 from editions.services.publishing import undo_publication
 from editions.services.verifying import faults
 from filing.corrections import correct
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.editions.test_schema import LATEST, SECOND
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -13,9 +13,9 @@ from editions.services import begin_edition, freeze_edition, run_publication
 from editions.services.freezing_jobs import begin_freezing, run_waiting
 from filing.models import StateChange
 from post.tasks.leases import LEASE, problem
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 PREPARE = "/admin/editions/yearedition/prepare/1403/"

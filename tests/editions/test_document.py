@@ -13,11 +13,11 @@ from editions.domain.document import edition_document
 from editions.models import YearEdition
 from editions.services import begin_edition, tail_of, write_note
 from market.models import Finding
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.market import build_findings
 from tests.reports import build_courses
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -18,10 +18,10 @@ from editions.domain.todo import tasks_of
 from editions.services import begin_edition, freeze_edition, write_note
 from reports.documents.pictures import picture_data
 from reports.domain.figures_at_a_glance import plan_glance, year_glance
-from tests import build
 from tests.editions.build_editions import publish
 from tests.editions.read_outputs import book_of, words_of
-from tests.word_text import Word
+from tests.support import build
+from tests.support.word_text import Word
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long, pytest.mark.usefixtures("english")]
 HALF, END = dt.date(2024, 9, 18), dt.date(2025, 3, 20)

@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 
 from editions.models import YearEdition
-from tests import build
-from tests.feeds import root_of
+from tests.support import build
+from tests.support.feeds import root_of
 
 pytestmark = pytest.mark.django_db
 ATOM = "{http://www.w3.org/2005/Atom}"

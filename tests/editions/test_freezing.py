@@ -15,9 +15,9 @@ from editions.services import begin_edition, drop_edition, freeze_edition, propo
 from editions.services.freezing import keep, newest_seal, read_document
 from filing.append_only import AppendOnlyError
 from filing.models import Seal, StateChange
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 State = YearEdition.State

@@ -23,9 +23,9 @@ from filing.data_checks import open_findings
 from handover.models import HandoverClosing
 from handover.services.closing import copy_date_to_cluster
 from reports.domain.wording.words import Words
-from tests import build
 from tests.editions import build_editions
 from tests.handover import build_handover
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 SENTENCE = "The cluster was handed over to IT Network on 10 April 2025"

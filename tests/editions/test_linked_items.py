@@ -12,8 +12,8 @@ from editions.models import YearEdition
 from editions.services import propose_edition, take_back_edition
 from editions.services.verifying import faults
 from filing.corrections import write
-from tests import build
 from tests.editions import build_editions
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -10,7 +10,7 @@ import pytest
 
 from editions.views.public.checking import typed_hash
 from editions.views.public.marks import END, MOST_MARKS, PIECE, marks_of
-from tests.processes import MEGABYTE, peak_memory
+from tests.support.processes import MEGABYTE, peak_memory
 
 HASH = "ab" * 32
 KEY = (1403, 1)

@@ -9,10 +9,10 @@ from editions.models import ClosingVersion
 from editions.services import take_back_edition
 from editions.services.verifying import faults
 from filing.frozen import reports_naming
-from tests import build
 from tests.editions import build_editions
 from tests.reports import build_courses
 from tests.reports.build_year import day
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 TITLE = "Annual report 1403, version 1"

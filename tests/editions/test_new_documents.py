@@ -24,12 +24,12 @@ from editions.services.verifying import faults
 from filing.withholding.services import restore, withhold
 from members.domain.surveys.withdrawn import notice
 from members.models import ReturnRound
-from tests import build
 from tests.editions import build_editions
 from tests.editions.rows import published
 from tests.market import build_cases
 from tests.reports.build_results import members, survey, visit
 from tests.reports.build_year import day, evidence, small_year
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
 SCHEMA = json.loads(Path(schemas.__file__).with_name("schema-7.json").read_text(encoding="utf-8"))

@@ -9,10 +9,10 @@ from council.services.paper_decisions import Paper
 from editions.models import EditionNote
 from editions.services import begin_edition
 from post.tasks.clock import works
-from tests import build
 from tests.actionplans.build_desk import PDF
-from tests.forms import submit_form
-from tests.journeys import Person, press
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.journeys import Person, press
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 REQUIRED = "Enter the reason and the corrective action"

@@ -8,10 +8,10 @@ from editions.models import ClosingReport, YearEdition
 from editions.models.closing import CRITERIA
 from editions.services import begin_edition, propose_edition, publish_closing_report, take_back_edition
 from persian.jalali import today, year_of
-from tests import build
 from tests.editions import build_editions
-from tests.forms import submit_form
 from tests.reports.build_results import index
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.screens import content, filled_buttons, links, table_rows, words
 
 pytestmark = pytest.mark.django_db

@@ -16,9 +16,9 @@ from council.models import Cluster, Decision, Institution, ProgramYear, Seat
 from editions.domain.sums import sha256_of
 from editions.models import EditionFile, YearEdition
 from editions.services import freeze_edition
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 ONE, TWO, THREE = (f"/progress/1403/editions/{number}/" for number in (1, 2, 3))

@@ -5,10 +5,10 @@ from django.core.exceptions import ValidationError
 
 from editions.models import YearEdition
 from editions.services import propose_edition, run_publication, withdraw_edition
-from tests import build
 from tests.editions import build_editions as build_here
 from tests.editions.build_editions import states
 from tests.editions.test_verifying import behind_the_back
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 

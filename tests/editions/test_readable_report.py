@@ -22,14 +22,14 @@ from editions.domain.document import SCHEMA_4, SCHEMA_5
 from editions.domain.document.results import stored_results
 from editions.views.public.facts import facts
 from reports.domain.wording.words import Words
-from tests import build
 from tests.editions import build_document
 from tests.editions.read_outputs import in_order
 from tests.editions.rows import published
 from tests.editions.test_schema import LATEST
 from tests.reports.build_results import index
 from tests.reports.build_year import small_year
-from tests.word_text import Word
+from tests.support import build
+from tests.support.word_text import Word
 
 HASH = "a" * 64
 CHAPTERS = ["The year in brief", "What changed for firms", "Action plans", "The year in detail", "Appendix"]

@@ -16,8 +16,8 @@ from editions.domain.document import edition_document
 from editions.domain.sums import sha256_of
 from editions.models import EditionNote, YearEdition
 from editions.services import tail_of
-from tests import build
 from tests.reports.build_year import at, day, evidence, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

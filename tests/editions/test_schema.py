@@ -19,10 +19,10 @@ from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEM
 from editions.services import begin_edition, freeze_edition
 from editions.services.verifying import faults
 from reports.domain.wording.words import Words
-from tests import build
 from tests.editions import build_document, read_outputs
 from tests.editions import build_editions as build_here
-from tests.world import PDF
+from tests.support import build
+from tests.support.world import PDF
 
 
 def validator(number):

@@ -17,13 +17,13 @@ from editions.documents.interim.files import state_pdf
 from editions.documents.interim.reading import state_document
 from persian.digits import to_latin
 from persian.jalali import to_gregorian
-from tests import build
 from tests.council.build_minutes import FAR, SECRET_EN
 from tests.council.editing import post, send
 from tests.council.pdf_text import text_of
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import shown
-from tests.word_text import Word
+from tests.support import build
+from tests.support.word_text import Word
 
 pytestmark = pytest.mark.django_db
 SHAHRIVAR = "?as_of=1403-06-31"

@@ -5,9 +5,9 @@ from django.urls import reverse
 
 from editions.models import YearEdition
 from editions.services import begin_edition
-from tests import build
 from tests.editions import build_editions
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -19,9 +19,9 @@ from editions.services.verifying import faults
 from filing.made import keep_made
 from filing.models import Seal, StateChange
 from filing.services import record_change, seal_changes
-from tests import build
 from tests.council.build_minutes import rich_meeting
 from tests.editions import build_editions as build_here
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cheap_files")]
 ONE = "1403/edition/1"

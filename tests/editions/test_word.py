@@ -12,7 +12,7 @@ from tests.editions.read_outputs import SHARES, in_billions, in_order, moved, sh
 from tests.editions.rows import published
 from tests.editions.test_outputs import MARKUP, line
 from tests.reports.build_year import small_year
-from tests.word_text import Word
+from tests.support.word_text import Word
 
 
 def drawn(document, language="en"):

@@ -24,8 +24,8 @@ from ops.backups.create import make_backup
 from ops.backups.restore import place_uploads, read_backup
 from ops.monitoring.probes import knock_at_the_bucket
 from ops.monitoring.shared_services import bucket as readings_of_the_bucket
-from tests.live import free_port
-from tests.papers import PDF
+from tests.support.live import free_port
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 KEYS = {"aws_access_key_id": "key", "aws_secret_access_key": "secret"}

@@ -12,7 +12,7 @@ from filing import content
 from filing.models import StoredFile
 from filing.storage import FolderStorage
 from filing.uploads import store_file
-from tests.papers import PDF
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db(transaction=True)
 AT_MOST, A_MOMENT = 10, 0.5  # seconds: for what must come, and for what must not

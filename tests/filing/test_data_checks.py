@@ -8,8 +8,8 @@ from council.models import Institution
 from filing import data_checks
 from filing.models import StateChange
 from post.tasks import clock
-from tests import build
-from tests.forms import submit_form
+from tests.support import build
+from tests.support.forms import submit_form
 
 PAGE = "/admin/records-to-review/"
 

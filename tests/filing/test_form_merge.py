@@ -13,7 +13,7 @@ from actionplans.forms.desks.forms import FigureField
 from filing.form_merge import MergingForm
 from filing.versions import RowVersionField
 from persian.forms import JalaliDateField, JalaliDateTimeField, LocalTimeField, RialField
-from tests.page_forms import form_with
+from tests.support.page_forms import form_with
 
 CHOICES = [(key, key) for key in "abc"]
 NOON = dt.datetime(2026, 5, 1, 12, tzinfo=dt.UTC)

@@ -11,7 +11,7 @@ from PIL import Image
 from filing.file_types import TYPES
 from filing.uploads import store_file
 from tests.filing.office_files import HEIC, WEBP, archive, old_office, open_document, open_xml
-from tests.papers import PDF
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -12,10 +12,10 @@ from council.domain.minutes.check import faults
 from council.models import Decision, Meeting
 from filing.corrections import correct, corrections_of
 from filing.models import StateChange, ValueCorrection
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.editing import amend
 from tests.council.build_council import ready
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
 RIGHT_DAY = dt.date(2024, 5, 14)

@@ -20,7 +20,7 @@ from filing.audit.labels import state_in_words
 from filing.models import IdempotencyKey, Seal, StateChange, StoredFile
 from filing.services import claim_key, record_change, seal_changes
 from filing.uploads import store_file
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

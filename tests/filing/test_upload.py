@@ -17,7 +17,7 @@ from filing import access, pictures, uploads
 from filing.file_types import DOCX, XLSX
 from filing.models import StoredFile
 from filing.uploads import store_file
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PDF = b"%PDF-1.7\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"

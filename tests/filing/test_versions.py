@@ -16,7 +16,7 @@ from filing.versions import (
     VersionedInlineMixin,
     VersionedModelForm,
 )
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -20,9 +20,9 @@ from filing.withholding.registry import change_page, contents
 from filing.withholding.services import restore, withhold
 from handover.models import Assessment, AssessmentEvidence, Criterion
 from persian.jalali import format_day, today
-from tests import build
-from tests.forms import submit_form
 from tests.market import build_needs
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 DAY = dt.date(2024, 8, 21)

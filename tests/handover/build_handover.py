@@ -8,9 +8,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from filing.uploads import store_file
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing, NetworkOfficer
 from members.models import Network
-from tests import build
-from tests.papers import PDF
-from tests.serials import next_serial
+from tests.support import build
+from tests.support.papers import PDF
+from tests.support.serials import next_serial
 
 DAY = dt.date(2024, 9, 21)
 

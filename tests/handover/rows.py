@@ -2,8 +2,8 @@
 
 from council.models import Decision
 from handover.models import RoleTransfer
-from tests import build
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 
 def rows(cast, firm):

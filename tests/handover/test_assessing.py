@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from handover.models import Assessment, Criterion
 from tests.handover import build_handover as build_here
-from tests.papers import PDF
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 PAGE = "/admin/handover/criterion/assess/"

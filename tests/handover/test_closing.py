@@ -12,9 +12,9 @@ from filing.models import StateChange
 from handover import services
 from handover.models import HandoverClosing
 from persian.jalali import today
-from tests import build
 from tests.council.build_council import ready, stays_proposed
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

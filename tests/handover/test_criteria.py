@@ -14,8 +14,8 @@ from handover import services
 from handover.domain.standing import readiness
 from handover.models import Assessment, AssessmentEvidence, Criterion
 from persian.jalali import today
-from tests import build
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -13,11 +13,11 @@ from council.services import adopt_decision
 from filing.models import StateChange
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing, NetworkOfficer
 from persian.jalali import today
-from tests import build
 from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
-from tests.papers import PDF
-from tests.responses import queued_messages
+from tests.support import build
+from tests.support.papers import PDF
+from tests.support.responses import queued_messages
 
 pytestmark = pytest.mark.django_db
 

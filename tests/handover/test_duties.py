@@ -12,8 +12,8 @@ from handover import services
 from handover.models import Duty, NetworkOfficer
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

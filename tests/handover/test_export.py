@@ -25,8 +25,8 @@ from members.models import RegistrationDraft
 from post.models import Message
 from post.tasks import leases
 from post.tasks.clock import works
-from tests import build
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 SHA256SUM = ["shasum", "-a", "256"] if sys.platform == "darwin" else ["sha256sum"]
 pytestmark = pytest.mark.django_db

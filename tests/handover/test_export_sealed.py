@@ -9,11 +9,11 @@ from filing.uploads import store_file
 from market.services.answers import file_answer
 from market.services.explaining import ask_question
 from market.views.uploads import retain_bid_file
-from tests import build
 from tests.handover.test_export import exported
 from tests.ideas import build_ideas
 from tests.market import build_needs
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 SEALED = "offer-under-seal-41c9"

@@ -14,11 +14,11 @@ from council.services import adopt_decision, revoke_decision
 from filing.corrections import correct, write
 from handover import services
 from handover.models import Criterion, HandoverClosing
-from tests import build
 from tests.actionplans.build_ballots import by_mail, send
 from tests.council.build_council import ready
 from tests.handover import build_handover
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 JUNE = dt.date(2024, 6, 1)

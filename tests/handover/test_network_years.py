@@ -21,12 +21,12 @@ from council.services import adopt_decision, revoke_decision
 from handover import services
 from handover.hooks.subjects import follow_date
 from post.models import Message
-from tests import build
 from tests.council.build_council import ready
 from tests.handover import build_handover
 from tests.market.build_findings import approved_plan
-from tests.page_forms import form_with
 from tests.reports.shown import section, shown
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -10,9 +10,9 @@ from accounts.domain import roles
 from council.models import Cluster, Decision
 from handover.models import Criterion
 from persian.jalali import today
-from tests import build
-from tests.forms import submit_form
 from tests.handover import build_handover
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.screens import content, filled_buttons, links, table_rows, words
 
 pytestmark = pytest.mark.django_db

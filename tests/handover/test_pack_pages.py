@@ -10,9 +10,9 @@ from handover.documents.checklist import checklist_pdf, pdf_data
 from handover.models import Export
 from handover.services.pack.jobs import run_waiting
 from persian.jalali import today
-from tests import build
 from tests.council.pdf_text import text_of
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PACK = "admin:handover_pack"

@@ -13,8 +13,8 @@ from handover import services
 from handover.models import NetworkOfficer
 from handover.services.roles import move_roles
 from persian.jalali import today
-from tests import build
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADD = "admin:handover_networkofficer_add"

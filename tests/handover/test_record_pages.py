@@ -4,9 +4,9 @@ import pytest
 from django.contrib.auth.models import Permission
 from lxml import html
 
-from tests import build
-from tests.forms import submit_form
 from tests.handover import build_handover
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 

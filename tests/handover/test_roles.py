@@ -12,7 +12,7 @@ from accounts.registries.personal_data import pseudonymise_user
 from filing.models import StateChange
 from handover.models import RoleTransfer
 from handover.services.roles import move_roles
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 GROUP = [roles.FACILITATOR]

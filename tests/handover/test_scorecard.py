@@ -10,8 +10,8 @@ from django.utils import translation
 from handover.models import BEST
 from handover.views.public.reading import points_of, trend
 from persian.jalali import today
-from tests import build
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 
 from handover.models import HandoverClosing
-from tests import build
 from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 HUGE = "9" * 30

@@ -17,8 +17,8 @@ from editions.services.verifying import faults
 from persian.jalali import to_gregorian, today, year_bounds
 from post.models import Message
 from post.tasks.clock import works
-from tests.journeys import Person, press
 from tests.reports.shown import section
+from tests.support.journeys import Person, press
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite, pytest.mark.django_db, pytest.mark.usefixtures("english")]
 PROGRAMME, OWN_YEAR = (1406, 1407, 1408), 1409

@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from ideas.models import Idea, IdeaCall, IdeaProposal, IdeaScore
 from persian.jalali import today
-from tests import build
-from tests.serials import next_serial
+from tests.support import build
+from tests.support.serials import next_serial
 
 NEEDS_SCORES = ("scored", "shortlisted", "adopted", "converted")
 

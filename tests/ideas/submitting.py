@@ -1,7 +1,7 @@
 """A stranger with an idea, with the test client."""
 
 from ideas.models import Idea
-from tests.outbox import code_in, last_message
+from tests.support.outbox import code_in, last_message
 
 EMAIL = "thinker@example.org"
 TYPED = {

@@ -8,8 +8,8 @@ from django.test import Client
 
 from ideas.models import Idea
 from persian.jalali import today
-from tests import build
 from tests.ideas import build_ideas
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 TITLE = "ایده محرمانه"

@@ -9,11 +9,11 @@ from filing.models import StoredFile
 from ideas import services
 from ideas.models import Idea, IdeaAttachment, IdeaProposal, IdeaScore
 from ideas.services.conflicts import barred_people, conflict_of
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
-from tests.refusals import code_of
 from tests.reports.shown import shown
+from tests.support import build
+from tests.support.refusals import code_of
 
 pytestmark = pytest.mark.django_db
 MOBILE = "+989161234567"

@@ -13,10 +13,10 @@ from filing.models import StoredFile
 from ideas.models import Idea, IdeaAttachment, IdeaDraft, IdeaProposal, IdeaScore
 from post.models import Message
 from post.outcome import Outcome
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 GRADES = {"feasibility": "4", "effect": "5", "cost": "3", "fit": "2"}

@@ -9,9 +9,9 @@ from ideas.models import IdeaAttachment, IdeaDraft
 from ideas.services.drafts import add_file
 from ideas.services.erasing import erase_submitter
 from ops.loading.ideas.loading import remove_sample
-from tests import build
 from tests.ideas import build_ideas
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -6,8 +6,8 @@ from django.db import connection
 
 from accounts.services.drafts import draft_token
 from ideas.models import IdeaDraft
-from tests import build
 from tests.ideas import build_ideas
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NUL = "a\0b"

@@ -9,10 +9,10 @@ from council.models import Statement
 from ideas.models import Idea, IdeaCall
 from persian.jalali import format_day, today
 from persian.numbers import with_percent_sign
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -6,8 +6,8 @@ from django.test import Client
 from ideas.models import Idea, IdeaDraft
 from tests.ideas.submitting import TYPED, begin, type_in
 from tests.ideas.test_submitting import link_in
-from tests.outbox import last_message
 from tests.reports.shown import shown
+from tests.support.outbox import last_message
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 TITLE = "عنوانی که پس از پایان نشست نوشته شد"

@@ -13,10 +13,10 @@ from filing.models import StateChange
 from ideas import services
 from ideas.models import Idea, IdeaCall, IdeaProposal
 from post.models import Message
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
-from tests.refusals import code_of
+from tests.support import build
+from tests.support.refusals import code_of
 
 pytestmark = pytest.mark.django_db
 

@@ -16,11 +16,11 @@ from ideas.notifications.letters import tell_submitter
 from members.models import Representative
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.addresses import change_email, sign_in
 from tests.accounts.links import confirm_by_code
 from tests.ideas import build_ideas, submitting
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 QUESTION = "هزینه اجرا چقدر است؟"

@@ -10,9 +10,9 @@ from ideas.notifications.letters import tell_submitter
 from ideas.services.drafts import begin_draft
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.forms import submit_form
 from tests.ideas import build_ideas
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 IDEAS = "/en/admin/ideas/idea"

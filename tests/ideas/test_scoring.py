@@ -12,10 +12,10 @@ from ideas.domain.results import result_of
 from ideas.models import EQUAL, Idea, IdeaScore
 from ideas.services.conflicts import conflict_of
 from ideas.services.scoring import withdraw_conflict
-from tests.forms import submit_form
 from tests.ideas import build_ideas
 from tests.members import build_firms
-from tests.refusals import code_of
+from tests.support.forms import submit_form
+from tests.support.refusals import code_of
 
 pytestmark = pytest.mark.django_db
 GRADES = {"feasibility": 4, "effect": 5, "cost": 3, "fit": 2}

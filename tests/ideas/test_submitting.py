@@ -25,12 +25,12 @@ from post.models import Message
 from tests.ideas import build_ideas
 from tests.ideas.submitting import EMAIL, TYPED, begin, send, submitted, type_in
 from tests.members import build_firms
-from tests.outbox import code_in, last_message
-from tests.papers import PDF
 from tests.persian import hostile
 from tests.persian.hostile import HOSTILE
 from tests.reports.shown import shown
-from tests.responses import error_summary
+from tests.support.outbox import code_in, last_message
+from tests.support.papers import PDF
+from tests.support.responses import error_summary
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 

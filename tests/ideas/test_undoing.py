@@ -10,10 +10,10 @@ from ideas.services.deciding import decide_ideas, undo_ideas
 from ideas.services.undoing import undo_step
 from post.kinds import still_applies
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.ideas import build_ideas
 from tests.members.staff_pages import url
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

@@ -5,9 +5,9 @@ from django.contrib import admin
 from django.test import RequestFactory
 from django.urls import reverse
 
-from tests import build
-from tests.crawling import Visitor
-from tests.page_faults import REFUSED, faults_of
+from tests.support import build
+from tests.support.crawling import Visitor
+from tests.support.page_faults import REFUSED, faults_of
 from tests.test_access import read_table
 
 

@@ -9,8 +9,8 @@ from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 from django.test import Client
 
-from tests import build
 from tests.reports.shown import shown, texts
+from tests.support import build
 
 STRIP = 'class="banner sample'
 DEMO_BAR = ' demo"'

@@ -10,9 +10,9 @@ from market.case_reasons import make_reasons
 from market.models import CaseReason, ProcurementCase
 from market.services.cases import file_case, keep_keys
 from persian.codes import random_code
-from tests import build
 from tests.members import build_firms
-from tests.serials import next_serial
+from tests.support import build
+from tests.support.serials import next_serial
 
 State, Winner = ProcurementCase.State, ProcurementCase.Winner
 SUMMER_1403 = dt.date(2024, 8, 6)

@@ -6,7 +6,7 @@ from decimal import Decimal
 from actionplans.models import Evidence, Verification
 from filing.models import StoredFile
 from market.models import Finding, FindingPlan
-from tests import build
+from tests.support import build
 
 FOUND_ON = dt.date(2024, 6, 1)
 

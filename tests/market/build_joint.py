@@ -2,8 +2,8 @@
 
 from members.models import Network, NetworkMember
 from persian.jalali import today
-from tests import build
 from tests.market import build_needs
+from tests.support import build
 
 
 def network(*firms, key="one", **fields):

@@ -8,8 +8,8 @@ from django.utils import timezone
 from council.models import InstitutionAgent
 from market.models import Need, NeedAnswer, NeedLetters
 from persian.jalali import format_day, today
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 State = Need.State
 

@@ -1,8 +1,8 @@
 """What the table of access needs of this part: one row of everything that an address can speak of."""
 
 from market.models import CaseFigures
-from tests import build
 from tests.market import build_cases
+from tests.support import build
 
 
 def rows(cast, firm):

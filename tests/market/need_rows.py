@@ -5,9 +5,9 @@ from market.models import AnswerPartner
 from members.domain.recipients import Topic, recipients_of
 from members.models import Capability, NetworkMember
 from persian.jalali import today
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.support import build
 
 FIRM_PAGES = ["firm_need", "firm_need_ask", "firm_need_withdraw", "firm_need_partners", "firm_need_join"]
 BUYER_PAGES = ["need_detail", "need_own", "need_desk", "need_edit", "need_act", "need_case", "need_write"]

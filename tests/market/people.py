@@ -13,8 +13,8 @@ from market.services.answers import file_answer
 from market.services.needs import write_letters
 from members.models import Firm
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 BID = "پیشنهاد محرمانه"
 

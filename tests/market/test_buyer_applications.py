@@ -12,7 +12,7 @@ from market.admin.buyer_applications import waiting_items
 from market.models import BuyerApplication
 from market.services.buyer_applications import decline_application
 from post.models import Message
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 APPLY, LIST = "/en/market/needs/buyer-account/", "/en/admin/market/need/buyer-applications/"

@@ -7,9 +7,9 @@ from filing.models import StateChange
 from market.models import ProcurementCase
 from market.services.cases import CaseChanged, check_case
 from persian.jalali import format_day
-from tests import build
 from tests.market import build_cases
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

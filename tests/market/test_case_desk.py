@@ -8,10 +8,10 @@ from accounts.registries import waiting
 from market.models import CaseFigures, CaseReason, ProcurementCase
 from members.models import Firm
 from post.outcome import Outcome
-from tests import build
 from tests.market import build_cases
 from tests.market.case_tables import write
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

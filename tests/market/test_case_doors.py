@@ -13,10 +13,10 @@ from filing.uploads import store_file
 from market.models import ProcurementCase
 from members.models import Firm
 from persian.jalali import format_day, today
-from tests import build
 from tests.market import build_cases
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -22,10 +22,10 @@ from market.services.cases import (
 from members.models import Firm
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.market import build_cases
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 State = ProcurementCase.State

@@ -10,10 +10,10 @@ from market.models import ProcurementCase
 from market.services.case_figures import publish_figures
 from market.services.cases import release_case
 from market.views.cases.public import quarter_words, share
-from tests import build
 from tests.market import build_cases
 from tests.market.case_tables import write
 from tests.reports.shown import shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PAGES = ("case_figures", "case_csv", "case_released")

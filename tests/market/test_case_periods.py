@@ -19,10 +19,10 @@ from market.services.cases import check_case, count_case
 from market.views.cases.public import newest
 from persian.jalali import to_gregorian, year_of
 from post.tasks import clock
-from tests import build
 from tests.market import build_cases
 from tests.market.case_tables import OUTSIDE, rows, write
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -7,10 +7,10 @@ from django.urls import reverse
 from filing.uploads import store_file
 from market.models import ProcurementCase
 from members.models import FirmReview
-from tests import build
 from tests.market import build_cases
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -12,10 +12,10 @@ from filing.models import StateChange
 from market.admin.finding_desk import CloseForm, LinkForm, WhyForm
 from market.models import Finding
 from persian.jalali import format_day, today
-from tests import build
 from tests.market import build_findings as make
 from tests.persian.hostile import HOSTILE
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = Finding.State

@@ -11,10 +11,10 @@ from market.models import Finding, FindingPlan
 from ops.loading.council import Context, DataFile, DataFileError
 from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from ops.loading.market import findings
-from tests import build
 from tests.market import build_findings as make
 from tests.ops.loading import build_files
 from tests.ops.loading.build_files import SMALL_SAMPLE, replace
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 FINDINGS = """

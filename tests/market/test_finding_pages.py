@@ -11,10 +11,10 @@ from actionplans.models import Evidence
 from council.models import Meeting, Section, Statement
 from market.models import Finding
 from market.views.findings.views import Asked, asked_of
-from tests import build
 from tests.market import build_findings as make
 from tests.persian.hostile import HOSTILE
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = Finding.State

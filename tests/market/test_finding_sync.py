@@ -15,10 +15,10 @@ from editions.domain.document.year import gap_facts
 from market.models import Finding
 from market.services.finding_sync import sync_findings
 from market.services.findings import settle_decided_plans
-from tests import build
 from tests.actionplans import build_plans
 from tests.council.build_council import proposal, ready
 from tests.market import build_findings as make
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 JUNE, JULY, AUGUST, OCTOBER = (dt.date(2024, month, 10) for month in (6, 7, 8, 10))

@@ -15,9 +15,9 @@ from market.domain.findings.standing import gaps_addressed_in, gaps_closed_in
 from market.models import Finding
 from market.services import findings as services
 from market.services.proofs import candidates_of, ready_to_close
-from tests import build
 from tests.actionplans import build_plans
 from tests.market import build_findings as make
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = Finding.State

@@ -20,8 +20,8 @@ from market.services.finding_sync import sync_findings
 from market.services.findings import close_finding, link_plan
 from market.services.proofs import ready_to_close
 from reports.registries.year_counts import summarised_years
-from tests import build
 from tests.market import build_findings as make
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -13,9 +13,9 @@ from ideas.models import Idea
 from market.models import ProcurementCase
 from market.services.answers import file_answer
 from market.services.cases import add_evidence
-from tests import build
 from tests.market import build_cases, build_needs
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -17,8 +17,8 @@ from market.services.needs import decide_need
 from members.models import NetworkMember
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.market import build_joint, build_needs
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 OFFER, PRICE = "پیشنهاد محرمانه دو بنگاه", 7_654_321

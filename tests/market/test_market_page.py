@@ -7,9 +7,9 @@ from django.utils import translation
 
 from market.domain.cases.purchases import summary_of
 from market.models import CaseFigures
-from tests import build
 from tests.market import build_needs
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 APPLY, BILLION = "/market/needs/buyer-account/", 10**9

@@ -9,9 +9,9 @@ from market.models import Need, ProcurementCase
 from market.services.need_cases import report_need
 from persian.digits import localised
 from persian.jalali import format_day
-from tests import build
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -11,9 +11,9 @@ from market.models import Need, NeedAddendum, NeedQuestion
 from members.models import Firm
 from persian.jalali import format_day, today
 from post.models import Message
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ASKED, SAID = "آیا آموزش هم بخشی از کار است؟", "بله، دو روز."

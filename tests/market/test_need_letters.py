@@ -13,9 +13,9 @@ from market.services.answers import set_letters
 from market.services.needs import open_need, write_letters
 from members.models import Firm
 from post.models import Message
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

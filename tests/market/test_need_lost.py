@@ -12,11 +12,11 @@ from filing.models import StoredFile
 from filing.uploads import store_file
 from market.models import Need, NeedAnswer
 from market.views.uploads import as_upload, remove_unsent_bid_files
-from tests import build
 from tests.market import build_needs
 from tests.market.test_need_pages import MEHR_1, draft_data
-from tests.papers import PDF
 from tests.reports.shown import shown
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 NEW = "/market/needs/mine/new/"

@@ -13,12 +13,12 @@ from market.models import Need
 from market.views.needs.mine.forms import NeedForm
 from market.views.needs.mine.views import change_draft
 from persian import holidays
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.persian import hostile
 from tests.persian.hostile import HOSTILE
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 LIST = "/market/needs/"

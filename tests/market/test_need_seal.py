@@ -13,10 +13,10 @@ from market.models import Need, NeedAnswer
 from market.services.answers import file_answer
 from market.services.needs import close_need, decide_need, withdraw_need
 from post.models import Message
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 SECRET = "پیشنهاد محرمانه کارون"

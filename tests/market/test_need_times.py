@@ -13,9 +13,9 @@ from market.models import NeedAnswer
 from market.services.answers import file_answer
 from market.services.needs import decide_need
 from persian.jalali import format_moment
-from tests import build
 from tests.market import build_needs
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 CAME = dt.datetime(2026, 11, 30, 7, 15, tzinfo=dt.UTC)  # 9 Azar 1405

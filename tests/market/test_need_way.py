@@ -15,10 +15,10 @@ from market.services.needs import close_needs, decide_need, draft_need, extend_d
 from members.models import Firm
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
 State, Offer = Need.State, NeedAnswer.State

@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from members.models import Enquiry
 from post.models import Message
-from tests import build
 from tests.market import build_needs
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 SENT = {"name": "مینا", "contact": "buyer@example.org", "text": "کی می‌توانید بیایید؟", "key": "k1"}

@@ -20,7 +20,6 @@ from market.services.needs import add_to_need, close_needs, decide_need, write_l
 from persian.jalali import today
 from post.models import Message
 from reports.domain.reading import joint_acts
-from tests import build
 from tests.accounts.addresses import change_email, sign_in
 from tests.accounts.links import confirm_by_code
 from tests.market import build_cases, build_joint, build_needs
@@ -38,7 +37,8 @@ from tests.market.people import (
     skill,
 )
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -10,8 +10,8 @@ from market.domain.cases.counts import finished_years, headline_counts, running_
 from market.services.case_figures import publish_figures
 from market.services.disclosure import may_show_amount
 from persian.jalali import to_gregorian, today, year_of
-from tests import build
 from tests.market import build_cases
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 WINNERS = {"other_province": 60, "abroad": 5, "local": 20, "cancelled": 8, "unknown": 7}

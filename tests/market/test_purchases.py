@@ -15,11 +15,11 @@ from market.domain.purchases.notice import read_notice
 from market.models import CaseReason, Need, NeedLetters, ProcurementCase
 from market.services.needs import write_letters
 from post.models import Message
-from tests import build
 from tests.filing.sending import downloaded, go_on, problems, send
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NEW = "/market/needs/mine/purchase/"

@@ -8,8 +8,8 @@ from filing.services import record_change
 from market.domain.needs.sealed import audit_entries
 from market.services.answers import file_answer
 from market.services.explaining import ask_question
-from tests import build
 from tests.market import build_needs
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

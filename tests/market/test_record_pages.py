@@ -3,8 +3,8 @@
 import pytest
 
 from market.models import Finding
-from tests.forms import submit_form
 from tests.market import build_cases, build_findings
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 FINDINGS = "/en/admin/market/finding"

@@ -5,9 +5,9 @@ from django.urls import reverse
 
 from market.services.case_figures import publish_figures
 from market.services.cases import release_case
-from tests import build
 from tests.market import build_cases
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -6,11 +6,11 @@ import pytest
 from django.contrib.auth.models import Permission
 
 from market.models import Need
-from tests import build
-from tests.forms import submit_form
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.simulation.browser import Browser, words_of
+from tests.support import build
+from tests.support.forms import submit_form
 
 LIST = "/en/admin/market/need/"
 

@@ -21,10 +21,10 @@ from market.services.needs import close_needs, withdraw_need, write_letters
 from market.services.purchases import conclude_purchase
 from persian.jalali import format_day, format_moment, today
 from post.models import Message
-from tests import build
 from tests.market import build_cases, build_needs
 from tests.market.people import delivered
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 REPAIR = import_module("market.migrations.0013_tenders_follow_their_cases")

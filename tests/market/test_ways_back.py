@@ -18,10 +18,10 @@ from market.services.need_reopening import correct_deadline, reopen_need, restor
 from market.services.purchases import conclude_purchase
 from persian.jalali import today
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.market import build_cases, build_findings, build_needs, people
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 WHY = {"why": "Wrong row"}

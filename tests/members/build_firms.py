@@ -14,8 +14,8 @@ from members.services.counts import add_to_counts
 from members.services.directory import cells_of, entry_of, is_overdue, may_be_listed, publish_firm, save_entries
 from members.services.returns import file_return
 from members.services.snapshots import publish_opening_snapshot
-from tests import build
-from tests.serials import next_serial
+from tests.support import build
+from tests.support.serials import next_serial
 
 ENTITY_IDS = ("10380284790", "10861677542", "10100302746")
 SHOWN = dict.fromkeys(("is_listed", *Firm.CONSENTS), True)

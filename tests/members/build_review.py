@@ -9,9 +9,9 @@ from django.utils import timezone
 from accounts.domain.roles import STAFF
 from filing.uploads import store_file
 from members.models import Firm, FirmDocument, FirmReview, ReviewReason
-from tests import build
 from tests.members import build_firms
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 CHECKS = ("identifier", "name", "place", "sections", "size", "representative")
 ALL_RIGHT = [{"check": check, "found": "right"} for check in CHECKS]

@@ -10,7 +10,7 @@ from members.models import RegistrationDraft
 from members.services.drafts import mark_of
 from members.views.registration.steps import BY_KEY, typed_in
 from tests.members import build_firms
-from tests.outbox import code_in, last_message
+from tests.support.outbox import code_in, last_message
 
 EMAIL = "applicant@example.org"
 WHO = {

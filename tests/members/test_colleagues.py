@@ -20,9 +20,9 @@ from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.members import build_firms
 from tests.members.build_firms import account_url
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 REASON = "از شرکت رفته است"

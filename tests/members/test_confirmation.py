@@ -21,9 +21,9 @@ from members.services.directory import rebuild_directory
 from members.views.directory import confirming
 from persian.jalali import today
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 YEAR = dt.timedelta(days=365)

@@ -10,9 +10,9 @@ from members.models import DirectoryEntry, Firm, ImportJob
 from members.services import imports
 from post.delivery import deliver_due
 from post.services import send_later
-from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import HEADS, firm_row, upload, xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 CONTACTS = ["وب‌گاه", "رایانامه تماس", "تلفن تماس"]

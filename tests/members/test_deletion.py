@@ -16,14 +16,14 @@ from members.services.logos import set_logo
 from members.services.merging import merge_firms
 from persian.jalali import today
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.ideas import build_ideas
-from tests.images import image
 from tests.market import build_needs
 from tests.members import build_firms, build_review
 from tests.members.staff_pages import browser_of, url
 from tests.reach import build_reach
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.images import image
 from tests.trainings import certifying
 from trainings.models import CourseFeedback
 

@@ -13,11 +13,11 @@ from ideas.models import IdeaAttachment
 from members.models import Firm, FirmDocument, FirmReview
 from members.services import people
 from members.services.documents import MOST_DOCUMENTS
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms
 from tests.members.build_review import document
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -6,11 +6,11 @@ from django.urls import reverse
 
 from members.models import Firm, FirmDocument, FirmReview
 from members.registries.panels import desk_panels
-from tests import build
 from tests.members import build_firms
 from tests.members.build_firms import account_url
 from tests.members.build_review import application, document
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

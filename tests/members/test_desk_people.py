@@ -11,8 +11,8 @@ from django.utils import timezone
 from members.models import RepresentativeInvitation
 from members.services import people
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

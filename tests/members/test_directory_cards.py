@@ -9,9 +9,9 @@ from members.views.directory.cards import fitting_tags, initials, monogram
 from members.views.directory.confirming import publish_what_expired
 from persian.jalali import today
 from reports.domain.reading.home_reading import read_partners
-from tests import build
 from tests.members import build_firms
 from tests.reports.shown import section, sections, shown, texts
+from tests.support import build
 from tests.trainings import build_jobs, build_trainings
 
 pytestmark = pytest.mark.django_db

@@ -11,9 +11,9 @@ from members.services import publish_firm, publish_firms
 from members.services.directory import cells_of
 from persian import trigrams
 from persian.text import search_key
-from tests import build
 from tests.members import build_firms
 from tests.members.test_directory_entry import counted
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
 

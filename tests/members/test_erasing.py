@@ -6,8 +6,8 @@ from django.utils import timezone
 from accounts.registries.personal_data import pseudonymise_user
 from council.models import EditorDraft
 from members.models import FirmReturn, RegistrationDraft
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

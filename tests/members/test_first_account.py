@@ -13,9 +13,9 @@ from members.models import Firm, Representative
 from members.services.first_account import create_member_account
 from members.services.staff_entry import invite_contact
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("no_messages", "english", "cluster")
 URL = "/en/admin/members/firm/account/"

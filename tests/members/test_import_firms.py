@@ -14,9 +14,9 @@ from members.models import DirectoryEntry, Firm, FirmReview, ImportJob
 from members.services import imports
 from persian.jalali import today
 from post.tasks.leases import LEASE
-from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import HEADS, csv_bytes, firm_row, upload, xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 ADD = "/admin/members/importjob/add/"

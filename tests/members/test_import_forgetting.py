@@ -13,9 +13,9 @@ from filing.models import StoredFile
 from filing.uploads import store_file
 from members.models import Firm, ImportJob
 from members.services import imports
-from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import firm_row, upload, xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = ImportJob.State

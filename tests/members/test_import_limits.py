@@ -11,7 +11,7 @@ from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_BYTES, MAX_ROWS, refuse_hostile
 from spreadsheets.reading.table import read_table
 from tests.members.build_sheets import csv_bytes, firm_row, xlsx
-from tests.processes import MEGABYTE, peak_memory
+from tests.support.processes import MEGABYTE, peak_memory
 
 COLUMNS = Columns([Column("name", "نام بنگاه"), Column("city", "شهر")])
 SHEET = "xl/worksheets/sheet1.xml"

@@ -5,11 +5,11 @@ import pytest
 from members.admin.exchange import views
 from members.models import Firm, ImportJob
 from members.services import imports
-from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import upload
 from tests.members.test_import_lists import COMPANY, HEADS, KAROON, NAKHL, row
 from tests.spreadsheets.sheets import text, xlsx
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 State = ImportJob.State

@@ -12,10 +12,10 @@ from members.models import Firm
 from members.services.erasure import erase_record
 from members.services.logos import set_logo
 from members.services.merging import merge_firms
-from tests import build
-from tests.images import image
 from tests.members import build_firms
 from tests.reports.shown import shown
+from tests.support import build
+from tests.support.images import image
 
 pytestmark = pytest.mark.django_db
 

@@ -6,10 +6,10 @@ from django.urls import reverse
 
 from accounts.services.drafts import draft_token
 from members.models import Firm
-from tests import build
 from tests.members.registering import EMAIL, address, link_in, send
 from tests.members.test_registration_links import find_draft, ready
-from tests.outbox import last_message
+from tests.support import build
+from tests.support.outbox import last_message
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 

@@ -9,8 +9,8 @@ from lxml import html
 
 from core.admin.table import Table
 from members.admin import FirmAdmin
-from tests import build
 from tests.members.build_firms import firm, section
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("long_lists")]
 LIST = "/en/admin/members/firm/"

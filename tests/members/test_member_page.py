@@ -8,9 +8,9 @@ from members.models import DirectoryEntry, Firm, FirmReturn
 from members.registries import staff_page as registry
 from members.services.returns import close_round
 from persian.jalali import today
-from tests import build
 from tests.members import build_firms
 from tests.members.staff_pages import acts_of, browser_of, edit, messages_of, page_of, url
+from tests.support import build
 
 FIGURES = {"staff": "3", "women": "2", "graduates": "0", "sales_band": "under_1", "exports": "0", "local_sales": "0"}
 

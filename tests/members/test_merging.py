@@ -17,13 +17,13 @@ from notices.models import NoticeReply, NoticeStop
 from notices.services import write_letters
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.ideas import build_ideas
 from tests.market import build_cases, build_joint, build_needs
 from tests.members import build_firms, build_review
 from tests.members.build_firms import LONG_AGO
 from tests.members.staff_pages import browser_of, messages_of, page_of, url
 from tests.notices import build_notices
+from tests.support import build
 from tests.trainings import build_jobs, build_trainings
 
 pytestmark = pytest.mark.django_db

@@ -17,11 +17,11 @@ from members.views.directory.confirming import ask_for_confirmations
 from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.addresses import change_email, change_mobile, sign_in
 from tests.members import build_firms, registering
 from tests.members.build_firms import account_url
-from tests.outbox import code_in, last_message
+from tests.support import build
+from tests.support.outbox import code_in, last_message
 
 pytestmark = pytest.mark.django_db
 TYPED = "متنی که نوشته بودم"

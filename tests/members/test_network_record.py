@@ -7,9 +7,9 @@ from django.contrib.auth.models import Permission
 from django.urls import reverse
 
 from members.models import Network
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 

@@ -12,13 +12,13 @@ from members.services.staff_entry import edit_member
 from notices.models import NoticeReply
 from opendata.tables import TABLES
 from search.indexing import refresh_entries
-from tests import build
 from tests.editions import build_editions
 from tests.ideas import build_ideas
 from tests.market import build_cases, build_joint, build_needs
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of
 from tests.notices import build_notices
+from tests.support import build
 from tests.trainings import build_jobs, build_trainings
 
 NAME = "گلنسا"

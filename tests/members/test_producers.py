@@ -18,13 +18,13 @@ from members.services.leaving import leave_cluster
 from members.services.staff_entry import invite_contact
 from members.services.states import move_firm
 from persian.jalali import today
-from tests import build
 from tests.ideas import build_ideas
 from tests.members import build_firms, build_review, registering
 from tests.members.build_sheets import upload, xlsx
 from tests.members.staff_pages import browser_of, edit, messages_of, url
 from tests.notices import build_notices
 from tests.simulation.people.erasure import all_rows
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Learner
 

@@ -7,8 +7,8 @@ from members.models import Firm
 from members.services.directory import publish_firm
 from members.views.registration.steps import payload_of
 from persian.jalali import format_day, today
-from tests import build
 from tests.members import build_firms, registering
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PHONE = "06133334444"

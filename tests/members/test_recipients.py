@@ -7,8 +7,8 @@ from django.utils import timezone
 
 from members.domain.recipients import Topic, audience_of, is_recipient, recipients_of, represents
 from members.models import Firm
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

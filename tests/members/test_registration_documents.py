@@ -11,7 +11,7 @@ from members.models import Firm, FirmDocument
 from members.views.registration import throttle
 from members.views.registration import views as documents
 from tests.members.registering import address, begin, fill_all, send
-from tests.outbox import code_in, last_message
+from tests.support.outbox import code_in, last_message
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 PDF = b"%PDF-1.7\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"

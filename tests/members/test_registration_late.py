@@ -13,11 +13,11 @@ from members.services import drafts
 from members.services.drafts import AlreadySent, StepChanged
 from members.services.registration import answer_request, claim_draft, reopen_application, save_firm
 from members.services.states import lock_firm, move_firm
-from tests import build
 from tests.members import build_firms, registering
 from tests.members.registering import begin, fill_all
 from tests.members.test_registration_documents import PDF, upload
-from tests.outbox import last_message
+from tests.support import build
+from tests.support.outbox import last_message
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 

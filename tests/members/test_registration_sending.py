@@ -12,10 +12,10 @@ from members.services.duplicates import possible_duplicates
 from members.services.registration import claim_draft, slug_for
 from members.views.registration import views as sending
 from post.models import Message
-from tests import build
 from tests.members import build_firms, registering
 from tests.members.registering import EMAIL, address, begin, fill, fill_all, send
-from tests.outbox import code_in, last_message
+from tests.support import build
+from tests.support.outbox import code_in, last_message
 
 pytestmark = pytest.mark.django_db
 

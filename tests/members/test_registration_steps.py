@@ -12,9 +12,9 @@ from members.views.registration.steps import BY_KEY, TYPED
 from post.models import Message
 from tests.members import registering
 from tests.members.registering import EMAIL, address, begin, fill, fill_all, link_in, send
-from tests.outbox import code_in, last_message
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
+from tests.support.outbox import code_in, last_message
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
 

@@ -11,7 +11,7 @@ from members.views.registration import throttle
 from tests.members import build_firms, registering
 from tests.members.registering import address, fill, send
 from tests.members.test_registration_documents import upload
-from tests.outbox import last_message
+from tests.support.outbox import last_message
 
 pytestmark = pytest.mark.django_db
 LETTER = "تصویر پروانه خوانا نیست."

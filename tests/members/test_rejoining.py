@@ -10,10 +10,10 @@ from members.services.directory import publish_firm
 from members.services.leaving import leave_cluster, reinstate_firm
 from members.services.review import suspend_firm
 from persian.jalali import today
-from tests import build
 from tests.market import build_joint
 from tests.members import build_firms, build_review, registering
 from tests.members.staff_pages import acts_of, browser_of, page_of, url
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 LEFT_AT = dt.datetime(2023, 6, 1, 9, tzinfo=dt.UTC)  # in 1402

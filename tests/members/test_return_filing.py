@@ -16,9 +16,9 @@ from members.notifications.returns import remind
 from members.services import returns
 from persian.jalali import to_gregorian
 from post.models import Message
-from tests import build
 from tests.members import build_firms
 from tests.members.build_firms import figures
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DUE = to_gregorian(1404, 2, 31)

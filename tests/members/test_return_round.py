@@ -15,8 +15,8 @@ from members.services import returns
 from persian import holidays
 from persian.jalali import format_day, to_gregorian
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DUE = to_gregorian(1404, 2, 31)

@@ -9,9 +9,9 @@ from filing.models import StateChange
 from members.models import DirectoryEntry, Firm, FirmReview
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.members import build_firms
 from tests.members.build_review import ALL_RIGHT, CHECKS, application, document, posted, reason
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

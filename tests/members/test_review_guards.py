@@ -13,10 +13,10 @@ from members.services import changes, documents, people, review
 from members.views.directory import confirming
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.members import build_firms
 from tests.members.build_review import ALL_RIGHT, application, document, posted, reason
-from tests.papers import PDF
+from tests.support import build
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 

@@ -5,8 +5,8 @@ import pytest
 from members.models import ReturnRound
 from members.services.returns import close_round
 from post.tasks import clock
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -10,9 +10,9 @@ from members.services.profile import switch
 from members.services.rejoining import readmit_with
 from members.services.review import suspend_firm
 from ops.loading.loading import remove_sample
-from tests import build
 from tests.members import build_firms, build_review, registering
 from tests.members.staff_pages import browser_of, messages_of, url
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 HIDDEN = dict.fromkeys(build_firms.SHOWN, False)

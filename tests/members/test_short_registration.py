@@ -11,8 +11,8 @@ from persian.jalali import today, year_of
 from tests.dues import build_dues
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of, url
-from tests.outbox import code_in, last_message
-from tests.papers import PDF
+from tests.support.outbox import code_in, last_message
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 WORK = {"sections": "1", "size": "small", "city": "Ahvaz", "contact_person": "Maryam"}

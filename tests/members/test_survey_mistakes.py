@@ -14,10 +14,10 @@ from members.services import survey_corrections as services
 from members.services.returns import close_round
 from persian.jalali import today, year_of
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of, url
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 WHY = {"why": "Karun typed 440"}

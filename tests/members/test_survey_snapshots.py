@@ -15,9 +15,9 @@ from members.domain.surveys.snapshots import snapshot_of
 from members.models import FirmReturn, PublishedReturn, ReturnRound
 from members.services.returns import close_round, file_return
 from post.tasks import clock
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

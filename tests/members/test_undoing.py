@@ -16,12 +16,12 @@ from members.services.logos import set_logo
 from members.services.staff_entry import invite_contact
 from persian.jalali import today
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
-from tests.images import image
 from tests.members import build_firms
 from tests.members.build_review import ALL_RIGHT, application, clerk
 from tests.members.staff_pages import browser_of, page_of, url
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.images import image
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 REASON, WHY = {"reason": "Wrong row"}, {"why": "Wrong row"}

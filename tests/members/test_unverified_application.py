@@ -13,9 +13,9 @@ from members.models import Firm, RegistrationDraft
 from members.services import drafts, review
 from members.services.registration import claim_draft
 from post.models import Message
-from tests import build
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("cluster", "english")
 START, PHONE, EMAIL = "/en/members/register/", "09121234567", "sara@example.org"

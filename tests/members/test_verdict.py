@@ -10,9 +10,9 @@ from members.models import Firm, FirmReturn, ReturnRound, VerdictBallot
 from members.services.merging import merge_firms
 from members.services.returns import close_round
 from members.services.verdict import count_verdict, record_verdict
-from tests import build
 from tests.members import build_firms
 from tests.members.staff_pages import browser_of, edit, messages_of, url
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 FIGURES = {"staff": "12", "women": "5", "graduates": "8", "sales_band": "over_200", "local_sales": "0", "exports": "0"}

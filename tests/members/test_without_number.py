@@ -10,9 +10,9 @@ from members.models import Firm, FirmReview, ImportJob
 from members.services.import_approval import approvable, approve_imported
 from members.services.leaving import leave_cluster
 from members.services.review import reject_firm
-from tests.forms import submit_form
 from tests.members import build_firms
 from tests.members.build_sheets import csv_bytes
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 NUMBER = build_firms.entity_id(900_001)

@@ -6,8 +6,8 @@ from django.urls import reverse
 from members.models import Enquiry, Firm
 from members.services.directory import publish_firm
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 SENT = {"name": "نرگس", "contact": "narges@example.org", "text": "قیمت تعمیر ده رایانه؟", "key": "k1"}

@@ -22,8 +22,8 @@ from post.models import Message
 from post.services import send_later
 from post.tasks import heartbeat
 from post.tasks.failed_jobs import set_aside
-from tests import build
 from tests.post.mail_server import MailServer
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 Room = namedtuple("Room", "total used free")

@@ -18,8 +18,8 @@ from ops.backups.results import last_result, record_result
 from ops.management.commands import backup
 from ops.monitoring import health_checks
 from ops.upgrade.steps import checks
-from tests import build
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 YEAR = 365 * 24 * 3600

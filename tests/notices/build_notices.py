@@ -5,7 +5,7 @@ import datetime as dt
 from notices.models import Notice
 from notices.services import send_notice
 from persian.jalali import today
-from tests import build
+from tests.support import build
 
 
 def notice(by=None, *, day=None, **fields):

@@ -16,8 +16,8 @@ from notices.models import Notice, NoticeReply
 from notices.services import buying
 from persian.jalali import format_day, today
 from post.models import Message
-from tests import build
 from tests.market import build_joint, build_needs
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -21,12 +21,12 @@ from notices.services.buying import note_purchase, tell_askers
 from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.links import confirm_by_code
 from tests.market import build_joint
 from tests.members import build_firms
 from tests.notices import build_notices
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 
 pytestmark = pytest.mark.django_db
 

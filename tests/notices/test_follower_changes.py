@@ -11,9 +11,9 @@ from django.utils import timezone
 from notices.domain.following_links import mine_token, stop_token
 from notices.models import Follow, Follower
 from post.delivery import deliver_due
-from tests import build
 from tests.accounts.addresses import change_email, sign_in
 from tests.notices.build_follows import READER, an_hour_ago, follower, next_morning
+from tests.support import build
 from tests.trainings import build_jobs, build_trainings
 from trainings.models import Course, Vacancy
 from trainings.services.courses import cancel_course

@@ -17,9 +17,9 @@ from persian.jalali import format_day, today
 from post.delivery import deliver_due, next_due
 from post.models import Message
 from post.services import send_later
-from tests import build
 from tests.members import build_firms
 from tests.notices import build_notices
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -13,11 +13,11 @@ from notices.services.buying import note_purchase
 from notices.services.reopening import reopen_notice
 from persian.jalali import today
 from post.delivery import deliver_due
-from tests import build
-from tests.forms import submit_form
 from tests.market import build_joint
 from tests.members import build_firms
 from tests.notices import build_notices
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("db", "english")
 

@@ -11,12 +11,12 @@ from notices.models import Follower, NoticeStop
 from notices.services import following as services
 from post.delivery import WAITS, deliver_due
 from post.models import Message
-from tests import build
 from tests.market import build_needs
 from tests.notices.build_follows import READER, follower, next_morning
 from tests.notices.test_following import course
 from tests.post import test_mail_servers
 from tests.post.mail_server import MailServer
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import stop_token as learner_token
 

@@ -5,10 +5,10 @@ import datetime as dt
 from actionplans.models import Funding, IndicatorReading, Payment, PaymentReversal, Verification
 from members.services.directory import publish_firm
 from persian.jalali import today
-from tests import build
 from tests.market import build_findings
 from tests.members import build_firms
 from tests.reports.build_year import day, evidence, small_year
+from tests.support import build
 from tests.trainings import build_jobs, build_trainings
 
 SECRET_PHONE = "09161234567"

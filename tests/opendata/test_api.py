@@ -9,9 +9,9 @@ from actionplans.models import ActionPlan, Activity
 from opendata.api import row_model
 from opendata.table import READ
 from opendata.tables import TABLES
-from tests import build
 from tests.members import build_firms
 from tests.opendata import build_open
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("world")]
 ASKED = {"HTTP_HOST": "localhost"}

@@ -11,7 +11,7 @@ from django.db import connections
 from council.models import Institution
 from opendata import table
 from opendata.table import Table
-from tests import build
+from tests.support import build
 
 FILE = "/open-data/institutions.csv"
 

@@ -8,8 +8,8 @@ import pytest
 from django.utils.html import strip_tags
 
 from actionplans.models import Indicator
-from tests import build
 from tests.opendata.test_api import keys, rows_of
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("world")]
 DAY = "2024-09-20"

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from post.gateways import Kavenegar
-from tests import clock
+from tests.support import clock
 
 ROOT = Path(__file__).resolve().parents[2]
 ANSWER_WITHIN = 120  # seconds; a busy machine starts Django slowly

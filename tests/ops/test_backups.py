@@ -18,8 +18,8 @@ from filing.models import StoredFile
 from ops.backups import create, postgresql
 from ops.backups.restore import restore_backup
 from ops.backups.retention import last_backup
-from tests import build
 from tests.filing.other_places import content, empty_place
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("backup_folder")]
 

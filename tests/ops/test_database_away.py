@@ -13,8 +13,8 @@ from django.db import DatabaseError, connection, transaction
 from django.urls import reverse
 
 from ops.unavailable import AwayMiddleware, is_refusal
-from tests import live
-from tests.debian_postgres import DebianPostgres
+from tests.support import live
+from tests.support.debian_postgres import DebianPostgres
 from tests.trainings import build_trainings as make
 
 VISITORS = 8

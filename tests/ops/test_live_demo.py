@@ -18,11 +18,11 @@ from filing.models import StateChange
 from ops.demo import steps
 from ops.loading.loading import remove_sample
 from persian.jalali import to_gregorian, to_jalali
-from tests import build
 from tests.conftest import taken_back
 from tests.ops.loading.build_files import SMALL_SAMPLE, folder
 from tests.ops.loading.counted import rows
 from tests.ops.loading.test_load_cluster_sample import run
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PLAN = """

@@ -21,8 +21,8 @@ from post.delivery import deliver_due
 from post.models import Message
 from post.redaction import LINK, secrets_of
 from post.tasks.failed_jobs import do_each
-from tests import build
 from tests.members import registering
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 TYPED = {

@@ -16,7 +16,7 @@ from django.core.management import call_command
 from deploy.nginx_main import write_main_config
 from ops.monitoring.probes import certificate_end
 from ops.monitoring.site_probe import page_status
-from tests.live import free_port
+from tests.support.live import free_port
 
 HOST = "portal.example"
 PUBLIC = {"Cache-Control": "public, max-age=0, s-maxage=9"}

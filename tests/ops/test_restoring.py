@@ -18,9 +18,9 @@ from ops.backups.archive import SETTINGS, written
 from ops.backups.encryption import BLOCK, TAG, Opened, Sealing
 from ops.backups.settings_file import prepare_restore, settings_in_use, values_in
 from ops.management.commands import restore
-from tests import build
 from tests.filing.other_places import content, empty_place
 from tests.ops.test_backups import store
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("backup_folder")]
 KEY = "a key that stands on paper"

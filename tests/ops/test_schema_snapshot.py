@@ -17,8 +17,8 @@ from accounts.domain.roles import ROLES
 from council.models import SitePage
 from ops.schema import snapshot
 from ops.schema.dump import dump_snapshot
-from tests.prepared_databases import empty_database
 from tests.releases.stored import quoted, schema
+from tests.support.prepared_databases import empty_database
 
 pytestmark = pytest.mark.engines
 MOMENT = dt.datetime(2030, 5, 6, 7, 8, 9, tzinfo=dt.UTC)

@@ -12,10 +12,10 @@ from django.db import connection
 from accounts.models import User
 from council.models import Cluster
 from ops.setup import bootstrap
-from tests.live import database_url
 from tests.ops.setup_session import ROOT, Terminal, environment, piped
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
+from tests.support.live import database_url
 
 TAKEN = 200, {"return": {"status": 200, "message": "تایید شد"}, "entries": [{"messageid": 1, "status": 5}]}
 WRONG_KEY = 200, {"return": {"status": 403, "message": "کد شناسایی معتبر نیست"}, "entries": None}

@@ -18,9 +18,9 @@ from ops.setup.mail import MailServer as Named
 from ops.setup.mail import send_test_letter
 from ops.setup.sms import send_test_sms
 from post.gateways import Kavenegar, Melipayamak
-from tests.live import database_url
 from tests.post.mail_server import MailServer, silent_server
 from tests.post.provider import Provider
+from tests.support.live import database_url
 
 pytestmark = pytest.mark.usefixtures("english")
 

@@ -9,8 +9,8 @@ from django.db.models.expressions import DatabaseDefault
 from council.models import Institution, Source
 from persian.fields import NormalisedCharField, NormalisedTextField, SortKeyField
 from persian.text import normalise
-from tests import build
 from tests.persian.hostile import HOSTILE
+from tests.support import build
 
 ALPHABETICAL = ["۷ آسمان", "آبادان", "اهواز", "پارس", "چابهار", "گلستان", "هنر", "یزد", "Alpha"]
 

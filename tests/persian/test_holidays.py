@@ -7,7 +7,7 @@ import pytest
 from persian import holidays
 from persian.holidays import holiday_name, holidays_among
 from persian.jalali import format_day, to_gregorian
-from tests import build
+from tests.support import build
 
 NOWRUZ = to_gregorian(1406, 1, 1)
 REAL = holidays.holidays_of

@@ -28,7 +28,7 @@ from tests.council.build_minutes import rich_meeting
 from tests.editions.build_document import document
 from tests.persian.rewording import NEW, reworded
 from tests.spreadsheets.test_released_english import headings, labels
-from tests.word_text import Word
+from tests.support.word_text import Word
 from trainings.documents.pdf import certificate_pdf
 
 RELEASED = Path(__file__).parent.parent / "data" / "export_persian.json"

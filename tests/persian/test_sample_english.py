@@ -8,8 +8,8 @@ from django.utils import translation
 
 from persian.pairs import PERSIAN
 from persian.sample_english import sample_english
-from tests import build
 from tests.reports.shown import shown
+from tests.support import build
 
 REMARK, ENGLISH = "کار آغاز شد.", "Work has started."
 # Keys of the sample files whose texts public pages show.

@@ -8,7 +8,7 @@ from django.db import connection
 from council.models import Decision, DecisionWords
 from council.services.words import keep_missing
 from persian import trigrams
-from tests import build
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
 

@@ -14,12 +14,12 @@ from post.delivery import came_back, deliver_due
 from post.gateways import Melipayamak
 from post.models import Message
 from post.queue_stats import waiting
-from tests.forms import submit_form
 from tests.post import test_gateways, test_mail_servers
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
 from tests.post.test_gateways import said, text
 from tests.post.test_mail_servers import letters
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 mail_to, use = test_mail_servers.mail_to, test_gateways.use

@@ -14,7 +14,7 @@ from post.delivery import deliver_due
 from post.models import Message
 from post.outcome import Outcome, can_reach, queue
 from post.services import message, put
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NEWS = kinds.Kind("test.news", "News", check=lambda message: Group.objects.filter(pk=message.about_id).exists())

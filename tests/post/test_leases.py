@@ -11,7 +11,7 @@ from django.utils import timezone
 from handover.models import Export
 from post.models import SetAside
 from post.tasks import leases
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 NOON = dt.datetime(2026, 9, 21, 12, 0, tzinfo=dt.UTC)

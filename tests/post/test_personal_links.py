@@ -9,8 +9,8 @@ from ops.message_kinds import ALERT
 from post.models import Message
 from post.redaction import hide_links
 from post.services import send_later
-from tests import build
 from tests.ideas import build_ideas
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.domain.links import learner_token
 from trainings.services.places import enrol

@@ -19,7 +19,7 @@ from post.models import Message, SetAside
 from post.services import message
 from post.tasks import clock, heartbeat
 from post.tasks.failed_jobs import do_each, name_of_message, write_letters
-from tests import build
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 User = get_user_model()

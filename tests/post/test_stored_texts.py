@@ -9,7 +9,7 @@ from post.gateways.responses import EMPTY, SENTENCES, in_words_of_the_reader
 from post.models import SetAside
 from post.stored_texts import ERROR_LABELS, JOB_LABELS
 from post.tasks import clock, leases
-from tests import build
+from tests.support import build
 
 
 @pytest.mark.django_db

@@ -19,10 +19,10 @@ from post.models import Message, SignOfLife
 from post.services import send_later
 from post.tasks import supervisor
 from post.tasks import worker as working
-from tests import build
-from tests.live import ROOT, database_url
 from tests.post.mail_server import silent_server
-from tests.processes import children
+from tests.support import build
+from tests.support.live import ROOT, database_url
+from tests.support.processes import children
 
 pytestmark = [pytest.mark.race, pytest.mark.engines, pytest.mark.django_db(transaction=True)]
 PATIENCE = 60  # seconds; processes start slowly where the machine is busy

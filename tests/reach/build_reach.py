@@ -8,8 +8,8 @@ from members.models import JointAction
 from persian.jalali import today
 from reach.models import Visit
 from reach.services import set_joint_action_plan
-from tests import build
 from tests.notices import build_notices
+from tests.support import build
 
 
 def ago(days):

@@ -3,9 +3,9 @@ import datetime as dt
 import pytest
 import time_machine
 
-from tests import build
 from tests.members import build_firms
 from tests.simulation.browser import Browser
+from tests.support import build
 
 
 @pytest.fixture(autouse=True)

@@ -12,11 +12,11 @@ from ops.demo.context import pick
 from persian.jalali import today
 from reach.domain.counts import firms_reached, members_not_reached
 from reach.domain.sources import KINDS
-from tests import build
 from tests.market import build_joint, build_needs
 from tests.members import build_firms
 from tests.reach import build_reach
 from tests.reach.build_reach import ago
+from tests.support import build
 from tests.trainings import build_trainings
 
 

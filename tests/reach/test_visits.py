@@ -14,13 +14,13 @@ from ops.loading.loading import remove_sample
 from persian.jalali import today
 from reach.domain.counts import firms_reached
 from reach.models import Visit
-from tests import build
 from tests.members import build_firms
 from tests.notices import build_notices
 from tests.reach import build_reach
 from tests.reach.build_reach import ago
 from tests.simulation.browser import Browser
 from tests.simulation.people.erasure import all_rows
+from tests.support import build
 
 VISITS = "/en/admin/reach/visit/"
 

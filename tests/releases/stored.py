@@ -22,7 +22,7 @@ from django.db import connection
 from django.db.migrations import RunSQL
 
 from core import maintenance
-from tests import prepared_databases
+from tests.support import prepared_databases
 from trainings.models import Certificate
 
 RELEASES = Path(__file__).resolve().parent.parent / "data" / "releases"

@@ -14,11 +14,11 @@ from dues.importing.exports import EXPORTS
 from editions.documents.outputs.listing import listing
 from editions.documents.outputs.workbook import workbook
 from opendata.tables import TABLES
-from tests.addresses import address, named_addresses
 from tests.editions.build_document import document
-from tests.first_rows import count_from_the_first
 from tests.persian.rewording import reworded
-from tests.world import make_world
+from tests.support.addresses import address, named_addresses
+from tests.support.first_rows import count_from_the_first
+from tests.support.world import make_world
 
 RELEASED = Path(__file__).parent.parent / "data" / "releases" / "49bef1ac" / "export-headings.json"
 DOWNLOAD = re.compile(r"(?:_csv|_xlsx|_workbook|_blank|_import_template|(?:firm|course)_export)\Z")

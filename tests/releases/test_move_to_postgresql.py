@@ -12,10 +12,9 @@ from django.db import connection
 
 from core.env_file import values_in, with_values
 from ops.backups import postgresql
-from tests import clock
-from tests.live import database_url, free_port
 from tests.releases import stored
-from tests.support import package
+from tests.support import clock, package
+from tests.support.live import database_url, free_port
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.long, pytest.mark.django_db]
 CHECKS = ["check_certificates", "check_files", "check_minutes", "verify_editions"]

@@ -13,7 +13,7 @@ from compat.curve import curve
 from members.importing.sheets import made_file
 from persian.jalali import month_ends
 from reports.domain.wording.words import Words
-from tests import build
+from tests.support import build
 
 
 @pytest.mark.parametrize("extension", ["csv", "xlsx"])

@@ -14,7 +14,7 @@ from accounts.domain import roles
 from accounts.models import User
 from filing.models import StateChange
 from tests.releases import stored
-from tests.walking import Walk
+from tests.support.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
 COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce"]

@@ -4,8 +4,8 @@ from members.services.returns import close_round
 from members.services.verdict import record_verdict
 from reach.models import Visit
 from reports.models import PriceIndex
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 
 BILLION = 10**9
 

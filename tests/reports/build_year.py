@@ -18,7 +18,7 @@ from actionplans.models import ActionPlan, Activity, Evidence
 from council.models import Meeting
 from filing.models import StoredFile
 from persian.jalali import to_gregorian
-from tests import build
+from tests.support import build
 
 SHAHRIVAR = "/progress/1403/?as_of=1403-06-31"
 KHORDAD = "/progress/1403/?as_of=1403-03-05"

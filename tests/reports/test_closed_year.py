@@ -8,11 +8,11 @@ from actionplans.models import ActionPlan, Baseline, BaselineActivity, Indicator
 from council.models import ProgramYear, Revocation
 from editions.hooks.year_editions import notice
 from reports.domain.wording.words import Words
-from tests import build
 from tests.market.build_findings import closed, give_back
 from tests.reports.build_courses import ended
 from tests.reports.build_year import at, day
 from tests.reports.shown import bar_of, section, sections, shown, texts
+from tests.support import build
 from tests.trainings import build_trainings as make
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("year")]

@@ -11,10 +11,10 @@ from actionplans.domain.progress.arithmetic import Status
 from council.models import ProgramYear
 from members.services.returns import close_round
 from reports.registries import comparing
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.shown import section
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PAGE = "/progress/compare/"

@@ -15,10 +15,10 @@ from members.services.returns import close_round, file_return
 from reports.domain.measures import MEASURES, TRAINED
 from reports.domain.reading import courses_kept, people_counts
 from reports.domain.reading.reading import ended_courses, read_years
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_courses import answer, certificate, ended
 from tests.reports.build_year import day, small_year
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.domain.distributions import Kind, read_distributions, summed
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, SessionAttendance

@@ -3,9 +3,9 @@
 import pytest
 
 from persian.digits import to_persian
-from tests import build
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import section, shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PATHS = ["/progress/1403/", "/progress/1403/plans/1/", "/progress/1403/report.csv"]

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from persian.jalali import GREGORIAN_EN
-from tests import build
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import section, shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 UNDATED = re.compile(rf"(?<![\d.])\d{{1,2}} (?:{'|'.join(GREGORIAN_EN)})\b(?! \d{{4}})")

@@ -7,10 +7,10 @@ from members.models import ReturnRound
 from members.services import returns
 from members.services.growth import grown_anew
 from members.services.returns import close_round
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.test_firms_block import FILE, FIRMS, YEAR, figures_of, file_many
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -9,8 +9,8 @@ from django.utils import timezone
 from actionplans.models import PlanProposal
 from filing.services import record_change
 from persian.jalali import today
-from tests import build
 from tests.notices.build_follows import an_hour_ago, follower, next_morning
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

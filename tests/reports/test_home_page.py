@@ -8,12 +8,12 @@ from django.utils import timezone
 
 from council.models import Meeting, ProgramYear, Section
 from persian.jalali import format_day
-from tests import build
-from tests.images import home_picture
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
+from tests.support import build
+from tests.support.images import home_picture
 
 pytestmark = pytest.mark.django_db
 

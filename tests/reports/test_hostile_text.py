@@ -6,8 +6,8 @@ import pytest
 
 from actionplans.models import ActionPlan, IndicatorReading
 from council.models import Section, Statement
-from tests import build
 from tests.reports.build_year import evidence, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 EVIL = "<script>alert(1)</script>\"onx='{{ 1 }}"

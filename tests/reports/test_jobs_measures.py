@@ -16,9 +16,9 @@ from members.models import ReturnRound
 from members.registries import figure_changes
 from members.services.survey_corrections import restore_figures, withdraw_figures
 from reports.domain.results.figures import survey_of
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import small_year
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines, pytest.mark.usefixtures("english")]
 

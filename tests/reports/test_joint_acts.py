@@ -13,9 +13,9 @@ from members.models import JointAction, Network
 from notices.models import Notice, NoticeReply
 from persian.jalali import today
 from reports.domain.reading import courses_kept, joint_acts, people_counts
-from tests import build
 from tests.market import build_joint, build_needs
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 AGO = dt.timedelta(days=400)

@@ -5,9 +5,9 @@ from decimal import Decimal
 import pytest
 
 from actionplans.models import IndicatorReading, Verification
-from tests import build
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import section
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

@@ -9,10 +9,10 @@ from actionplans.registries.measures import breakdown_of, choices, with_live
 from dues.hooks.measures import MEASURES as DUES_MEASURES
 from reach.hooks.measures import MEASURES as REACH_MEASURES
 from reports.domain.measures import MEASURES
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_courses import answer, two_courses
 from tests.reports.build_year import day, small_year
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import Enrolment
 

@@ -22,9 +22,9 @@ from actionplans.models import Funding, PaymentReversal
 from council.models import Decision
 from council.registries.panels import decision_panels, proposal_panels
 from filing.uploads import store_file
-from tests import build
 from tests.reports.build_year import SHAHRIVAR, at, day, small_year
 from tests.reports.shown import bar_of, section, shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN, MONEY = "/progress/1403/", "/progress/1403/plans/1/history/", "/progress/1403/money/"

@@ -17,9 +17,9 @@ from persian.jalali import today
 from reports.domain.prefill import escaped
 from reports.models import NewsItem
 from search.indexing import refresh_entries
-from tests import build
-from tests.forms import submit_form
-from tests.images import image
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.images import image
 
 pytestmark = pytest.mark.usefixtures("cluster", "english")
 ADD = "/en/admin/reports/newsitem/add/"

@@ -15,8 +15,8 @@ from actionplans.models import (
     ProgressEntry,
     Verification,
 )
-from tests import build
 from tests.reports.build_year import SHAHRIVAR, day, small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PLAN = "/progress/1403/plans/1/"

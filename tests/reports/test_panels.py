@@ -3,9 +3,9 @@
 import pytest
 
 from actionplans.models import ActionPlan, PlanProposal
-from tests import build
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import section, shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 DECISION = "/council/decisions/1403-01-01/"

@@ -4,8 +4,8 @@ from decimal import Decimal
 
 import pytest
 
-from tests import build
 from tests.actionplans import build_plans
+from tests.support import build
 
 
 @pytest.mark.django_db

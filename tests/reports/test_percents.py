@@ -7,9 +7,9 @@ import pytest
 from django.urls import reverse
 
 from actionplans.models import Activity
-from tests import build
 from tests.reports.build_year import even_year
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PLAN, PLANS = "/en/progress/1403/plans/1/", "/en/progress/1403/plans/"

@@ -12,10 +12,10 @@ from actionplans.hooks.public_content import EVIDENCE
 from actionplans.models import Evidence
 from filing.uploads import keep_file
 from filing.withholding.services import withhold
-from tests import build
 from tests.market import build_findings
-from tests.page_forms import form_with
 from tests.reports.shown import shown
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 PLAN, YEAR = "/en/progress/1403/plans/1/", "/en/progress/1403/"

@@ -8,9 +8,9 @@ import pytest
 from actionplans.models import Baseline, BaselineActivity, IndicatorReading, Verification
 from council.models import Seat
 from reports.domain.wording.units import unit_for
-from tests import build
 from tests.reports.build_year import at, day, evidence, small_year
 from tests.reports.shown import bar_of, section, sections, shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PAGE = "/progress/1403/plans/1/?as_of=1403-06-31"

@@ -6,9 +6,9 @@ import pytest
 
 from actionplans.models import ActionPlan, Baseline, BaselineActivity
 from council.models import Statement
-from tests import build
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import section
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PAGE = "/progress/1403/plans/1/history/?as_of=1403-06-31"

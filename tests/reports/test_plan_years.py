@@ -13,10 +13,10 @@ from actionplans.admin import stale_indicators
 from actionplans.domain.progress import facts_kept
 from actionplans.models import ActionPlan, Indicator, PaymentReversal
 from actionplans.services.predecessors import set_predecessor
-from tests import build
-from tests.forms import submit_form
 from tests.market.build_findings import give_back
 from tests.reports.shown import section, sections, shown, texts
+from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 

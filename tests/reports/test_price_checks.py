@@ -8,8 +8,8 @@ import pytest
 from filing.data_checks import open_findings
 from reports.domain.prices import Prices
 from reports.models import PriceIndex
-from tests import build
 from tests.reports.build_results import index
+from tests.support import build
 
 ADD = "/en/admin/reports/priceindex/add/"
 

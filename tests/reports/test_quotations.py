@@ -3,8 +3,8 @@
 import pytest
 
 from council.models import Statement
-from tests import build
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 OTHERS = ["/handover/", "/ideas/", "/council/institutions/", "/market/cases/", "/market/needs/", "/trainings/"]

@@ -14,9 +14,9 @@ from members.services.merging import merge_firms
 from ops.loading.loading import remove_sample
 from persian.jalali import today
 from reports.models import PriceIndex
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_results import BILLION, index, members, survey, visit
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 PAGE = "/en/results/"

@@ -16,9 +16,9 @@ from reports.domain.reading.courses_kept import WINDOW, read_mark
 from reports.domain.reading.reading import read_obstacles
 from search.indexing import refresh_entries
 from search.models import SearchEntry
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_year import day, small_year
+from tests.support import build
 
 GROWING = {
     "actionplans_progressentry", "actionplans_verification", "council_decision", "council_decisionwords",

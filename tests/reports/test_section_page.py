@@ -6,9 +6,9 @@ from django.test.utils import CaptureQueriesContext
 
 from council.models import Cluster
 from market.models import Finding
-from tests import build
 from tests.market import build_findings, build_needs
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db

@@ -11,9 +11,9 @@ from django.test.utils import CaptureQueriesContext
 from actionplans.models import ActionPlan
 from council.models import Meeting
 from reports.documents import pictures
-from tests import build
-from tests.feeds import root_of
 from tests.reports.build_year import small_year
+from tests.support import build
+from tests.support.feeds import root_of
 
 pytestmark = pytest.mark.django_db
 SVG, ATOM = "{http://www.w3.org/2000/svg}", "{http://www.w3.org/2005/Atom}"

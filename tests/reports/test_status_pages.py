@@ -18,10 +18,10 @@ from editions.documents.interim.words import sentences
 from editions.documents.outputs.reader import Reader
 from editions.domain.differences import STATUS_FIELDS, differences
 from reports.domain.results.figures import read_results
-from tests import build
 from tests.actionplans import editing
-from tests.forms import submit_form
 from tests.handover import build_handover
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = pytest.mark.django_db

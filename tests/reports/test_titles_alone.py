@@ -23,9 +23,9 @@ from editions.documents.outputs.tables.plans import plans as plans_sheet
 from editions.domain import document as schemas
 from editions.services import begin_edition, freeze_edition
 from reports.registries.comparing import read_comparison
-from tests import build
 from tests.actionplans import build_desk, build_plans, editing
 from tests.editions import build_editions
+from tests.support import build
 from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "day_one")]

@@ -16,9 +16,9 @@ from members.services.verdict import record_verdict
 from persian.jalali import today
 from post.models import SetAside
 from post.tasks import clock
-from tests import build
 from tests.members import build_firms
 from tests.reports.build_results import members
+from tests.support import build
 from tests.trainings import build_jobs
 from tests.trainings.certifying import ended_course, taught
 from trainings.domain.hires import hires_breakdown

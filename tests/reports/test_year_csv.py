@@ -6,8 +6,8 @@ from io import StringIO
 import pytest
 
 from actionplans.models import ActionPlan, BaselineActivity
-from tests import build
 from tests.reports.build_year import small_year
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 CSV = "/progress/1403/report.csv?as_of=1403-06-31"

@@ -6,9 +6,9 @@ import pytest
 
 from actionplans.models import ActionPlan, Activity
 from council.models import ProgramYear
-from tests import build
 from tests.reports.build_year import KHORDAD, PLANS, SHAHRIVAR, at, day, even_year, small_year
 from tests.reports.shown import bar_of, plain, section, sections, shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 

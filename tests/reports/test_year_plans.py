@@ -3,9 +3,9 @@
 import pytest
 
 from actionplans.models import ActionPlan
-from tests import build
 from tests.reports.build_year import PLANS, day, even_year, small_year
 from tests.reports.shown import section, shown, texts
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 HEAD = ["برنامه عمل", "وزن", "برنامه‌ای", "گزارش‌شده", "تأییدشده"]

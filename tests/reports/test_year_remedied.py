@@ -5,11 +5,11 @@ from decimal import Decimal
 
 import pytest
 
-from tests import build
 from tests.handover import build_handover
 from tests.market import build_findings
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import shown
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 YEAR = "/progress/1403/"

@@ -8,10 +8,10 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from reports.views.public import views
-from tests import build
 from tests.reports.build_courses import answer, two_courses
 from tests.reports.build_year import day, small_year
 from tests.reports.shown import section, sections, shown
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import Course
 

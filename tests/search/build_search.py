@@ -6,10 +6,10 @@ from actionplans.models import ActionPlan
 from council.models import Meeting, Remark
 from market.models import Finding
 from search.indexing import refresh_entries
-from tests import build
 from tests.ideas import build_ideas
 from tests.market import build_findings, build_needs
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course
 

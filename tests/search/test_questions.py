@@ -3,8 +3,8 @@
 import pytest
 
 from search.indexing import refresh_entries
-from tests import build
 from tests.search.build_search import world
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 FIRST_RESULTS = {

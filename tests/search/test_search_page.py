@@ -13,7 +13,7 @@ from persian.text import search_key
 from search.finding import find
 from search.indexing import refresh_entries
 from search.models import Kind, SearchEntry
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]

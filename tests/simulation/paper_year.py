@@ -14,10 +14,10 @@ from actionplans.services.returns import withdraw_report
 from council.models import Cluster, Decision, ProgramYear
 from council.services import revoke_decision
 from persian.jalali import format_day
-from tests import build
 from tests.actionplans import build_plans
 from tests.conftest import make_person
 from tests.simulation.machine import Simulation, action, invariant
+from tests.support import build
 from tests.support.paper import approve_on_paper, drafts
 
 APPROVED, DRAFTS = ActionPlan.objects.approved(), ActionPlan.objects.filter(state="draft")

@@ -7,9 +7,9 @@ from django.urls import path
 
 from council.models import Institution
 from post.services import send_later
-from tests import build
 from tests.simulation.machine import Simulation, SimulationError, action, invariant
 from tests.simulation.running import replay, simulate
+from tests.support import build
 
 urlpatterns = [path("broken/", lambda request: HttpResponse(status=500))]
 

@@ -14,11 +14,11 @@ from market.models import Need
 from members.models import Firm
 from members.services import imports
 from persian.jalali import to_jalali
-from tests import build
 from tests.actionplans import build_money
-from tests.first_rows import reset_sequence
 from tests.members import build_firms
 from tests.spreadsheets.workbooks import Page, as_xlsx
+from tests.support import build
+from tests.support.first_rows import reset_sequence
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
 

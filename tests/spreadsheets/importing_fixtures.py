@@ -3,8 +3,8 @@
 import pytest
 import time_machine
 
-from tests import build
 from tests.spreadsheets.importers import NOW, build_cluster
+from tests.support import build
 
 
 @pytest.fixture

@@ -9,12 +9,12 @@ from django.test.utils import CaptureQueriesContext
 
 from actionplans.models import Indicator, Payment
 from filing.models import ListWord
-from tests import build
 from tests.actionplans import build_money
 from tests.spreadsheets.importers import SATISFIED, SHARE, SKILLS, TOWNS, TRAINED, TVTO, Wizard, stored
 from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.sheets import text
 from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, as_xlsx, percent
+from tests.support import build
 
 __all__ = ["desk"]  # a fixture
 pytestmark = pytest.mark.django_db

@@ -13,13 +13,13 @@ from market.models import Need
 from members.models import Firm
 from members.services import imports
 from post.models import Message
-from tests import build
 from tests.filing.sending import go_on, send
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.spreadsheets.importers import MARKET, NOW, TRAINED, TVTO, Wizard, address_of, drafts, pledges, stored
 from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.sheets import xlsx
+from tests.support import build
 from trainings.models import Course, Enrolment
 
 __all__ = ["desk"]  # a fixture

@@ -11,7 +11,7 @@ from importlib.metadata import distribution
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests import clock
+from tests.support import clock
 
 # To pack static files as small as can be takes longer than to start the portal.
 QUICKLY = """

@@ -6,8 +6,8 @@ from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, write_drafts
 from actionplans.services.earlier_approval import record_earlier_approval
 from council.services.paper_decisions import Paper
-from tests import build
-from tests.world import PDF
+from tests.support import build
+from tests.support.world import PDF
 
 
 def scan(name="minutes.pdf"):

@@ -4,7 +4,7 @@ import secrets
 import socket
 import subprocess
 
-from tests.live import LivePortal
+from tests.support.live import LivePortal
 
 SELF_SIGNED = "req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -subj /CN=localhost"
 

@@ -7,8 +7,8 @@ from django.utils import timezone
 
 from council.models import InstitutionAgent
 from persian.jalali import today
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Application, Course, Enrolment, Vacancy
 

@@ -5,8 +5,8 @@ import datetime as dt
 from django.utils import timezone
 
 from persian.jalali import today
-from tests import build
-from tests.serials import next_serial
+from tests.support import build
+from tests.support.serials import next_serial
 from trainings.models import Course, CourseSession, Enrolment, Learner
 from trainings.services.courses import refresh_days
 

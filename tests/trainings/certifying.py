@@ -1,6 +1,6 @@
 """What the tests of certificates share: a course that has ended, with people who were there or not."""
 
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment, SessionAttendance
 from trainings.services.certificates import issue_certificate

@@ -3,7 +3,7 @@
 import datetime as dt
 
 from persian.jalali import format_day, today
-from tests import build
+from tests.support import build
 
 LIST = "/admin/trainings/course/"
 

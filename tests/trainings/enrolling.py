@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from tests.outbox import code_in, last_message
+from tests.support.outbox import code_in, last_message
 from trainings.models import Enrolment
 
 EMAIL = "learner@example.org"

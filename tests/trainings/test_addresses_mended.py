@@ -12,8 +12,8 @@ from django.urls import reverse
 from accounts.hooks.addresses_to_mend import look_again
 from members.models import Firm
 from post.models import SetAside
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Learner
 

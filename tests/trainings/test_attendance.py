@@ -8,8 +8,8 @@ from django.core.exceptions import ValidationError
 from django.utils import translation
 
 from persian.jalali import format_day, today
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.documents.signature import pdf_data, signature_pdf
 from trainings.hooks import queues

@@ -9,8 +9,8 @@ from django.db import connection
 from council.domain.minutes.canonical import digest
 from filing.models import StateChange
 from persian.codes import random_code
-from tests import build
 from tests.council.pdf_text import text_of
+from tests.support import build
 from tests.trainings.certifying import certificate, ended_course
 from trainings.models import Certificate
 from trainings.services.certificates import revoke_certificate

@@ -16,9 +16,9 @@ from django.utils import timezone, translation
 from filing.models import StateChange, StoredFile
 from post.models import Message
 from post.tasks import leases
-from tests import build
 from tests.council.pdf_text import text_of
 from tests.reports.shown import shown
+from tests.support import build
 from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course, taught
 from trainings.models import Certificate, CertificateJob, Course, Enrolment

@@ -12,9 +12,9 @@ from council.models import Cluster
 from filing.models import StateChange
 from persian.codes import ALPHABET, canonical_code
 from post.models import Message
-from tests import build
 from tests.council.pdf_text import text_of
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course, taught
 from trainings.documents.pdf import certificate_pdf

@@ -7,7 +7,7 @@ from icalendar import Calendar
 
 from persian.jalali import format_day
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import day, page, typed
 from trainings.models import Enrolment

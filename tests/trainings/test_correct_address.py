@@ -7,7 +7,7 @@ from django.test import Client
 
 from filing.models import StateChange
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.domain.links import find_learner, learner_token
 from trainings.services.learners import erase_learner

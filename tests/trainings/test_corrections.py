@@ -10,12 +10,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from post.models import Message
-from tests import build
 from tests.dues import build_dues
 from tests.editions import build_editions
-from tests.forms import submit_form
 from tests.reports.build_courses import two_courses
 from tests.reports.shown import shown
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings as make
 from tests.trainings.certifying import certificate, ended_course, taught
 from tests.trainings.course_forms import day, page

@@ -10,7 +10,7 @@ from django.utils import timezone
 from filing.models import StateChange
 from persian.jalali import format_day, today
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings
 from tests.trainings.course_forms import LIST, day, page, refusals, typed
 from trainings.admin.forms import CourseForm

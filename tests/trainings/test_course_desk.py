@@ -11,9 +11,9 @@ from openpyxl import load_workbook
 
 from filing.models import StateChange
 from persian.jalali import format_day
-from tests import build
 from tests.members import build_firms
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment, Learner, SessionAttendance
 

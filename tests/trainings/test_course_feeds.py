@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 import time_machine
 
-from tests import build
-from tests.feeds import events, root_of
+from tests.support import build
+from tests.support.feeds import events, root_of
 from tests.trainings import build_trainings
 from trainings.services.courses import cancel_course
 

@@ -5,9 +5,9 @@ import datetime as dt
 import pytest
 import time_machine
 
-from tests import build
 from tests.persian.hostile import ONE_OF_EACH
 from tests.reports.shown import shown
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, CourseSession, Enrolment
 

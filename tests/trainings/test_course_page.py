@@ -8,8 +8,8 @@ import pytest
 import time_machine
 
 from persian.jalali import today
-from tests import build
 from tests.reports.shown import shown
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
 from trainings.views.public.views import course_panels

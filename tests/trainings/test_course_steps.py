@@ -6,8 +6,8 @@ from django.contrib.auth.models import Permission
 from filing.models import IdempotencyKey, StateChange
 from persian.jalali import format_day
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from tests.trainings.course_forms import day, page
 from trainings.models import Course, Enrolment, SessionAttendance

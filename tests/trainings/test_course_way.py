@@ -9,7 +9,7 @@ from django.db import IntegrityError, transaction
 from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import Course, Enrolment, SessionAttendance
 from trainings.services import courses

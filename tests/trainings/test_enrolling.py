@@ -13,12 +13,12 @@ from django.utils import timezone
 from accounts.services.contact_codes import MOST_TRIES
 from persian.jalali import today
 from post.models import Message
-from tests import build
-from tests.outbox import code_in, last_message
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
 from tests.reports.shown import shown
-from tests.responses import error_summary
+from tests.support import build
+from tests.support.outbox import code_in, last_message
+from tests.support.responses import error_summary
 from tests.trainings import build_trainings
 from tests.trainings.enrolling import EMAIL, begin, confirm, enrolled, form_of
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner

@@ -3,10 +3,10 @@
 import pytest
 
 from post.models import Message
-from tests import build
 from tests.members import build_firms
 from tests.reports.shown import shown
-from tests.responses import error_summary
+from tests.support import build
+from tests.support.responses import error_summary
 from tests.trainings import build_trainings
 from tests.trainings.enrolling import EMAIL, begin, enrolled, form_of
 from trainings.models import Enrolment, EnrolmentRequest

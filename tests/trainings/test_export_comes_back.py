@@ -9,9 +9,9 @@ from openpyxl import load_workbook
 
 from members.models import Firm
 from spreadsheets.importing.wizard import check, opened
-from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import csv_bytes, upload
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.importing.people import importer_of
 from trainings.models import Enrolment

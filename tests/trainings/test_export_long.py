@@ -11,7 +11,7 @@ from filing.models import StateChange
 from members.importing import sending
 from members.models import ExportJob
 from members.services import exports
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.admin.export import PEOPLE
 from trainings.models import Course

@@ -13,8 +13,8 @@ from actionplans.registries.measures import with_live
 from persian.jalali import today
 from post.models import Message
 from reports.domain.reading.courses_kept import KEPT
-from tests import build
 from tests.reports.build_year import small_year
+from tests.support import build
 from tests.trainings import build_trainings
 from tests.trainings.certifying import ended_course, taught
 from trainings.domain.distributions import Kind, read_distributions, shown, summed

@@ -8,9 +8,9 @@ from django.utils import timezone
 
 from members.models import Firm
 from post.models import Message
-from tests import build
 from tests.members import build_firms
-from tests.responses import shown_messages
+from tests.support import build
+from tests.support.responses import shown_messages
 from tests.trainings import build_trainings as make
 from trainings.models import Course, Enrolment, Learner
 

@@ -11,9 +11,9 @@ from members.models import Firm
 from post.models import Message
 from spreadsheets.importing import wizard
 from spreadsheets.reading.limits import MAX_BYTES
-from tests import build
 from tests.members import build_firms
 from tests.members.build_sheets import csv_bytes, upload, xlsx
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import Enrolment, Learner
 from trainings.services.learners import learner_of

@@ -10,8 +10,8 @@ from django.urls import reverse
 
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import Enrolment, EnrolmentRequest, Learner
 from trainings.services.learners import learner_of

@@ -15,9 +15,9 @@ from filing.uploads import store_file
 from persian.jalali import today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
-from tests.outbox import code_in, last_message
-from tests.papers import PDF
+from tests.support import build
+from tests.support.outbox import code_in, last_message
+from tests.support.papers import PDF
 from tests.trainings import build_jobs
 from tests.trainings.enrolling import confirm
 from trainings.models import Application, Vacancy

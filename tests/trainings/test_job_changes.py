@@ -10,9 +10,9 @@ from members.models import Representative
 from persian.jalali import format_day, today
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.market.people import set_state
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_jobs
 from trainings.services import vacancies
 from trainings.services.applications import send_application

@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from members.models import Firm
 from persian.jalali import format_day, today
-from tests import build
 from tests.members import build_firms
 from tests.reports.shown import shown
+from tests.support import build
 from tests.trainings import build_jobs
 from trainings.models import Vacancy
 

@@ -14,8 +14,8 @@ from actionplans.registries.measures import breakdown_of, with_live
 from actionplans.services.measures import take_reading
 from editions.services import begin_edition
 from persian.jalali import today
-from tests import build
 from tests.reports.build_year import small_year
+from tests.support import build
 from tests.trainings import build_jobs
 from trainings.models import Application, Vacancy
 from trainings.services.hires import publish_due_hires, publish_hires

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.enrolling import states
 from trainings.domain.links import learner_token

@@ -7,8 +7,8 @@ from django.utils import timezone, translation
 
 from accounts.registries.personal_data import pseudonymise_user
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.domain.links import find_learner, learner_token
 from trainings.domain.recipients import told_of_place

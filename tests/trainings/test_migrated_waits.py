@@ -6,7 +6,7 @@ import pytest
 from django.apps import apps
 
 from filing.services import record_change
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import CourseTerms, Enrolment
 from trainings.notifications.terms import untold_of

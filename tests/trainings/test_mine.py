@@ -12,10 +12,10 @@ from django.utils import timezone
 
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.persian import hostile
 from tests.persian.hostile import ONE_OF_EACH
 from tests.reports.shown import shown
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import learner_token
 from trainings.models import Certificate, Enrolment, Learner

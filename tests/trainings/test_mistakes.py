@@ -10,8 +10,8 @@ from accounts.registries.mistakes import delete_mistake
 from filing.models import StateChange
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.dues.pages import open_page
+from tests.support import build
 from tests.trainings import build_jobs, certifying
 from tests.trainings import build_trainings as make
 from trainings.domain.feedback_period import is_closed

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Cluster
-from tests.forms import submit_form
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings as make
 from trainings.hooks.queues import waiting_items
 from trainings.models import Enrolment

@@ -16,12 +16,12 @@ from members.models import Representative
 from persian.numbers import rial
 from post.delivery import deliver_due
 from post.models import Message
-from tests import build
 from tests.accounts.addresses import change_email, change_mobile, sign_in
 from tests.accounts.links import confirm_by_code
 from tests.market.people import set_state
 from tests.members import build_firms
-from tests.outbox import last_message
+from tests.support import build
+from tests.support.outbox import last_message
 from tests.trainings import build_jobs, enrolling
 from tests.trainings import build_trainings as make
 from tests.trainings.certifying import ended_course, taught

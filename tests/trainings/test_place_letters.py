@@ -7,7 +7,7 @@ import time_machine
 from icalendar import Calendar
 
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.services.courses import cancel_course, close_course, start_course
 from trainings.services.places import accept_offer, enrol, settle_courses, withdraw

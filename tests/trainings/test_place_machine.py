@@ -22,8 +22,8 @@ from hypothesis.stateful import (
 )
 
 from members.models import Firm
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.plain_course import (
     BEGIN,

@@ -9,8 +9,8 @@ from filing.models import StateChange
 from members.models import Firm
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.enrolling import states
 from trainings.models import Course, Enrolment

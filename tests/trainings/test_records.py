@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from core.admin.record_parts import admin_url
-from tests.forms import submit_form
+from tests.support.forms import submit_form
 from tests.trainings import build_jobs, build_trainings
 from trainings.models import Learner, Vacancy
 

@@ -7,8 +7,8 @@ from django.utils import timezone
 
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.members import build_firms
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.notifications.reminders import remind

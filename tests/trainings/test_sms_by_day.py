@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from accounts.services.contact_codes import new_code
 from post.models import Message
-from tests import build
+from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import EnrolmentRequest
 from trainings.services.courses import cancel_course

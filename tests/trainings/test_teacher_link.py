@@ -4,10 +4,10 @@ import pytest
 from django.test import Client
 
 from post.models import Message
-from tests import build
 from tests.council.pdf_text import text_of
-from tests.forms import submit_form
 from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import page
 from trainings.domain.links import teacher_token

@@ -6,8 +6,8 @@ from django.utils import translation
 
 from actionplans.models import ActionPlan
 from council.models import Meeting
-from tests import build
 from tests.actionplans.approved_plan import MEETING_DAY, NOW, running_plan
+from tests.support import build
 
 
 @pytest.fixture(scope="module")

@@ -15,10 +15,10 @@ from council.models import Decision, Institution, Meeting
 from council.registries import subjects
 from council.services import revoke_decision
 from filing.models import ValueCorrection
-from tests import build
 from tests.actionplans.approved_plan import FINISH, adopt, pending
 from tests.actionplans.editing import amend, confirm, edit, groups, submit, text_of, url
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 THREE_KINDS = {"contact": "Arash", "title_en": "Cooperation with universities", "activities__0__finish": "2025-01-14"}

@@ -14,10 +14,10 @@ from council.registries import effects, subjects
 from council.registries.redating import DateChange
 from council.services import revoke_decision, settle_decision
 from filing.data_checks import open_findings
-from tests import build
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, hold, pending
 from tests.actionplans.editing import amend, confirm, edit, text_of, url
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)

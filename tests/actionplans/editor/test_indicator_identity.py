@@ -10,11 +10,11 @@ from actionplans.services.opening import take_along
 from council.registries import subjects
 from council.services import revoke_decision
 from filing.data_checks import open_findings
-from tests import build
 from tests.actionplans.approved_plan import adopt, pending
 from tests.actionplans.editing import amend, answer, edit, groups, submit, text_of
-from tests.forms import submit_form
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 TENDERS, HOURS = {"indicators__0__title_en": "Firms that won a tender"}, {"indicators__0__unit_en": "hours"}

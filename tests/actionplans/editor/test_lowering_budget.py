@@ -12,10 +12,10 @@ from actionplans.models import Funding, PlanProposal
 from council.models import Institution, Meeting
 from council.registries import subjects
 from council.services import revoke_decision
-from tests import build
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, pending
 from tests.actionplans.editing import amend, edit, elements, groups, history, rows_in, text_of, url
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 DAY = dt.timedelta(days=1)

@@ -14,7 +14,7 @@ from editions.services.verifying.histories import author_faults
 from filing.services import record_change
 from tests.actionplans.approved_plan import START
 from tests.actionplans.editing import url
-from tests.page_forms import form_with
+from tests.support.page_forms import form_with
 from tests.support.paper import scan
 from tests.support.verdicts import assert_same_roles
 

@@ -8,10 +8,10 @@ from django.test import Client
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from council.models import Decision, Institution, Meeting
 from council.services import answer_ballot, close_ballot, move_to_meeting, send_ballot, settle_decision
-from tests import build
 from tests.actionplans.approved_plan import FINISH, adopt, hold, pending
 from tests.actionplans.editing import amend, confirm, edit, groups, history, submit, text_of, url
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 LATER = {"activities__0__finish": "2025-01-14"}

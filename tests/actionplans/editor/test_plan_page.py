@@ -12,10 +12,10 @@ from actionplans import services
 from actionplans.models import Baseline, PlanProposal
 from council.models import Institution
 from council.services import revoke_decision
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import adopt
 from tests.actionplans.editing import amend, edit, elements, history, rows_in, text_of, url
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 OCTOBER = dt.date(2024, 10, 1)

@@ -8,7 +8,7 @@ from actionplans import services
 from actionplans.services.returns import return_verified
 from tests.actionplans.approved_plan import START
 from tests.actionplans.editing import url
-from tests.forms import submit_form
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 

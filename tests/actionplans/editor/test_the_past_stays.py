@@ -12,10 +12,10 @@ from actionplans.models import ActionPlan, PlanProposal
 from council.models import Decision, Institution, ProgramYear
 from council.services import revoke_decision
 from filing import data_checks
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import MEETING_DAY, adopt
 from tests.actionplans.editing import amend, answer, confirm, edit, groups, text_of, url
+from tests.support import build
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN, EARLIER = "/en/progress/1403/", "/en/progress/1403/plans/1/", dt.date(2024, 11, 1)

@@ -15,11 +15,11 @@ from council.models import Decision, Institution, Meeting
 from council.registries import subjects
 from council.services import move_to_meeting, send_ballot, settle_decision
 from filing import data_checks
-from tests import build
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, hold, pending
 from tests.actionplans.editing import amend, confirm, edit, elements, groups, rows_in, url
-from tests.page_forms import form_with
+from tests.support import build
+from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
 HAS_DEFERRED = "has a deferred change"

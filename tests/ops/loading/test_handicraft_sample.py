@@ -22,7 +22,7 @@ from ops.loading.loading import load_cluster, remove_sample
 from tests.cluster_portal.test_brand import IMAGE
 from tests.ops.loading.sample_records import miscounted, texts_shared_by_plans
 from tests.simulation.browser import Browser
-from tests.word_text import Word
+from tests.support.word_text import Word
 from trainings.models import Learner
 
 pytestmark = pytest.mark.django_db

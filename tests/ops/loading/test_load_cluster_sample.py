@@ -10,9 +10,9 @@ from actionplans.models import ActionPlan
 from council.models import Cluster, Decision, Meeting, ProgramYear
 from ops.loading.loading import load_cluster, remove_sample
 from persian.jalali import to_gregorian
-from tests.images import image
 from tests.ops.loading.build_files import replace
 from tests.ops.loading.counted import rows
+from tests.support.images import image
 
 pytestmark = pytest.mark.django_db
 

@@ -17,10 +17,10 @@ from filing.models import StateChange, StoredFile
 from filing.uploads import store_file
 from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import to_gregorian
-from tests import build
 from tests.ops.loading import build_files
 from tests.ops.loading.build_files import SMALL_SAMPLE
 from tests.ops.loading.counted import rows
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 MONEY = """

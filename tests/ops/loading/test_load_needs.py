@@ -16,12 +16,12 @@ from ops.loading.loading import load_cluster, remove_sample
 from ops.loading.market import needs
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.ops.loading import build_files
 from tests.ops.loading.build_files import SMALL_SAMPLE, refuse_each, replace
 from tests.ops.loading.counted import rows
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("facts", "demo_mode")]
 NEEDS = """

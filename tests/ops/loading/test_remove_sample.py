@@ -20,8 +20,8 @@ from filing.uploads import store_file
 from ops.loading.loading import SampleInUseError, load_cluster, remove_sample
 from persian.jalali import today
 from post.models import Message
-from tests import build
 from tests.ops.loading.counted import rows, stored_bytes
+from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo_mode")]
 

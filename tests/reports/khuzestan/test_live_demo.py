@@ -46,7 +46,7 @@ from tests.editions.read_outputs import book_of, shown, words_of
 from tests.ops.loading.counted import rows
 from tests.ops.loading.sample_records import miscounted, texts_shared_by_plans, values_by_day
 from tests.reports.shown import section
-from tests.word_text import Word
+from tests.support.word_text import Word
 from trainings.models import CourseSession
 
 pytestmark = [pytest.mark.django_db, pytest.mark.long]

@@ -11,8 +11,8 @@ from django.test import Client
 
 from accounts.models import User
 from tests.conftest import taken_back
-from tests.form_filling import filled_forms
-from tests.walking import LEAVING, links_of, name_of
+from tests.support.form_filling import filled_forms
+from tests.support.walking import LEAVING, links_of, name_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long, pytest.mark.sqlite]
 ROLES = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]

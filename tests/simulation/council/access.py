@@ -10,7 +10,7 @@ from council.models import Ballot, Decision, Meeting, MeetingFile, Minutes, Prog
 from editions.models import YearEdition
 from tests.simulation.council.records import admin_url, holds
 from tests.simulation.machine import invariant
-from tests.word_text import Word
+from tests.support.word_text import Word
 
 LISTS = [
     "/", "/council/", "/council/meetings/", "/council/decisions/", "/council/decisions.csv", "/council/meetings.ics",

@@ -15,12 +15,12 @@ from council.models import Decision, Meeting
 from council.registries import subjects
 from persian.jalali import format_day
 from persian.numbers import rial_in_words
-from tests import build
 from tests.actionplans.editing import changed
 from tests.simulation.browser import words_of
 from tests.simulation.council.decisions import CONSENSUS, EDITED
 from tests.simulation.council.records import admin_url, editor_lines
 from tests.simulation.machine import NotPossibleError, action, invariant
+from tests.support import build
 
 DAY = dt.timedelta(days=1)
 OF_PLAN = ("title", "title_en", "objective", "lead", "weight")

@@ -9,7 +9,6 @@ from actionplans import services as plan_services
 from actionplans.domain.progress import facts_kept
 from council import services
 from council.models import Meeting
-from tests import build
 from tests.conftest import make_person
 from tests.simulation.council.access import AccessInvariants
 from tests.simulation.council.amendments import Amendments
@@ -25,6 +24,7 @@ from tests.simulation.council.progress_imports import ProgressImports
 from tests.simulation.council.records import Matter
 from tests.simulation.council.series import SeriesInvariants
 from tests.simulation.machine import Simulation, action
+from tests.support import build
 
 AFTER_A_DECISION = ["correct_meeting_date", "correct_title", "rename_seat"]
 TO_PEOPLE = ["end_seat", "join", "change_address", "hold_messages"]

@@ -11,9 +11,9 @@ from council.services.early_start import hold_today
 from council.services.meeting_dates import correct_meeting_date
 from council.services.second_call import was_called_again
 from council.services.taking_back import take_back_step
-from tests.papers import PDF
 from tests.simulation.council.records import admin_url
 from tests.simulation.machine import action
+from tests.support.papers import PDF
 
 
 class MeetingActions:

@@ -10,12 +10,12 @@ from council import services
 from council.domain.vacancies import vacant_seats
 from council.models import Institution, Seat, SeatElection
 from post.models import Message
-from tests import build
 from tests.accounts.addresses import change_email, sign_in
 from tests.conftest import group_key
 from tests.simulation.browser import RefusedError
 from tests.simulation.council.records import admin_url
 from tests.simulation.machine import action, invariant
+from tests.support import build
 
 
 class PeopleActions:

@@ -12,11 +12,11 @@ from editions.domain.todo import tasks_of
 from editions.models import YearEdition
 from filing import corrections
 from filing.frozen import reports_naming
-from tests import build
 from tests.actionplans.editing import changed
 from tests.simulation.council.decisions import split_weight
 from tests.simulation.council.records import admin_url, editor_lines
 from tests.simulation.machine import action
+from tests.support import build
 
 DAY = dt.timedelta(days=1)
 

@@ -8,11 +8,11 @@ from django.urls import reverse
 from accounts.models import User
 from members.models import Firm
 from persian.jalali import year_bounds, year_of
-from tests import build
 from tests.conftest import make_person
 from tests.dues import build_dues
 from tests.members import build_firms
 from tests.simulation.machine import Simulation, action
+from tests.support import build
 
 FEWEST_FIRMS, MOST_FIRMS = 3, 7
 

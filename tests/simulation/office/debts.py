@@ -11,7 +11,6 @@ from dues.models import PublishedPayment
 from dues.services.publishing import unpublished
 from members.models import Firm
 from persian.numbers import rial
-from tests import build
 from tests.conftest import make_person
 from tests.dues.pages import choose_split, radios
 from tests.members import build_firms
@@ -19,6 +18,7 @@ from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import MOST_FIRMS, Member, url
 from tests.simulation.office.dues import Line
 from tests.simulation.office.money import Money, Place
+from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Learner
 from trainings.services import places

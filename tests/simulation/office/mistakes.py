@@ -11,12 +11,12 @@ from ideas.services.undoing import UNDOABLE
 from members.models import DirectoryCell, Firm, ReturnRound
 from members.services import review
 from members.services.returns import open_round
-from tests import build
 from tests.conftest import make_person
 from tests.ideas import build_ideas
 from tests.members import build_firms, build_review
 from tests.simulation.machine import Simulation, action, invariant
 from tests.simulation.office.base import url
+from tests.support import build
 
 YEARS, FEWEST = (1401, 1402, 1403), 5
 WHY = {"why": "A mistake"}

@@ -12,8 +12,8 @@ from tests.conftest import make_person
 from tests.market import build_findings, build_needs
 from tests.simulation.machine import Simulation, action, invariant
 from tests.simulation.office.base import url
+from tests.support.world import PDF
 from tests.trainings import build_jobs
-from tests.world import PDF
 from trainings.models import Vacancy
 
 PAGES = {Need: "market:need_detail", Finding: "market:finding_detail", Vacancy: "trainings:job_detail"}

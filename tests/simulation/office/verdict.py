@@ -7,10 +7,10 @@ from collections import Counter, defaultdict
 from members.domain.surveys.verdict import Answer, Question
 from members.models import Firm, ReturnRound, VerdictBallot
 from members.services.returns import close_round, open_round
-from tests import build
 from tests.members import build_firms
 from tests.simulation.machine import action, invariant
 from tests.simulation.office.base import Member, Office, url
+from tests.support import build
 
 FEWEST = 5
 FIGURES = {"women": 0, "graduates": 0, "sales_band": "under_1", "exports": 0, "local_sales": 0}

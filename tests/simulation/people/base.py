@@ -14,12 +14,12 @@ from council.models import InstitutionAgent
 from members.models import Network
 from persian.jalali import format_day
 from post.tasks.clock import works
-from tests import build
 from tests.conftest import group_key, make_person
 from tests.members import build_firms
 from tests.simulation.browser import Browser, Form, RefusedError
 from tests.simulation.machine import Simulation, action
 from tests.simulation.people.model import Member, Person, Secret, Subject, mentions
+from tests.support import build
 
 CORE = 4  # the firms that do most; the others are there so that public sums can appear
 AREAS = ("MarketActions", "NoticeActions", "CourseActions", "JobActions")

@@ -8,10 +8,10 @@ from members.domain.checklist import CHECKS, RIGHT
 from members.domain.topics import OPTIONAL_TOPICS
 from members.models import Firm, FirmReturn, ReturnRound
 from members.services import changes, returns, review
-from tests import build
 from tests.accounts.codes import code_sent_to
 from tests.simulation.machine import action
 from tests.simulation.people.base import url
+from tests.support import build
 
 STANDINGS = {
     "active": ("suspend", "leave"),

@@ -43,19 +43,19 @@ from persian.jalali import today
 from post.models import Message, SetAside
 from search.pages import refresh_pages
 from spreadsheets.importing.undo import record_import
-from tests import build
 from tests.dues import build_dues
 from tests.editions import rows as edition_rows
 from tests.handover import rows as handover_rows
 from tests.ideas import rows as ideas_rows
-from tests.images import home_picture
 from tests.market import case_rows, finding_rows, need_rows
 from tests.members import build_firms, build_review
 from tests.members.build_sheets import firm_row, upload, xlsx
 from tests.notices import notice_rows
 from tests.opendata import open_rows
-from tests.papers import PDF
 from tests.reach import build_reach
+from tests.support import build
+from tests.support.images import home_picture
+from tests.support.papers import PDF
 from tests.trainings import build_trainings, certifying, job_rows
 from trainings.domain.links import invitation_token, learner_token, teacher_token
 from trainings.models import EnrolmentRequest

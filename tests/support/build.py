@@ -36,7 +36,7 @@ from council.models import (
 )
 from council.services.words import keep_words
 from persian.jalali import year_bounds
-from tests.serials import next_serial
+from tests.support.serials import next_serial
 
 NOWRUZ_1403 = dt.date(2024, 3, 20)
 LAST_DAY_1403 = dt.date(2025, 3, 20)

@@ -7,12 +7,12 @@ import random
 
 import time_machine
 
-from tests import build
-from tests.addresses import address, named_addresses
-from tests.crawling import Visitor
 from tests.drawn_pages import Page
+from tests.support import build
+from tests.support.addresses import address, named_addresses
+from tests.support.crawling import Visitor
+from tests.support.world import make_world
 from tests.test_access import ROLES, read_table
-from tests.world import make_world
 
 NOW = dt.datetime(2026, 6, 15, 8, tzinfo=dt.UTC)
 

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 from html.parser import HTMLParser
 
-from tests.walking import place_of
+from tests.support.walking import place_of
 
 REFUSALS = {"x": "is forbidden", "c": "says that its subject is closed"}
 SAVES = {"_continue", "_addanother"}  # they do what "_save" does

@@ -7,8 +7,8 @@ import time_machine
 from django.core.cache import cache
 from django.utils import translation
 
-from tests import build, clock
 from tests.editions import build_editions
+from tests.support import build, clock
 
 
 @pytest.fixture

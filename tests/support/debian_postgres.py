@@ -8,14 +8,14 @@ import tempfile
 from functools import cache
 from pathlib import Path
 
-from tests.live import free_port
-from tests.processes import children
+from tests.support.live import free_port
+from tests.support.processes import children
 
 
 @cache
 def programs():
     """The folder of the server's programs."""
-    script = Path(__file__).resolve().parent.parent / "deploy" / "postgres.sh"
+    script = Path(__file__).resolve().parents[2] / "deploy" / "postgres.sh"
     return Path(subprocess.run([script], stdout=subprocess.PIPE, text=True, check=True).stdout.strip())
 
 

@@ -16,9 +16,9 @@ from django.urls import reverse
 from django.utils import translation
 
 from accounts.models import User
-from tests.asked_of import AskedOf, would_reply
-from tests.dead_ends import DeadEnds
-from tests.walking import links_of
+from tests.support.asked_of import AskedOf, would_reply
+from tests.support.dead_ends import DeadEnds
+from tests.support.walking import links_of
 
 LETTER = {200: "o", 302: ">", 400: "b", 403: "x", 404: "n", 405: "m", 409: "c", 422: "r"}
 MEANS = {
