@@ -4,6 +4,7 @@ import datetime as dt
 
 from django.contrib.auth.models import Group
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
 from django.utils import timezone
 
 from accounts.domain.roles import STAFF
@@ -46,3 +47,16 @@ def posted(firm, verdict, **fields):
     """The review form as a browser sends it, every check right."""
     checks = {f"check-{check}": "right" for check in CHECKS}
     return checks | {"act": "send", "verdict": verdict, "message": "", "note": "", "seen": firm.row_version} | fields
+
+
+def review_url(firm):
+    return reverse("admin:members_review", args=[firm.pk])
+
+
+def send(client, who, firm, verdict, **fields):
+    client.force_login(who)
+    return client.post(review_url(firm), posted(firm, verdict, **fields))
+
+
+def steps(firm):
+    return [(row.round, row.act, row.by, row.message) for row in firm.reviews.all()]

@@ -10,6 +10,7 @@ from members.models import RegistrationDraft
 from members.services.drafts import mark_of
 from members.views.registration.steps import BY_KEY, typed_in
 from tests.members import build_firms
+from tests.members.staff_pages import browser_of, url
 from tests.support.outbox import code_in, last_message
 
 EMAIL = "applicant@example.org"
@@ -43,6 +44,7 @@ CONTACTS = {
 }
 PUBLIC = {"listing": "all", "hidden": ["shows_capabilities", "shows_about", "shows_website"]}
 STEPS = {"who": WHO, "what": WHAT, "place": PLACE, "contacts": CONTACTS, "public": PUBLIC}
+WORK = {"sections": "1", "size": "small", "city": "Ahvaz", "contact_person": "Maryam"}  # all that page two needs
 
 
 def prepare():
@@ -106,3 +108,9 @@ def applied(client, contact=EMAIL, **changes):
     assert response.status_code == 302, response.content.decode()
     draft.refresh_from_db()
     return draft.firm
+
+
+def open_second_page():
+    """A visitor gives an email address and fills in the first page, in English."""
+    page = browser_of(None).open(url("members:register_start")).form("contact").submit({"contact": "a@example.org"})
+    return page.form("name").submit({"name": "Karun", "national_id": "10380284790", "founded": "2016"}).accepted()

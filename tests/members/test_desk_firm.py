@@ -41,15 +41,6 @@ def test_who_acts_for_no_firm_or_no_longer_sees_none(client, firm, firm_a):
     assert client.get(account_url(firm)).status_code == 404
 
 
-def test_the_page_of_the_account_leads_to_the_desk_of_who_acts_for_a_firm(client, firm, firm_a, firm_b):
-    found = {}
-    for person in (firm_a, firm_b):
-        client.force_login(person)
-        found[person] = account_url(firm, "account_profile") in client.get(reverse("accounts:home")).content.decode()
-
-    assert found == {firm_a: True, firm_b: False}
-
-
 PAGES = ["desk_firm", "desk_profile", "desk_change", "desk_people", "desk_documents", "desk_leave", "desk_export"]
 ACTS = ["desk_answer", "desk_apply_again", "desk_people_leave"]
 

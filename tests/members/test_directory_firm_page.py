@@ -3,64 +3,22 @@
 import csv
 import datetime as dt
 import io
-import json
-import re
 
 import pytest
 from django.urls import reverse
 
 from members.models import DirectoryEntry, Firm
 from tests.members import build_firms
+from tests.members.directory_pages import linked_data, page_of
 
 pytestmark = pytest.mark.django_db
 CSV = reverse("members:firms_csv")
-
-
-def page_of(client, firm, prefix=""):
-    response = client.get(f"{prefix}/members/{firm.slug}/")
-    assert response.status_code == 200
-    return response.text
-
-
-def linked_data(page):
-    [text] = re.findall(r'<script type="application/ld\+json">(.*?)</script>', page, re.DOTALL)
-    return json.loads(text)
 
 
 def rows_of(client, **question):
     content = b"".join(client.get(CSV, question).streaming_content).decode()
     assert content.startswith("\ufeff")
     return list(csv.reader(io.StringIO(content[1:])))
-
-
-def test_the_page_and_its_data_for_machines_hold_what_the_firm_shows(client):
-    able = build_firms.capability("web", "طراحی وب", name_en="Web design")
-    firm = build_firms.firm(
-        "شبکه کارون",
-        name_en="Karun Net",
-        about="نصب شبکه",
-        website="https://www.karun.example/",
-        capabilities=[able],
-        sections=[build_firms.section()],
-    )
-
-    page = page_of(client, firm)
-
-    address = f"https://portal.example/members/{firm.slug}/"
-    assert linked_data(page) == {
-        "@context": "https://schema.org",
-        "@type": "Organization",
-        "@id": address,
-        "name": "شبکه کارون",
-        "alternateName": "Karun Net",
-        "description": "نصب شبکه",
-        "url": "https://www.karun.example/",
-        "address": {"@type": "PostalAddress", "addressLocality": "اهواز"},
-        "knowsAbout": ["طراحی وب"],
-    }
-    assert "عضو خوشه از فروردین ۱۴۰۳" in page  # 2024-04-01
-    assert '<bdi class="long" dir="ltr">karun.example</bdi>' in page
-    assert '<h1><bdi class="long">Karun Net</bdi></h1>' in page_of(client, firm, "/en")
 
 
 def test_what_is_kept_back_is_nowhere_on_the_page_nor_in_the_file(client):

@@ -5,37 +5,19 @@ from functools import cache
 from itertools import product
 
 import pytest
-from django.urls import reverse
 
 from members.models import Firm
 from members.views.directory import searching
 from tests.members import build_firms
+from tests.members.directory_pages import LIST, names, shown
 
 pytestmark = [pytest.mark.django_db, pytest.mark.engines]
-LIST = reverse("members:firm_list")
-
-
-def shown(client, **question):
-    """The names on the page, in order."""
-    return names(client.get(LIST, question))
-
-
-def names(response):
-    assert response.status_code == 200
-    return [firm["name"] for firm in response.context["firms"]]
 
 
 def counts(client, **question):
     """What stands beside the options: ``{"city": {"اهواز": 2}}``."""
     filters = client.get(LIST, question).context["filters"]
     return {group["name"]: {option["words"]: option["count"] for option in group["options"]} for group in filters}
-
-
-def test_firms_stand_in_the_persian_order_of_their_names(client):
-    for name in ("هنر", "پارس", "چابک", "آریا"):
-        build_firms.firm(name)
-
-    assert shown(client) == ["آریا", "پارس", "چابک", "هنر"]
 
 
 def test_a_name_is_found_however_it_is_typed(client, case):

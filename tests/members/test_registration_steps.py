@@ -101,15 +101,6 @@ def test_the_application_has_its_review_row_its_line_in_the_book_and_its_represe
     assert (line.object_key, line.old, line.new, line.by) == (firm.tracking_code, "draft", "applied", user)
 
 
-def test_the_applicant_gets_the_tracking_code(client):
-    firm = registering.applied(client)
-
-    message = last_message()
-    assert (message.to, message.channel, firm.tracking_code in message.body) == (EMAIL, "mail", True)
-    assert firm.tracking_code in message.subject
-    assert message.secret_until is None
-
-
 def test_who_registers_by_mobile_gets_an_account_with_that_number(client):
     firm = registering.applied(client, "۰۹۱۶۱۲۳۴۵۶۷", contacts={"contact_email": ""})
 

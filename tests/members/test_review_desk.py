@@ -5,33 +5,18 @@ from django.urls import reverse
 
 from accounts.domain.roles import STAFF
 from accounts.registries.personal_data import pseudonymise_user
-from filing.models import StateChange
-from members.models import DirectoryEntry, Firm, FirmReview
-from persian.jalali import today
+from members.models import Firm, FirmReview
 from post.models import Message
 from tests.members import build_firms
-from tests.members.build_review import ALL_RIGHT, CHECKS, application, document, posted, reason
+from tests.members.build_review import CHECKS, application, posted, reason, review_url, send, steps
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
 
 
-def review_url(firm):
-    return reverse("admin:members_review", args=[firm.pk])
-
-
-def send(client, who, firm, verdict, **fields):
-    client.force_login(who)
-    return client.post(review_url(firm), posted(firm, verdict, **fields))
-
-
 def errors(response):
     form = response.context["form"]
     return {name: list(messages) for name, messages in form.errors.items()}
-
-
-def steps(firm):
-    return [(row.round, row.act, row.by, row.message) for row in firm.reviews.all()]
 
 
 def test_the_queue_lists_applications_and_changes_the_oldest_first(client, facilitator):
@@ -55,39 +40,6 @@ def test_the_queue_costs_the_same_with_one_and_three(client, facilitator, django
 
     with django_assert_num_queries(10):
         client.get(reverse("admin:members_review_queue"))
-
-
-def test_the_page_shows_what_the_firm_wrote_beside_its_documents(client, facilitator, firm_a):
-    firm = application("رایان‌گستر", user=firm_a, national_id="10380284790", city="اهواز")
-    paper = document(firm, by=firm_a)
-    client.force_login(facilitator)
-
-    response = client.get(review_url(firm))
-    page = response.content.decode()
-
-    assert reverse("filing:file", args=[paper.file_id]) in page
-    assert "۱۰۳۸۰۲۸۴۷۹۰" in page
-    assert [label for label, _lines, _box in response.context["checks"]] == [
-        "شناسه", "نام ثبتی", "محل و نشانی", "زمینه فعالیت", "اندازه", "نماینده",
-    ]  # fmt: skip
-
-
-def test_approving_makes_a_member_and_tells_its_people(client, staff, firm_a):
-    firm = application("رایان‌گستر", user=firm_a)
-
-    response = send(client, staff, firm, "approve")
-
-    assert response.status_code == 302
-    firm.refresh_from_db()
-    assert (firm.state, firm.active_since) == ("active", today())
-    assert (firm.confirmed_until - firm.active_since).days == 365
-    assert DirectoryEntry.objects.get().firm == firm
-    assert steps(firm)[-1] == (1, "approved", staff, "")
-    assert firm.reviews.last().checklist == ALL_RIGHT
-    mail = Message.objects.get()
-    assert (mail.to, mail.channel, mail.language) == (firm_a.email, "mail", "fa")
-    assert mail.subject == "رایان‌گستر عضو خوشه شد"
-    assert StateChange.objects.filter(model="members.firm", old="applied", new="active", by=staff).count() == 1
 
 
 def test_after_a_decision_the_next_application_opens(client, staff):
