@@ -11,28 +11,11 @@ from persian.jalali import format_day
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
 from tests.reports.build_year import small_year
-from tests.reports.shown import bar_of, section, sections, shown, texts
+from tests.reports.shown import section, sections, shown, texts
 from tests.support import build
 from tests.support.images import home_picture
 
 pytestmark = pytest.mark.django_db
-
-
-def test_the_home_page_shows_this_years_figure_plans_and_decisions(client):
-    build.year(1402, state=ProgramYear.State.CLOSED)
-    build.year(state="closed")
-    small_year()
-
-    response = client.get("/")
-
-    page = shown(response)
-    assert page.one("h1").text == "خوشه آزمایشی"
-    assert sections(response) == ["plans", "join", "decisions"]
-    assert texts(page.one(id="figures"), class_="figure") == ["۹٫۰٪"]
-    plans = page.one("section", id="plans")
-    assert texts(plans, class_="st") == ["بدون گزارش نهایی تأییدشده"] * 2
-    assert bar_of(plans.one("ol").all(class_="meter")[0])["fill"] == "15%"
-    assert ("مصوبه ۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/") in page.one("section", id="decisions").links()
 
 
 def test_headline_purpose_and_picture_are_the_clusters_own(client):
@@ -142,9 +125,9 @@ def test_the_list_of_years_begins_with_the_newest(client):
 
 def test_no_button_to_an_empty_page(client):
     build.year()
-    assert {url for _text, url in shown(client.get("/")).one("main").links()} <= {
-        "/members/register/", "/council/institutions/host/",
-    }  # fmt: skip
+    links = {url for _text, url in shown(client.get("/")).one("main").links()}
+    assert links
+    assert links <= {"/members/register/", "/council/institutions/host/"}
     build_firms.firm()
     assert "/members/" in dict(section(client.get("/"), "join").links()).values()
 

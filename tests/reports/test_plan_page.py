@@ -68,32 +68,6 @@ def activities(part):
     return [row for row in part.all("li") if row.attributes.get("id", "").startswith("activity-")]
 
 
-def test_every_report_says_who_verified_or_returned_it_when_and_why(client, facilitator, supervisor):
-    build.seat("مینا ناظری", Seat.Role.SUPERVISOR, user=supervisor, is_voting=False)
-    made = small_year(facilitator=facilitator, supervisor=supervisor)
-
-    page = shown(client.get(HISTORY))
-
-    reports = {
-        entry.pk: page.one("li", id=f"entry-{entry.pk}") for entry in (made.returned, made.waiting, made.verified)
-    }
-    assert reports[made.returned.pk].text == (
-        "۳۱ شهریور گزارش‌شده ۹۰٫۰ تأییدشده — برگشت‌خورده مینا ناظری، مشاور-ناظر فنی · ۲ مهر ۱۴۰۳ "
-        "دلیل: سندی پیوست نشده است. ثبت: عامل توسعه خوشه، ۳۱ شهریور ۱۴۰۳"
-    )
-    assert reports[made.waiting.pk].text == (
-        "۳۱ تیر گزارش‌شده ۸۰٫۰ تأییدشده — مانع: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر "
-        "در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۱ مرداد ۱۴۰۳"
-    )
-    assert reports[made.verified.pk].text == (
-        "۵ خرداد گزارش‌شده ۴۰٫۰ تأییدشده ۳۰٫۰ دو جلسه برگزار شد. تأییدشده با ۳۰٫۰ مینا ناظری، مشاور-ناظر فنی · "
-        "۲۰ خرداد ۱۴۰۳ دلیل: یک صورت‌جلسه پیوست نیست. ثبت: عامل توسعه خوشه، ۵ خرداد ۱۴۰۳"
-    )
-    assert [node.attributes["id"] for node in page.one(id="activity-1").all("li")] == [
-        f"entry-{made.waiting.pk}", f"entry-{made.verified.pk}",
-    ]  # fmt: skip
-
-
 def test_nobody_without_a_seat_is_named(client, supervisor, facilitator):
     small_year(facilitator=facilitator, supervisor=supervisor)
 
@@ -130,23 +104,6 @@ def test_reports_on_an_activity_that_was_dropped_stay(client):
     page = client.get("/en/progress/1403/plans/1/")
     assert "Amended" not in section(page, "headline").text
     assert "Amended" in section(page, "facts").text
-
-
-def test_evidence_shows_caption_and_hash_to_all_and_the_file_to_whom_it_is_released(client, facilitator):
-    made = small_year(facilitator=facilitator)
-    closed = evidence(made.verified, facilitator, caption="فهرست حضور", sha256="c" * 64)
-    released = evidence(made.verified, facilitator, caption="صورت‌جلسه", is_public=True, sha256="d" * 64)
-
-    report = section(client.get(HISTORY), f"entry-{made.verified.pk}")
-    client.force_login(facilitator)
-    mine = section(client.get(HISTORY), f"evidence-{closed.pk}")
-
-    assert [report.one(id=f"evidence-{row.pk}").text for row in (closed, released)] == [
-        f"مستندات: فهرست حضور (PDF · ۲۲۰ کیلوبایت · غیرعمومی) SHA-256 {'c' * 64}",
-        f"مستندات: صورت‌جلسه (PDF · ۲۲۰ کیلوبایت) SHA-256 {'d' * 64}",
-    ]
-    assert report.links() == [("صورت‌جلسه", f"/files/{released.file_id}/")]
-    assert mine.links() == [("فهرست حضور", f"/files/{closed.file_id}/")]
 
 
 def test_indicators_show_start_target_and_readings(client, facilitator, supervisor):
@@ -193,17 +150,6 @@ def test_exceeding_a_target_meets_it_only_if_higher_is_better(client, facilitato
     part = section(client.get(f"/en{PAGE}"), "indicators")
 
     assert (bar_of(part.one(class_="meter"))["target"], "Met" in part.text) == ("80%", is_met)
-
-
-def test_the_facts_lead_to_institutions_decision_and_minutes(client):
-    made = small_year()
-    made.one.partners.add(build.institution("tvto", "فنی و حرفه‌ای"))
-
-    facts, details = (section(client.get(url), "facts") for url in (PAGE, HISTORY))
-
-    assert facts.links() == [("شرکت میزبان", "/council/institutions/host/"), ("۲۶ اردیبهشت ۱۴۰۳", f"{HISTORY}#story")]
-    assert details.text == "همکاران فنی و حرفه‌ای وزن ۶۰ از ۱۰۰"
-    assert details.links() == [("فنی و حرفه‌ای", "/council/institutions/tvto/")]
 
 
 def test_history_of_a_draft_is_private(client, council_member):

@@ -99,17 +99,6 @@ def test_on_its_last_day_a_year_is_still_in_progress(client, monkeypatch):
     ]
 
 
-def test_the_decisions_of_the_year_lead_to_decision_and_source(client):
-    small_year()
-
-    rows = section(client.get(SHAHRIVAR), "decisions").one("ul")
-
-    assert rows.links() == [
-        ("مصوبه ۱۴۰۳/۰۱-۰۱", "/council/decisions/1403-01-01/"),
-        ("منبع: خبر ۳۲۰۷۵", "/council/meetings/1403-01/#source"),
-    ]
-
-
 def test_of_many_decisions_the_newest_are_shown_and_the_source_of_the_year_stays_known(client):
     build.year(reported_plan_count=9)
     small_year()

@@ -30,3 +30,13 @@ def taught(course, attended=4, state=State.COMPLETED, name="زهرا کریمی"
 
 def certificate(course=None, **fields):
     return issue_certificate(enrolment=taught(course or ended_course(), **fields), by=build.user())
+
+
+def mixed_course():
+    """Two who completed, one of them with a gap, one who failed and one who never came."""
+    course = ended_course()
+    taught(course, attended=4, name="زهرا کریمی")
+    taught(course, attended=3, name="حسین نوری")
+    taught(course, attended=2, name="مینا صالحی", state=State.FAILED)
+    taught(course, attended=0, name="علی مرادی", state=State.NO_SHOW)
+    return course

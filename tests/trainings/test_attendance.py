@@ -11,6 +11,7 @@ from persian.jalali import format_day, today
 from tests.members import build_firms
 from tests.support import build
 from tests.trainings import build_trainings
+from tests.trainings.attending import door, marks, running
 from trainings.documents.signature import pdf_data, signature_pdf
 from trainings.hooks import queues
 from trainings.models import Certificate, Course, Enrolment, SessionAttendance
@@ -18,21 +19,6 @@ from trainings.services.attendance import record_attendance
 
 pytestmark = pytest.mark.django_db
 State = Enrolment.State
-
-
-def running(days=(0, 3), people=2, **fields):
-    """A running course with its first session today, and its people in the order of their names."""
-    course = build_trainings.course(days=days, **({"state": Course.State.RUNNING} | fields))
-    names = ["الهام", "بهار", "پریسا", "تینا"][:people]
-    return course, [build_trainings.enrolment(course, build_trainings.learner(name)) for name in names]
-
-
-def marks(session):
-    return dict(session.attendances.values_list("enrolment_id", "is_present"))
-
-
-def door(course, session=None):
-    return f"/trainings/door/{course.slug}/" + (f"{session.pk}/" if session else "")
 
 
 # The service ------------------------------------------------------------------
@@ -141,18 +127,6 @@ def test_the_form_saves_what_was_changed_on_the_page_only(client, facilitator, s
     client.post(door(course, session), shown | {f"m-{one.pk}": "a"})
 
     assert marks(session) == {one.pk: False, two.pk: True}
-
-
-@pytest.mark.parametrize(("rest", "mark"), [("present", True), ("absent", False)])
-def test_one_button_marks_all_who_are_not_marked(client, facilitator, rest, mark):
-    course, (one, two, three) = running(people=3)
-    session = course.sessions.first()
-    record_attendance(session=session, marks={one.pk: not mark}, by=facilitator)
-    client.force_login(facilitator)
-
-    client.post(door(course, session), {"rest": rest})
-
-    assert marks(session) == {one.pk: not mark, two.pk: mark, three.pk: mark}
 
 
 def test_a_refusal_of_the_form_is_said_above_the_list(client, facilitator):

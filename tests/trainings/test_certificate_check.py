@@ -1,7 +1,5 @@
 """The page on which a stranger checks a certificate, and the PDF for who has the code."""
 
-import re
-
 import pytest
 from django.core.management import call_command
 from django.db import connection
@@ -11,6 +9,7 @@ from filing.models import StateChange
 from persian.codes import random_code
 from tests.council.pdf_text import text_of
 from tests.support import build
+from tests.trainings.certificate_pages import check_page, verdict
 from tests.trainings.certifying import certificate, ended_course
 from trainings.models import Certificate
 from trainings.services.certificates import revoke_certificate
@@ -19,14 +18,6 @@ from trainings.views import throttle
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 FROZEN = "trainings_certificate_no_update"
-
-
-def page(client, code, prefix="/en"):
-    return client.get(f"{prefix}/certificates/{code}/")
-
-
-def verdict(response):
-    return re.search(r'data-verdict="(\w+)"', response.text)[1]
 
 
 def force(made, **values):
@@ -40,25 +31,9 @@ def force(made, **values):
     Certificate.objects.filter(pk=made.pk).update(**values)
 
 
-def test_a_stranger_reads_every_printed_field_in_english(client):
-    course = ended_course()
-    made = certificate(course)
-    response = page(client, made.code)
-
-    assert (response.status_code, verdict(response)) == (200, "valid")
-    for words in [
-        "زهرا کریمی", "Programming in Python", "information and communication technology", "16 hours",
-        "Test training centre", "4 of 4 sessions", "Test cluster", "portal.example", made.code, made.sha256,
-    ]:  # fmt: skip
-        assert words in response.text, words
-    assert '<meta name="robots" content="noindex">' in response.text
-    assert "no-store" in response.headers["Cache-Control"]
-    assert f"/en/certificates/{made.code}/certificate.pdf" in response.text
-
-
 def test_and_in_persian_with_jalali_days(client):
     made = certificate()
-    text = page(client, made.code, "").text
+    text = check_page(client, made.code, "").text
 
     for words in ["معتبر", "برنامه‌نویسی پایتون", "۱۶ ساعت", "مرکز آموزش آزمایشی", "۴ جلسه از ۴ جلسه", made.code]:
         assert words in text, words
@@ -69,7 +44,7 @@ def test_the_code_is_read_in_any_case_digits_and_dashes(client):
     persian = made.code.lower().translate(str.maketrans("23456789", "۲۳۴۵۶۷۸۹"))
 
     for typed in (made.code.lower(), made.code.replace("-", ""), made.code.replace("-", " "), persian):
-        assert verdict(page(client, typed)) == "valid"
+        assert verdict(check_page(client, typed)) == "valid"
         response = client.get("/en/certificates/", {"code": typed})
         assert response.headers["Location"] == f"/en/certificates/{made.code}/"
 
@@ -79,7 +54,7 @@ def test_a_changed_code_fails_and_the_page_says_so(client):
     changed = made.code[:-1] + ("2" if made.code[-1] != "2" else "3")
 
     for typed in (changed, random_code(5), "²", "x" * 300, "<script>"):
-        response = page(client, typed)
+        response = check_page(client, typed)
         assert (response.status_code, verdict(response)) == (404, "unknown")
         assert "Not valid" in response.text
         assert "<script>alert" not in response.text
@@ -90,7 +65,7 @@ def test_a_changed_code_fails_and_the_page_says_so(client):
 def test_a_revoked_one_says_since_when_and_why_and_has_no_pdf(client, staff):
     made = certificate()
     revoke_certificate(certificate=made, by=staff, why="نام اشتباه بود.")
-    response = page(client, made.code)
+    response = check_page(client, made.code)
 
     assert (response.status_code, verdict(response)) == (410, "revoked")
     assert "نام اشتباه بود." in response.text
@@ -102,7 +77,7 @@ def test_a_revoked_one_says_since_when_and_why_and_has_no_pdf(client, staff):
 def test_a_removed_person_is_named_nowhere(client):
     made = certificate()
     erase_learner(learner=made.enrolment.learner, by=None)
-    response = page(client, made.code)
+    response = check_page(client, made.code)
 
     assert (response.status_code, verdict(response)) == (410, "removed")
     assert [words for words in ("زهرا", "Python", made.sha256) if words in response.text] == []
@@ -112,7 +87,7 @@ def test_a_changed_row_is_found_as_altered(client):
     made = certificate()
     force(made, payload=made.payload | {"person": "کسی دیگر"})
 
-    response = page(client, made.code)
+    response = check_page(client, made.code)
     assert (response.status_code, verdict(response)) == (404, "altered")
     assert "کسی دیگر" not in response.text
 
@@ -122,7 +97,7 @@ def test_a_row_that_was_changed_with_its_hash_is_found_by_the_book(client):
     payload = made.payload | {"person": "کسی دیگر"}
     force(made, payload=payload, sha256=digest(payload))
 
-    assert verdict(page(client, made.code)) == "altered"
+    assert verdict(check_page(client, made.code)) == "altered"
 
 
 def test_a_row_without_a_line_in_the_book_is_found(client):
@@ -131,14 +106,14 @@ def test_a_row_without_a_line_in_the_book_is_found(client):
     Certificate.objects.filter(pk=made.pk).delete()
     Certificate.objects.create(enrolment=made.enrolment, code=payload["code"], payload=payload, sha256=digest(payload))
 
-    assert verdict(page(client, payload["code"])) == "altered"
+    assert verdict(check_page(client, payload["code"])) == "altered"
 
 
 def test_a_certificate_stays_valid_when_the_portal_gets_a_new_host_name(client, settings):
     made = certificate()
     settings.SITE_URL = "https://other.example"
 
-    assert verdict(page(client, made.code)) == "valid"
+    assert verdict(check_page(client, made.code)) == "valid"
 
 
 def test_a_certificate_of_another_installation_never_verifies(client):
@@ -150,21 +125,22 @@ def test_a_certificate_of_another_installation_never_verifies(client):
         enrolment=ours.enrolment, code=payload["code"], payload=payload, sha256=digest(payload)
     )
 
-    response = page(client, made.code)
+    response = check_page(client, made.code)
     assert (response.status_code, verdict(response)) == (404, "foreign")
     assert "زهرا" not in response.text
     assert client.get(f"/en/certificates/{made.code}/certificate.pdf").status_code == 404
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_after_thirty_guesses_nothing_is_shown_for_a_while(client, monkeypatch):
     made = certificate()
     for _try in range(35):
-        assert page(client, made.code).status_code == 200  # a true one may be looked at as often as one likes
+        assert check_page(client, made.code).status_code == 200  # a true one may be looked at as often as one likes
     monkeypatch.setitem(throttle.may.__self__.rates, "certificate", "30/10m/ip")
     for _try in range(30):
-        assert page(client, random_code(5)).status_code == 404
+        assert check_page(client, random_code(5)).status_code == 404
 
-    assert page(client, made.code).status_code == 429
+    assert check_page(client, made.code).status_code == 429
     assert client.get(f"/en/certificates/{made.code}/certificate.pdf").status_code == 429
     assert client.get("/en/certificates/", {"code": made.code}).status_code == 429
 
@@ -175,10 +151,10 @@ def test_guesses_are_counted_in_the_database_for_all_processes(settings):
 
 def test_the_check_asks_three_questions_and_those_of_the_rate(client, django_assert_num_queries):
     made = certificate()
-    page(client, made.code)
+    check_page(client, made.code)
 
     with django_assert_num_queries(3 + 7):  # the frame, the row, the book; the rate with its lock in the cache's table
-        page(client, made.code)
+        check_page(client, made.code)
 
 
 def test_the_pdf_has_every_printed_field_and_the_address_of_its_check(client):
@@ -215,7 +191,7 @@ def test_the_persian_pdf_speaks_persian_and_is_the_same_when_made_again(client):
 def test_a_sample_says_on_paper_and_page_that_it_certifies_nothing(client):
     made = certificate(ended_course(is_sample=True))
 
-    assert '<span class="mark">Sample</span>' in page(client, made.code).text
+    assert '<span class="mark">Sample</span>' in check_page(client, made.code).text
     assert "Sample: not a valid certificate." in text_of(
         client.get(f"/en/certificates/{made.code}/certificate.pdf").content
     )
@@ -225,7 +201,7 @@ def test_a_hostile_name_is_set_as_it_is(client):
     name = '#panic("x") <script>alert(1)</script> \\ $x$ *b*'
     made = certificate(name=name)
 
-    assert "<script>alert" not in page(client, made.code).text
+    assert "<script>alert" not in check_page(client, made.code).text
     assert client.get(f"/en/certificates/{made.code}/certificate.pdf").status_code == 200
 
 

@@ -11,36 +11,24 @@ from django.core.exceptions import ValidationError
 from django.db import connection
 from django.test import TestCase
 from django.urls import reverse
-from django.utils import timezone, translation
+from django.utils import timezone
 
-from filing.models import StateChange, StoredFile
+from filing.models import StoredFile
 from post.models import Message
 from post.tasks import leases
 from tests.council.pdf_text import text_of
 from tests.reports.shown import shown
 from tests.support import build
 from tests.trainings import build_trainings
-from tests.trainings.certifying import certificate, ended_course, taught
-from trainings.models import Certificate, CertificateJob, Course, Enrolment
+from tests.trainings.certificate_pages import address, desk, english
+from tests.trainings.certifying import certificate, ended_course, mixed_course, taught
+from trainings.models import Certificate, CertificateJob, Course
 from trainings.services.bundles import forget_bundles
 from trainings.services.certifying import jobs
 from trainings.services.learners import erase_learner
 
 pytestmark = pytest.mark.django_db
 State = CertificateJob.State
-
-
-def address(course):
-    return english("admin:trainings_course_certificates", course.pk)
-
-
-def english(name, *args):
-    with translation.override("en"):
-        return reverse(name, args=args)
-
-
-def desk(client, course):
-    return client.get(address(course))
 
 
 def issued(course, by):
@@ -53,16 +41,6 @@ def issued(course, by):
 
 def pack_of(job):
     return zipfile.ZipFile(io.BytesIO((Path(portal.MEDIA_ROOT) / job.file.path).read_bytes()))
-
-
-def mixed_course():
-    """Two who completed, one of them with a gap, one who failed and one who never came."""
-    course = ended_course()
-    taught(course, attended=4, name="زهرا کریمی")
-    taught(course, attended=3, name="حسین نوری")
-    taught(course, attended=2, name="مینا صالحی", state=Enrolment.State.FAILED)
-    taught(course, attended=0, name="علی مرادی", state=Enrolment.State.NO_SHOW)
-    return course
 
 
 def test_the_page_says_who_gets_one_and_who_not_and_why(client, facilitator):
@@ -88,28 +66,6 @@ def test_links_lead_from_the_list_and_from_the_desk_of_an_ended_course_to_its_ce
         links = [link for _words, link in shown(client.get(start)).links()]
         assert address(course) in links
         assert address(coming) not in links
-
-
-def test_the_button_asks_the_worker_who_issues_them_all(client, facilitator):
-    course = mixed_course()
-    client.force_login(facilitator)
-    client.post(address(course))
-    waiting = desk(client, course)
-    assert waiting.headers["Refresh"] == "2"
-    assert "<progress" in waiting.text
-    assert not Certificate.objects.exists()
-
-    assert jobs.run_waiting() == 1
-    assert jobs.run_waiting() == 0
-
-    job = CertificateJob.objects.get()
-    assert (job.state, job.done, job.total, job.issued, job.by) == (State.DONE, 2, 2, 2, facilitator)
-    done = desk(client, course)
-    assert "Refresh" not in done.headers
-    assert done.context["counts"] == {"completed": 2, "issued": 2, "missing": 0}
-    assert {row.enrolment.learner.full_name for row in Certificate.objects.all()} == {"زهرا کریمی", "حسین نوری"}
-    assert Message.objects.filter(key__startswith="certificate/").count() == 2
-    assert StateChange.objects.filter(model="trainings.certificate", new="issued").count() == 2
 
 
 def test_the_file_holds_a_pdf_for_each_named_by_the_person(staff):
@@ -163,6 +119,7 @@ def test_before_the_end_of_the_course_nothing_begins(client, staff, state):
     assert "Certificates are issued once the course has ended" in desk(client, course).text
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_dead_workers_job_goes_to_the_next_one_after_its_lease(staff):
     job = jobs.begin_issue(course=mixed_course(), by=staff)
     rows = CertificateJob.objects.filter(pk=job.pk)

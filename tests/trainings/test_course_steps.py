@@ -3,31 +3,16 @@
 import pytest
 from django.contrib.auth.models import Permission
 
-from filing.models import IdempotencyKey, StateChange
-from persian.jalali import format_day
+from filing.models import IdempotencyKey
 from post.models import Message
 from tests.members import build_firms
 from tests.support import build
 from tests.trainings import build_trainings
-from tests.trainings.course_forms import day, page
-from trainings.models import Course, Enrolment, SessionAttendance
+from tests.trainings.course_forms import page
+from trainings.models import Course, Enrolment
 
 pytestmark = pytest.mark.django_db
 State, Place = Course.State, Enrolment.State
-
-
-def test_a_course_is_announced_once(client, facilitator):
-    course = build_trainings.course(state=State.DRAFT, opened_at=None)
-    client.force_login(facilitator)
-    client.get(page(course, "act/announce"))
-
-    answers = [client.post(page(course, "act/announce"), follow=True) for _time in range(2)]
-
-    assert [[str(message) for message in answer.context["messages"]] for answer in answers] == [
-        ["دوره در وب‌سایت منتشر شد."],
-        ["این کار قبلاً انجام شده است."],
-    ]
-    assert StateChange.objects.filter(model="trainings.course", new="open").count() == 1
 
 
 def test_a_course_without_days_is_not_announced(client, facilitator):
@@ -63,26 +48,6 @@ def test_cancelling_says_how_many_letters_and_needs_a_reason(client, facilitator
 
 def firm():
     return build_firms.firm()
-
-
-def test_ending_shows_the_results_and_names_the_lists_that_are_not_complete(client, facilitator):
-    course = build_trainings.course(days=(-3, -2), state=State.RUNNING)
-    came, never = build_trainings.enrolment(course), build_trainings.enrolment(course)
-    first, second = course.sessions.all()
-    for row, was_there in ((came, True), (never, False)):
-        SessionAttendance.objects.create(session=first, enrolment=row, is_present=was_there)
-    client.force_login(facilitator)
-
-    early = client.post(page(course, "act/end"))
-    for row, was_there in ((came, True), (never, False)):
-        SessionAttendance.objects.create(session=second, enrolment=row, is_present=was_there)
-    shown = client.get(page(course, "act/end"))
-    client.post(page(course, "act/end"), {"hours": course.hours})
-
-    text = f"حضور و غیاب این جلسات ناقص است: {format_day(day(-2))}."
-    assert early.context["refusals"][0][0].startswith(text)
-    assert [count for _label, count in shown.context["forecast"]["results"]] == [1, 0, 1]
-    assert [Enrolment.objects.get(pk=row.pk).state for row in (came, never)] == [Place.COMPLETED, Place.NO_SHOW]
 
 
 def test_a_course_that_was_cut_short_ends_only_with_the_hours_to_certify(client, facilitator):

@@ -29,21 +29,6 @@ pytestmark = pytest.mark.django_db
 State = Enrolment.State
 
 
-def test_a_code_gives_the_place_and_leads_to_ones_own_courses(client):
-    course = build_trainings.course(title="برنامه‌نویسی", seats=1)
-
-    page = begin(client, course, " Learner@Example.org ")
-    code = code_in(last_message())
-    assert Enrolment.objects.count() == 0
-    done = client.get(confirm(client, page, f"{code[:3]} {code[3:]}").headers["Location"])
-
-    enrolment = Enrolment.objects.get()
-    assert (enrolment.state, enrolment.door, enrolment.learner.email) == ("confirmed", "public", EMAIL)
-    assert shown(done).one("h1").text == "ثبت‌نام شما قطعی شد"
-    [link] = {to for _text, to in shown(done).one("main", id="main").links() if "/trainings/mine/" in to}
-    assert "برنامه‌نویسی" in client.get(link).text
-
-
 def test_a_mobile_number_in_persian_digits_is_an_address_too(client):
     page = begin(client, build_trainings.course(), "۰۹۱۶ ۱۲۳ ۴۵۶۷")
 
@@ -166,6 +151,7 @@ def test_five_wrong_guesses_void_the_code(client):
     assert Enrolment.objects.count() == 0
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_code_is_void_after_thirty_minutes_and_a_new_one_comes_after_one(client):
     page = begin(client, build_trainings.course())
     code, now = code_in(last_message()), timezone.now()
@@ -212,6 +198,7 @@ def test_a_known_address_is_answered_as_an_unknown_one(client, django_assert_num
     assert Message.objects.values_list("subject").distinct().count() == 1
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_letters_to_one_address_are_throttled(client):
     course = build_trainings.course()
 
@@ -234,6 +221,7 @@ def test_who_is_known_under_another_name_is_told_so_once_the_code_is_right(clien
     assert "این اطلاعات تماس به نام سارا کارونی ثبت شده است" in shown(client.get(page)).text
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_right_code_beyond_the_rate_is_not_called_wrong(client, monkeypatch):
     course = build_trainings.course()
     page = begin(client, course)
