@@ -1,6 +1,5 @@
 """Check a file: genuine, saved again, altered or unknown; nothing of unpublished editions; hostile requests."""
 
-import time
 from io import BytesIO
 
 import pytest
@@ -8,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 
 from editions.models import EditionFile, YearEdition
-from editions.views.public import checking
+from editions.views.public import checking, resaved
 from filing.models import StoredFile
 from tests.editions import build_editions as build_here
 from tests.editions.test_marks import HASH, bomb, zipped
@@ -116,7 +115,10 @@ def test_a_pasted_hash_is_enough(client, number):
 
 
 def test_the_hash_of_every_file_is_known(client):
-    for row in EditionFile.objects.filter(edition__number=2):
+    rows = EditionFile.objects.filter(edition__number=2)
+
+    assert rows
+    for row in rows:
         response = client.get(CHECK, {"sha256": row.sha256})
         assert (response.context["check"].file, response.context["format"]) == (row, row.get_kind_display())
 
@@ -148,13 +150,12 @@ def test_too_large_a_request_is_refused_before_a_byte_of_it_is_read(client):
         def read(self, *_size):
             raise AssertionError("read")
 
-    start = time.monotonic()
     response = client.generic(
         "POST", CHECK, b"", content_type="multipart/form-data; boundary=x",
         **{"CONTENT_LENGTH": str(100 * 1024 * 1024), "wsgi.input": Unread()},
     )  # fmt: skip
 
-    assert (response.status_code, time.monotonic() - start < 2) == (413, True)
+    assert response.status_code == 413
 
 
 def test_a_file_over_the_limit_is_refused(client, monkeypatch):
@@ -165,11 +166,11 @@ def test_a_file_over_the_limit_is_refused(client, monkeypatch):
     assert sent(client, b"x" * 1000).status_code == 200
 
 
-def test_a_bomb_is_answered_quickly(client):
-    content, start = bomb(), time.process_time()
+def test_a_bomb_is_answered_without_being_unpacked(client, monkeypatch, searched):
+    monkeypatch.setattr(resaved, "said_in", lambda _content: pytest.fail("The bomb was parsed."))
 
-    assert answer(sent(client, content, "x.xlsx")) == ("altered", 1)  # its first bytes name that edition
-    assert time.process_time() - start < 2
+    assert answer(sent(client, bomb(), "x.xlsx")) == ("altered", 1)  # its first bytes name that edition
+    assert searched == [64 * 1024]
 
 
 @pytest.mark.parametrize("name", ["<script>.pdf", "x\u202ecod.pdf", "\0", "a" * 5000, "../../etc/passwd", "نام.json"])

@@ -2,7 +2,6 @@
 
 import io
 import json
-import time
 import zipfile
 from functools import cache
 
@@ -161,16 +160,29 @@ HOSTILE = {
 }
 
 
+class CountedFile(io.BytesIO):
+    bytes_read = 0
+
+    def read(self, size=-1):
+        content = super().read(size)
+        self.bytes_read += len(content)
+        return content
+
+
 @pytest.mark.parametrize("name", HOSTILE)
-def test_a_hostile_file_costs_no_time_and_no_memory(name):
+def test_a_hostile_file_costs_little_work_and_little_memory(name, searched):
+    """A text is gone through once, in pieces; of a zip or a PDF only a small part is read and unpacked."""
     make, expected = HOSTILE[name]
-    file = io.BytesIO(make())
-    before, start = peak_memory(), time.process_time()
+    content = make()
+    most = MEGABYTE if content.startswith((b"PK", b"%PDF-")) else len(content) * 1.01
+    file, before = CountedFile(content), peak_memory()
 
     found = marks_of(file)
 
     assert found.keys == expected
-    assert time.process_time() - start < 1
+    assert 0 < file.bytes_read < most
+    assert sum(searched) < most
+    assert max(searched, default=0) < 2 * MEGABYTE
     assert peak_memory() - before < 30 * MEGABYTE
 
 

@@ -1,12 +1,13 @@
-"""Hostile files are refused before anything is parsed: within two seconds, with little memory."""
+"""Hostile files are refused before anything is parsed, with little work and little memory."""
 
+import cProfile
 import io
-import time
 import zipfile
 
 import pytest
 from django.core.exceptions import ValidationError
 
+from spreadsheets.reading import limits
 from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_BYTES, MAX_ROWS, refuse_hostile
 from spreadsheets.reading.table import read_table
@@ -14,6 +15,7 @@ from tests.members.build_sheets import csv_bytes, firm_row, xlsx
 from tests.support.processes import MEGABYTE, peak_memory
 
 COLUMNS = Columns([Column("name", "نام بنگاه"), Column("city", "شهر")])
+MOST_CALLS = 100_000  # parsing ``many_rows`` takes six million
 SHEET = "xl/worksheets/sheet1.xml"
 ROOT = '<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main">'
 
@@ -79,6 +81,20 @@ def not_a_zip():
     return b"PK\x03\x04 nothing"
 
 
+@pytest.fixture
+def unpacked(monkeypatch):
+    """The size of each piece that is unpacked from an archive."""
+    sizes, chunks = [], limits.chunks
+
+    def measured(archive, name):
+        for text, chunk in chunks(archive, name):
+            sizes.append(len(chunk))
+            yield text, chunk
+
+    monkeypatch.setattr(limits, "chunks", measured)
+    return sizes
+
+
 @pytest.mark.parametrize(
     ("make", "name"),
     [
@@ -88,14 +104,15 @@ def not_a_zip():
         (lambda: b"%PDF-1.7", "a.pdf"), (lambda: b"<html>", "a.xls"),
     ],
 )  # fmt: skip
-def test_a_hostile_file_is_refused_at_once_with_little_memory(make, name):
-    content = make()
-    before, start = peak_memory(), time.process_time()
+def test_a_hostile_file_is_refused_at_once_with_little_memory(make, name, unpacked):
+    """Parsing would take several calls for each row. The times are in ``benchmarks/imports.py``."""
+    content, before = make(), peak_memory()
 
-    with pytest.raises(ValidationError):
+    with pytest.raises(ValidationError), cProfile.Profile() as profile:
         refuse_hostile(content, name)
 
-    assert time.process_time() - start < 2
+    assert 0 < sum(function.callcount for function in profile.getstats()) < MOST_CALLS
+    assert sum(unpacked) < (25 if make is many_rows else 1) * MEGABYTE  # its sheet of 20 MB is scanned whole once
     assert peak_memory() - before < 100 * MEGABYTE
 
 

@@ -1,5 +1,6 @@
 """Individual producers register and are imported by name and mobile number, and their data can be erased."""
 
+import math
 from importlib import import_module
 from types import SimpleNamespace
 
@@ -42,6 +43,12 @@ PRODUCER = {
 @pytest.fixture(autouse=True)
 def allowed():
     build_firms.allow_producers()
+
+
+@pytest.fixture(autouse=True)
+def unlimited_time(monkeypatch):
+    """One request approves and invites everybody, however slow the machine is."""
+    monkeypatch.setattr("members.admin.exchange.views.APPROVING_FOR", math.inf)
 
 
 def uploaded(office, rows, heads=HEADS):
