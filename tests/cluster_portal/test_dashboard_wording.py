@@ -53,6 +53,7 @@ def test_a_recent_action_does_not_name_a_row_that_is_hidden_from_the_user():
 
 
 def test_the_columns_that_name_records_are_their_audit_keys():
+    assert KEYED_BY
     for label, column in KEYED_BY.items():
         model = apps.get_model(label)
         assert model(**{column: "86"}).key == "86"

@@ -52,6 +52,7 @@ def test_a_zero_sign_reaches_no_statement(client, staff, asked, path, query):
     client.force_login(staff)
 
     assert client.get(f"/admin/{path}/?{query}").status_code in (200, 302)
+    assert asked
     assert not [params for params in asked if "\\x00" in params]
 
 
@@ -71,7 +72,7 @@ def test_a_code_that_the_desk_hides_cannot_be_guessed_through_the_address(client
 def test_every_list_refuses_every_column_that_it_does_not_declare(staff):
     """Columns of the rows that it points to as well: a user's password is one step from most lists."""
     staff.is_superuser = True
-    answered = []
+    refused, answered = [], []
     for model_admin in admin.site._registry.values():
         assert isinstance(model_admin, ListedAdmin), model_admin
         for name in columns_seen_from(model_admin.model):
@@ -80,9 +81,11 @@ def test_every_list_refuses_every_column_that_it_does_not_declare(staff):
             try:
                 model_admin.get_changelist_instance(request)
             except (IncorrectLookupParameters, SuspiciousOperation):
-                continue
-            answered.append(f"{model_admin}: {name}")
+                refused.append(name)
+            else:
+                answered.append(f"{model_admin}: {name}")
 
+    assert refused
     assert answered == []
 
 

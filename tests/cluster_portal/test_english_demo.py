@@ -145,10 +145,11 @@ def test_every_list_takes_english_searches(rf, settings, facilitator, query):
     settings.DEMO = True
     request = rf.get("/")
     request.user = facilitator
+    searchable = {model: listed for model, listed in admin.site._registry.items() if listed.search_fields}
 
-    for model, listed in admin.site._registry.items():
-        if listed.search_fields:
-            assert not listed.get_search_results(request, model._default_manager.all(), query)[0]
+    assert searchable
+    for model, listed in searchable.items():
+        assert not listed.get_search_results(request, model._default_manager.all(), query)[0]
 
 
 def test_restart_rebuilds_the_directory(monkeypatch, tmp_path):

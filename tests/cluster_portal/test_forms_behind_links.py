@@ -102,4 +102,5 @@ def test_every_form_that_needs_no_account_is_taken_from_a_browser(world):
     answers = {}
     for name in sorted(pages, reverse=True):  # «stop» before «mine», whose button would leave it nothing to stop
         answers[name] = Stranger(enforce_csrf_checks=True).send(pages[name])
+    assert answers
     assert {name: status for name, status in answers.items() if status not in (200, 422)} == {}

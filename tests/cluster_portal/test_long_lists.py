@@ -215,4 +215,5 @@ def test_rows_that_only_tie_two_others_are_not_read_to_ask_whether_to_delete(des
     with CaptureQueriesContext(connection) as asked:
         assert desk.get(reverse("admin:members_capability_delete", args=[capability.pk])).status_code == 200
 
+    assert asked.captured_queries
     assert [query for query in asked if 'FROM "members_firm_capabilities"' in query["sql"]] == []

@@ -129,6 +129,7 @@ def test_links_lead_to_every_permitted_page(cast, role, english):
             pages[url] = browser.open(url)
             queue += pages[url].links
 
+    assert pages
     assert set(permitted) - set(pages) - replaced == set()
     assert [url for url in replaced if not browser.open(url).was_redirected] == []
     assert [url for url, page in pages.items() if len(texts(page, MORE)) > 1] == []

@@ -62,13 +62,18 @@ def test_every_declared_name_matches_something():
         "search_kinds": Kind.values,
         "help_pages": PAGES,
     }
-    unmatched = [
+    patterns = [
         (module.key, part, pattern)
         for module in modules.registered().values()
-        for part, names in known.items()
+        for part in known
         for pattern in getattr(module, part)
-        if not any(modules.matches(name, [pattern]) for name in names)
     ]
+    unmatched = [
+        (key, part, pattern)
+        for key, part, pattern in patterns
+        if not any(modules.matches(name, [pattern]) for name in known[part])
+    ]
+    assert patterns
     assert unmatched == []
 
 

@@ -113,6 +113,7 @@ def test_each_page_of_the_map_is_there(client, rows):
     for path in listed(client):
         with override("en" if path.startswith("/en/") else "fa"):
             views.setdefault(path.removeprefix("/en"), []).append(resolve(path).func)
+    assert views
     for path, (persian, english) in views.items():
         assert (path, client.get(path).status_code, english) == (path, 200, persian)
 
@@ -159,6 +160,7 @@ def test_no_file_holds_more_addresses_than_its_limit_and_all_are_in_one(client, 
 def test_no_limit_is_above_what_robots_take_or_parts_a_page_from_its_translation():
     wrong = {name: one.limit for name, one in SITEMAPS.items() if not 0 < one.limit <= TAKEN_BY_ROBOTS or one.limit % 2}
 
+    assert SITEMAPS
     assert wrong == {}
 
 

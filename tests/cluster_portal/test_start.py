@@ -53,6 +53,7 @@ def test_cluster_is_named_first(owner):
 
 
 def test_new_cluster_has_no_modules(year):
+    assert modules.registered()
     assert not any(map(modules.is_on, modules.registered()))
     assert year.year == year_of(today())
 

@@ -172,6 +172,7 @@ def test_no_public_page_reads_the_raw_fields():
     folders = ["council", "reports", "includes"]
     files = [path for folder in folders for path in (TEMPLATES / folder).rglob("*.html")]
 
+    assert {path.relative_to(TEMPLATES).parts[0] for path in files} == set(folders)
     assert [path.name for path in files if raw.search(path.read_text(encoding="utf-8"))] == []
     assert raw.search("{{ decision.snapshot }}")
 

@@ -185,7 +185,9 @@ def test_an_adopted_decision_has_no_boxes(desk):
 
     decision.refresh_from_db()
     assert decision.text == "متن مصوبه آزمایشی"
-    assert not any(name.startswith("dec-") for name in shown(desk, meeting)[0])
+    boxes = shown(desk, meeting)[0]
+    assert boxes
+    assert not any(name.startswith("dec-") for name in boxes)
 
 
 def test_a_number_that_supersedes_is_looked_up_however_it_is_typed(desk):

@@ -125,7 +125,10 @@ def test_what_waits_for_the_secretary_and_for_a_member(desk, council_member):
 def test_each_queue_leads_to_a_page(desk):
     build.meeting(state="called", held_on=today())
 
-    for item in desk.get(reverse("admin:index")).context["waiting"]:
+    waiting = desk.get(reverse("admin:index")).context["waiting"]
+
+    assert waiting
+    for item in waiting:
         assert desk.get(item.url).status_code == 200
 
 

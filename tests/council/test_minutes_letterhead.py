@@ -125,5 +125,6 @@ def test_signatures_that_need_a_second_page_repeat_the_agenda_there():
     for page in (last, word.text().rpartition("Signatures of those present")[2]):
         assert in_order(page, ["The undersigned", "1. Report; 2. Budget", "Zahra Karimi"]) is None
         assert page.count("Zahra Karimi") == 10
+    assert word.document.tables
     for grid in word.document.tables[-2:]:
         assert [row.cells[0].paragraphs[0].paragraph_format.keep_with_next for row in grid.rows] == [True] * 5 + [None]

@@ -76,7 +76,9 @@ def test_page_pdf_and_word_file_say_what_was_typed_into_the_editor(client, full)
     assert [words for words in SAID if words not in page] == []
     assert [words for words in SAID if words not in " ".join(word.split())] == []
     assert "علی رضایی رئیس جلسه" in section(client.get(PATH), "facts").text
-    assert [part for words in SAID for part in re.findall(WHOLE, words) if part not in pdf] == []
+    parts = [part for words in SAID for part in re.findall(WHOLE, words)]
+    assert parts
+    assert [part for part in parts if part not in pdf] == []
 
 
 def test_the_frozen_document_names_them_and_goes_on_matching_the_rows(full):

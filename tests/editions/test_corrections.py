@@ -45,6 +45,7 @@ def test_an_edition_tells_what_was_corrected_and_taken_back(client):
         ("revoked", wrong.number, None, None),
         ("corrected", plan.key, before, "عنوان درست"),
     ]
+    assert frozen["decisions"]
     assert wrong.number not in [row["number"] for row in frozen["decisions"]]
     assert all(text in page for text in (before, "غلط تایپی", "اشتباه ثبت شد", "schema-7.json"))
     assert list(faults()) == []

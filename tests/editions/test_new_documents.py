@@ -115,9 +115,11 @@ def test_later_report_follows_withholding(client, supervisor):
         withhold(content=content, row=row, reason="Names a person", by=supervisor)
     edition = build_editions.publish(freeze_edition(edition=draft, by=made.facilitator))
     page, *_others = every_text(client, edition)
+    changes = differences(before, today_document())
+    assert changes
     for private in (made.waiting.obstacle, made.waiting.corrective_action, verdict.reason):
         assert private not in edition.document
-        assert private not in [change.old for change in differences(before, today_document())]
+        assert private not in [change.old for change in changes]
     assert "Withheld by the technical supervisor" in page
     assert f'"is_public":false,"sha256":"{file.file.sha256}"' in edition.document
 

@@ -74,6 +74,7 @@ def test_made_again_elsewhere_the_bytes_are_the_same(files, monkeypatch):
         monkeypatch.undo()
         time.tzset()
 
+    assert len(again) == len(files.made)
     assert [made.name for made in again if made not in files.made] == []
     assert os.environ.get("TZ") != "America/New_York"
 
@@ -82,6 +83,7 @@ def test_made_again_elsewhere_the_bytes_are_the_same(files, monkeypatch):
 def test_plans_and_activities_have_the_same_figures_everywhere(either):
     rows = {row["Key"]: row for row in either.listing()}
     plans, activities = ({row["Key"]: row for row in either.sheet(name)} for name in ("Action plans", "Activities"))
+    assert any(plan["activities"] for plan in either.document["plans"])
     for plan in either.document["plans"]:
         assert_table_row(plans[plan["key"]], rows[plan["key"]], plan)
         assert plans[plan["key"]]["Variance in points"] == float(plan["variance"])
@@ -193,6 +195,7 @@ def test_the_persian_report_has_the_same_figures(either):
     printed = either.printed("fa")
     lines = [[shown(plan[kind]) for kind in SHARES] for plan in either.document["plans"]]
     lines += [in_billions(row) for row in either.document["money"]["lines"]]
+    assert lines
     assert [line for line in lines if "".join(map(turned, line)) not in printed] == []
 
 

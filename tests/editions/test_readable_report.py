@@ -168,6 +168,7 @@ def test_sums_without_records_are_stored_as_null_and_never_shown_as_zero():
         LATEST.evolve(schema=LATEST.schema["properties"][part]).validate(document[part])
         older[part][name] = dict.fromkeys(older[part][name], 0)
     rows = summary(Reader(document, "en")).rows
+    assert rows
     assert {cell[1] for part, _name, cell in rows if part in ("Money, in rials", "Trainings")} == set()
     assert cover(document)["tiles"] == []
     assert differences(older, document) == []

@@ -64,9 +64,10 @@ def test_it_is_a_schema_and_names_itself(found, name):
 
 
 def test_every_field_is_described_and_asked_for_and_no_other_is_allowed():
-    for part in [
-        part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST) for part in objects(one.schema)
-    ]:
+    parts = [part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST) for part in objects(one.schema)]
+
+    assert parts
+    for part in parts:
         assert part["additionalProperties"] is False
         assert sorted(part["required"]) == sorted(part["properties"])
         assert [name for name, field in part["properties"].items() if not field.get("description")] == []

@@ -27,6 +27,7 @@ def test_the_figures_are_those_of_the_document(change):
     printed = re.sub(r"\s+", "", drawn(document).text())
 
     plans, money = document["plans"], document["money"]
+    assert plans
     lines = [line(plan, "variance") for plan in plans]
     lines += [line(activity) for plan in plans for activity in plan["activities"]]
     lines += ["".join(in_billions(row)) for row in money["lines"]]

@@ -168,8 +168,12 @@ def test_a_declared_conflict_is_never_dropped(client, facilitator, council_membe
 
     assert code_of(refusal) == "declared"
     assert idea.scores.filter(pk=row.pk).exists()
-    assert row.pk not in {int(box.attributes["value"]) for box in page.all("input", name="score")}
-    assert str(council_member.pk) not in {box.attributes["value"] for box in page.all("input", name="scorers")}
+    droppable = {int(box.attributes["value"]) for box in page.all("input", name="score")}
+    offered = {box.attributes["value"] for box in page.all("input", name="scorers")}
+    assert droppable
+    assert row.pk not in droppable
+    assert offered
+    assert str(council_member.pk) not in offered
 
 
 def test_whoever_declared_a_conflict_reads_the_idea_no_more_when_it_is_before_the_council(

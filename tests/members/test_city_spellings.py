@@ -86,6 +86,7 @@ def test_site_search_finds_city(client, city):
 def test_both_names_of_every_city_agree():
     rows = [line.split("\t") for line in FILE.read_text(encoding="utf-8").splitlines()]
 
+    assert rows
     assert [row for row in rows if canonical_city(row[0]) != canonical_city(row[1])] == []
 
 

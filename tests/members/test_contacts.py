@@ -100,12 +100,13 @@ def test_a_letter_can_be_built_to_every_address_that_is_kept(mailoutbox):
 
 def test_no_room_keeps_an_address_that_nobody_read():
     copies = {DirectoryEntry._meta.get_field("website")}
-    plain = {
+    columns = [
         column
         for model in apps.get_models()
         if model.__module__.partition(".")[0] in ("accounts", "council", "members", "trainings", "market", "ideas")
         for column in model._meta.local_concrete_fields
-        if type(column) in (models.EmailField, models.URLField)
-    }
+    ]
+    plain = {column for column in columns if type(column) in (models.EmailField, models.URLField)}
 
+    assert columns
     assert plain <= copies

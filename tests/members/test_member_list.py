@@ -168,4 +168,5 @@ def test_every_list_fits_five_columns(rf):
     request.user = build.user(is_staff=True, is_superuser=True)
     uncounted = {"action_checkbox", "number", "shown_number", "shown_key"}
     tables = [Table(one.get_changelist_instance(request), request) for one in admin.site._registry.values()]
+    assert tables
     assert [str(table.admin) for table in tables if len(set(table.shown) - uncounted) > 5] == []

@@ -49,6 +49,7 @@ def test_a_tick_means_show(client, token, ticked):
 
     expected = {name: name in ticked for name in Firm.BY_ONE_CHOICE}
     forms = checked_forms(draft_of(token))
+    assert forms
     assert all(form.is_valid() for _step, form in forms)
     values = values_of(forms)
     assert {name: values[name] for name in expected} == expected

@@ -106,7 +106,9 @@ def test_no_cell_of_an_export_is_a_formula(staff, firms):
     assert {cell.data_type for cell in cells} <= {"s", "inlineStr"}
     assert "09161112233" in {cell.value for cell in cells}
     starts = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
-    assert [cell for row in csv.reader(io.StringIO(text)) for cell in row if cell.startswith(starts)] == []
+    texts = [cell for row in csv.reader(io.StringIO(text)) for cell in row]
+    assert texts
+    assert [cell for cell in texts if cell.startswith(starts)] == []
 
 
 def test_a_firm_that_left_and_one_that_came_back_make_nobody_new(staff):

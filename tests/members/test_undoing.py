@@ -77,7 +77,7 @@ def test_erased_or_joined_application_stays_closed(staff):
     erased, joined = build_firms.producer(state="rejected"), application(state="rejected")
     erase_record(erased)
     joined.reviews.create(round=1, act="joined")
-    assert not any(map(corrections.is_reopenable, Firm.objects.all()))
+    assert [corrections.is_reopenable(firm) for firm in Firm.objects.all()] == [False, False]
 
 
 def test_continue_without_answer(facilitator):

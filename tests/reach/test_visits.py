@@ -125,7 +125,9 @@ def test_erasing_a_producer_leaves_the_count_but_no_word_of_the_visit(office):
     form.submit(values).accepted()
     erase_record(producer)
     typed = ("Zqillness", "Zqcall", "Zahra")
-    assert [key for key, text in all_rows().items() if any(word in text for word in typed)] == []
+    rows = all_rows()
+    assert rows
+    assert [key for key, text in rows.items() if any(word in text for word in typed)] == []
     assert firms_reached(today(), today()).total == 1
     assert "Record a visit" not in office.open(page_of(producer)).text
     assert form.submit(values | {"note": "Another"}).errors

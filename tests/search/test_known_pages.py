@@ -64,8 +64,7 @@ def test_some_of_the_words_follow_where_nothing_holds_them_all(client, rows):
     assert "برخی از آن‌هاست" in page.content.decode()
     assert page.context["groups"][0]["items"][0]["url"] == "/progress/1403/plans/3/"
     assert "برخی از آن‌هاست" not in client.get("/search/", {"q": "شبکه کارون"}).content.decode()
-    hidden = results(client, "محرمانه کارون فولاد پنهان")
-    assert [url for url in hidden if "1403-04-02" in url] == []
+    assert results(client, "محرمانه کارون فولاد پنهان") == []  # only the confidential decision has several of them
 
 
 def test_whole_words_stand_before_parts_of_longer_ones(client, rows):
