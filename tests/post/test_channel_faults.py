@@ -21,7 +21,7 @@ from tests.post.test_gateways import said, text
 from tests.post.test_mail_servers import letters
 from tests.support.forms import submit_form
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("stopped_clock")]  # a paused channel stays paused
 mail_to, use = test_mail_servers.mail_to, test_gateways.use
 RELAY_DENIED = "554 5.7.1 <0@example.org>: Relay access denied"
 DEAD, LATER, PAUSED = ("failed", True, "sent"), ("waiting", False, "sent"), ("waiting", False, "waiting")

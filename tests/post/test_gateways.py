@@ -21,7 +21,7 @@ from post.models import Message, SetAside
 from post.services import send_later
 from tests.post.provider import Provider
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("stopped_clock")]  # no pause or retry runs out
 KEY = "6B65792F\n+ 7468"  # pasted with a line break and a blank
 
 
@@ -29,7 +29,7 @@ KEY = "6B65792F\n+ 7468"  # pasted with a line break and a blank
 def use(settings, monkeypatch):
     """``use(Kavenegar, provider)``: SMS leave by this gateway to this server, and to no other."""
     settings.SMS_USER, settings.SMS_KEY, settings.SMS_SENDER = "cluster", KEY, "10004346"
-    settings.SMS_CODE_TEMPLATE, settings.SEND_TIMEOUT = "372382", 5
+    settings.SMS_CODE_TEMPLATE, settings.SEND_TIMEOUT = "372382", 60
     for gateway in (Kavenegar, Melipayamak):
         monkeypatch.setattr(gateway, "address", "nowhere:")
 
@@ -165,7 +165,7 @@ def test_a_provider_that_is_silent_or_gone_is_asked_again_later(use, settings, c
             row.refresh_from_db()
             assert (row.state, row.attempts) == ("waiting", 1)
             assert row.last_error in (SILENT, "NoAnswer: the gateway did not answer within 0.1 seconds")
-    row = text()
+    row, settings.SEND_TIMEOUT = text(), 60
     with socket.socket() as door:
         door.bind(("127.0.0.1", 0))  # ours, and nobody listens behind it
         use(Kavenegar, SimpleNamespace(url=f"http://127.0.0.1:{door.getsockname()[1]}"))

@@ -1,8 +1,9 @@
 """The outbox before real mail servers: one that says nothing, one that refuses, one that ends connections early."""
 
 import datetime as dt
+import select
+import socket
 import threading
-import time
 
 import pytest
 import time_machine
@@ -14,18 +15,18 @@ from post.delivery import deliver_due
 from post.models import Message
 from post.queue_stats import waiting
 from post.services import send_later
-from tests.post.mail_server import MailServer, silent_server
+from tests.post.mail_server import MailServer
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("stopped_clock")]  # a paused channel stays paused
 
 
 @pytest.fixture
 def mail_to(settings):
     """``mail_to(port)``: letters leave by SMTP to this port."""
 
-    def point(port):
+    def point(port, timeout=60):
         settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-        settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_TIMEOUT = "127.0.0.1", port, 0.3
+        settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_TIMEOUT = "127.0.0.1", port, timeout
         settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = ""
         settings.EMAIL_USE_TLS = settings.EMAIL_USE_SSL = False
 
@@ -38,16 +39,24 @@ def letters(count, **fields):
         send_later(**values | fields)
 
 
+def connections_waiting_at(server):
+    count = 0
+    while select.select([server], [], [], 0)[0]:
+        server.accept()[0].close()
+        count += 1
+    return count
+
+
 def test_a_server_that_says_nothing_holds_up_nothing_else(mail_to):
     letters(5)
     send_later(channel="sms", to="+989121234567", subject="", body="کد", key="sms", at_once=True)
-    with silent_server() as port:
-        mail_to(port)
-        begun = time.monotonic()
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        mail_to(silent.getsockname()[1], timeout=0.3)
         sent = deliver_due()
+        timeouts = connections_waiting_at(silent)
 
     assert sent == 1
-    assert time.monotonic() - begun < 3  # one letter waited, the others not at all
+    assert timeouts == 1  # one letter waited, the others not at all
     assert Message.objects.get(key="sms").state == "sent"
     first, *others = Message.objects.filter(channel="mail").order_by("pk")
     assert (first.state, first.attempts) == ("waiting", 1)
@@ -96,13 +105,14 @@ def test_a_provider_who_takes_no_more_today_gets_the_letter_later(mail_to, refus
 def test_staff_learn_within_two_hours_that_the_mail_server_takes_nothing(mail_to, client, staff):
     """As after a change of its password: no letter is refused for good, and none leaves."""
     letters(2)
-    with silent_server() as port:
-        mail_to(port)
     start = timezone.now()
-    for minutes in (0, 2, 8, 24, 85):
-        with time_machine.travel(start + dt.timedelta(minutes=minutes), tick=False):
-            deliver_due()
-            deliver_due()
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))  # ours, and nobody listens behind it
+        mail_to(closed.getsockname()[1])
+        for minutes in (0, 2, 8, 24, 85):
+            with time_machine.travel(start + dt.timedelta(minutes=minutes), tick=False):
+                deliver_due()
+                deliver_due()
 
     client.force_login(staff)
     [item] = [one for one in client.get(reverse("admin:index")).context["waiting"] if one.title == "پیام‌های تحویل‌نشده"]

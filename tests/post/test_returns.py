@@ -113,6 +113,7 @@ def test_servers_that_answer_in_their_own_language_are_read_too(settings):
     assert "صندوق پیدا نشد" in Message.objects.get(key="first").last_error
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_the_clock_looks_where_a_mailbox_is_named_and_not_each_minute(settings, monkeypatch):
     looks = []
     monkeypatch.setattr(bounces, "read_returns", lambda: looks.append(1))

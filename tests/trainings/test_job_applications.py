@@ -213,6 +213,7 @@ def test_an_employer_without_email_replies_on_the_page_and_nobody_else_can(clien
     assert page.text.count(typed["text"]) == 1
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_slip_keeps_what_was_typed_and_who_writes_again_and_again_is_stopped(client, vacancy):
     page = client.post(form_of(vacancy), TYPED | {"contact": "x"})
     assert (page.status_code, page.context["form"]["text"].value()) == (422, TYPED["text"])

@@ -187,6 +187,7 @@ def test_the_link_is_sent_and_a_known_address_is_answered_as_an_unknown_one(clie
     assert "/trainings/mine/" not in to_unknown.body
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_asking_for_links_is_throttled(client):
     met = [client.post("/trainings/mine/", {"contact": "a@example.org"}).status_code for _number in range(4)]
 
