@@ -16,8 +16,8 @@ PAGES = ["/", "/progress/", "/progress/1403/", "/progress/1403/plans/1/", "/coun
          "/council/institutions/evil/"]  # fmt: skip
 
 
-@pytest.fixture
-def evil_year(client):
+@pytest.fixture(scope="module")
+def evil_year(shared):
     build.cluster(name=EVIL, name_en=EVIL, reported_section_count=3)
     made = small_year()
     lead = build.institution("evil", EVIL, name_en=EVIL)

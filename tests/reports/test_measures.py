@@ -22,13 +22,11 @@ SHAHRIVAR, LAST = day(6, 31), day(12, 30)
 
 def live(plan, last):
     """Every measure of a plan up to a day."""
-    counts = {}
     for number, measure in enumerate(MEASURES, 50):
-        row, _new = Indicator.objects.get_or_create(
+        Indicator.objects.get_or_create(
             plan=plan, number=number, defaults={"title": measure.key, "unit": "-", "target": 1, "measure": measure.key}
         )
-        counts[measure.key] = with_live(Indicator.objects.filter(pk=row.pk), last).get().live
-    return counts
+    return {row.measure: row.live for row in with_live(Indicator.objects.filter(plan=plan, number__gte=50), last)}
 
 
 def test_the_counts_of_courses_are_those_worked_out_by_hand():

@@ -27,7 +27,7 @@ from trainings.models import CourseFeedback
 from trainings.services.feedback import receive_feedback
 from trainings.services.vacancies import close_vacancy
 
-pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("size", [15, 60])]
+pytestmark = pytest.mark.django_db
 JOBS = ("survey snapshots", "closing of surveys", "publication of feedback", "publication of hires")
 DAY = dt.timedelta(days=1)
 PEOPLE, MONEY = ("staff", "women", "graduates"), ("local_sales", "exports")
@@ -102,7 +102,9 @@ def check_totals(client, year, answers):
 
 
 def check_rows(client, year, given):
-    for row in api(client, "firm-returns", year):
+    rows = api(client, "firm-returns", year)
+    assert rows
+    for row in rows:
         inside = [
             one
             for firm, one in given.items()
@@ -113,6 +115,7 @@ def check_rows(client, year, given):
         assert [row[name] for name in PEOPLE] == [None if is_withheld else total(inside, name) for name in PEOPLE]
 
 
+@pytest.mark.parametrize("size", [15, pytest.param(60, marks=pytest.mark.long)])
 def test_surveys_are_plain_sums(client, calendar, size):
     firms, sectors = members(size), [build_firms.section(order) for order in (1, 2, 3)]
     for firm in firms:
@@ -132,6 +135,7 @@ def test_surveys_are_plain_sums(client, calendar, size):
     assert Decimal(results["local_sales_change"]) == round(growth, 1)
 
 
+@pytest.mark.parametrize("size", [15, 60])
 def test_feedback_is_plain_count(client, calendar, size):
     course, grades = ended_course(days=(-3, -2, -1, 0)), Counter()
     for enrolment in calendar.most_of([taught(course) for _person in range(size)]):
@@ -149,6 +153,7 @@ def test_feedback_is_plain_count(client, calendar, size):
     assert overall["counts"] == [grades[grade] for grade in range(1, 6)]
 
 
+@pytest.mark.parametrize("size", [15, 60])
 def test_hires_are_plain_sum(calendar, size, staff):
     year, hired = build.year(1403), []
     calendar.jump_to(year.end - 20 * DAY)

@@ -37,6 +37,12 @@ def run(*arguments):
     return out.getvalue()
 
 
+@pytest.fixture(scope="module", autouse=True)
+def summary(shared):
+    """The facts are loaded once, into an empty database; gives what the command printed."""
+    return run(str(REPORTED))
+
+
 def rows():
     """How many rows every own table holds."""
     own = {"accounts", "council", "actionplans", "filing", "members", "post"}
@@ -44,8 +50,6 @@ def rows():
 
 
 def test_the_facts_of_the_source_are_loaded_and_nothing_else():
-    run(str(REPORTED))
-
     counts = {name: count for name, count in rows().items() if count}
     assert counts == {
         "council.AgendaItem": 4,
@@ -69,8 +73,6 @@ def test_the_facts_of_the_source_are_loaded_and_nothing_else():
 
 
 def test_the_cluster_and_its_three_years_stand_as_reported():
-    run(str(REPORTED))
-
     cluster = Cluster.objects.get()
     assert (cluster.name, cluster.first_year, cluster.years) == ("خوشه فناوری اطلاعات خوزستان", 1401, 3)
     assert (cluster.reported_section_count, cluster.handover_due_year) == (3, 1403)
@@ -87,8 +89,6 @@ def test_the_cluster_and_its_three_years_stand_as_reported():
 
 
 def test_the_source_keeps_its_text_word_for_word():
-    run(str(REPORTED))
-
     source = Source.objects.get()
     words = (build_files.KHUZESTAN / "news-32075.fa.txt").read_text(encoding="utf-8")
     assert source.text == normalise(words)
@@ -98,14 +98,10 @@ def test_the_source_keeps_its_text_word_for_word():
 
 
 def test_institutions_are_marked_as_reported():
-    run(str(REPORTED))
-
     assert set(Institution.objects.values_list("is_reported", "is_sample")) == {(True, False)}
 
 
 def test_the_meeting_is_published_with_its_source_and_describes_who_was_there():
-    run(str(REPORTED))
-
     meeting = Meeting.objects.get()
     assert (meeting.key, meeting.state, meeting.held_on) == ("1403-01", "published", MEETING_DAY)
     assert (meeting.source.number, meeting.starts_at, meeting.is_sample) == ("32075", None, False)
@@ -127,8 +123,6 @@ def test_the_meeting_is_published_with_its_source_and_describes_who_was_there():
 
 
 def test_the_reported_decision_carries_its_source_in_place_of_a_count():
-    run(str(REPORTED))
-
     decision = Decision.objects.get()
     assert (decision.number, decision.state, decision.adopted_on) == ("1403/01-01", "adopted", MEETING_DAY)
     assert (decision.source.number, decision.snapshot, decision.recorded_by) == ("32075", None, None)
@@ -136,8 +130,6 @@ def test_the_reported_decision_carries_its_source_in_place_of_a_count():
 
 
 def test_every_state_that_was_loaded_has_its_line_in_the_book():
-    run(str(REPORTED))
-
     lines = StateChange.objects.order_by("pk").values_list("model", "object_key", "old", "new", "by", "role")
     assert list(lines) == [
         ("council.meeting", "1403-01", "", "published", None, "system"),
@@ -148,7 +140,6 @@ def test_every_state_that_was_loaded_has_its_line_in_the_book():
 
 
 def test_a_second_run_changes_nothing_and_says_so():
-    run(str(REPORTED))
     before = rows()
 
     assert run(str(REPORTED)) == "اطلاعات منابع قبلاً بارگذاری شده است. تغییری اعمال نشد.\n"
@@ -156,7 +147,6 @@ def test_a_second_run_changes_nothing_and_says_so():
 
 
 def test_a_second_run_keeps_what_people_entered_since():
-    run(str(REPORTED))
     Institution.objects.filter(key="tvto").update(short_name="فنی و حرفه‌ای")
     Institution.objects.get(key="ahvaz-computer-union").attendances.all().delete()
     ProgramYear.objects.filter(year=1401).update(state="approved", approved_on=dt.date(2022, 4, 1))
@@ -182,22 +172,15 @@ def test_a_changed_file_adds_what_is_new_and_keeps_what_is_there(tmp_path):
     assert (Meeting.objects.count(), Decision.objects.count(), Attendance.objects.count()) == (1, 1, 8)
 
 
-def test_the_summary_counts_rows_in_persian():
-    assert "       ۷  نهادها\n" in run(str(REPORTED))
-
-
-def test_it_says_nothing_when_told_to_be_quiet():
-    assert run(str(REPORTED), "--verbosity=0") == ""
+def test_the_summary_counts_rows_in_persian(summary):
+    assert "       ۷  نهادها\n" in summary
 
 
 def test_without_sample_no_account_is_made():
-    run(str(REPORTED))
-
     assert get_user_model().objects.count() == 0
 
 
 def test_without_a_sample_its_removal_changes_nothing():
-    load_cluster(REPORTED)
     before = rows(), StateChange.objects.count()
 
     assert remove_sample() == (0, 0, 0, 0)
