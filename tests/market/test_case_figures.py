@@ -128,7 +128,9 @@ def test_a_publication_never_changes_and_names_nobody(firms, branches, staff):
 
     kept = json.dumps(figures.document, ensure_ascii=False)
     assert [name for name in [*(firm.name for firm in firms), "اداره"] if name in kept] == []
-    assert not any(isinstance(value, float) for value in walk(figures.document))
+    values = list(walk(figures.document))
+    assert values
+    assert not any(isinstance(value, float) for value in values)
     figures.added = 1
     with pytest.raises(DatabaseError), transaction.atomic():
         figures.save(update_fields=["added"])

@@ -42,7 +42,9 @@ def test_withheld_rows_have_no_bar(client, published):
 
     assert "5,500 rials" in main.one(id="total").text
     assert "Price 2,200 rials" in texts(main.one(id="reasons"), "li")
-    for chart in main.all("article"):
+    charts = main.all("article")
+    assert charts
+    for chart in charts:
         withheld = chart.one("p").text.removeprefix("Withheld: ").split("; ")
         assert len(withheld) == 2
         assert [name for name in withheld if name in chart.one("ol").text] == []

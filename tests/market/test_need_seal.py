@@ -100,10 +100,14 @@ def test_who_left_the_buyer_or_the_firm_reads_nothing_more(cast, sealed):
 
 
 def test_neither_book_nor_letters_nor_lists_of_files_tell_what_is_offered(sealed):
-    told = [f"{line.object_key} {line.why}" for line in StateChange.objects.all()]
-    told += [f"{letter.subject} {letter.body}" for letter in Message.objects.all()]
-    told += list(StoredFile.objects.values_list("name", flat=True))
+    close_need(need=build_needs.past(sealed.need))  # the first message about the bids goes to the buyer now
 
+    lines = [f"{line.object_key} {line.why}" for line in StateChange.objects.all()]
+    letters = [f"{letter.subject} {letter.body}" for letter in Message.objects.all()]
+    files = list(StoredFile.objects.values_list("name", flat=True))
+    told = lines + letters + files
+
+    assert all([lines, letters, files])
     assert [text for text in told if SECRET in text or str(PRICE) in text or sealed.firm.tracking_code in text] == []
 
 

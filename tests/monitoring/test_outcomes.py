@@ -107,6 +107,7 @@ def test_a_backup_that_crashes_stops_no_check(monkeypatch):
         call_command("nightly", stdout=StringIO(), stderr=errors)
 
     assert errors.getvalue() == "OperationalError: database is locked\n"
+    assert checks()
     assert [name for name in checks() if last_result(name) is None] == []
 
 

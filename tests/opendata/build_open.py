@@ -1,12 +1,17 @@
-"""Rows for every table of open data, among them what nobody may see."""
+"""Rows for the tables of open data, among them what nobody may see."""
 
 import datetime as dt
+from types import SimpleNamespace
 
 from actionplans.models import Funding, IndicatorReading, Payment, PaymentReversal, Verification
+from council.models import ProgramYear
+from market.services.case_figures import publish_figures
 from members.services.directory import publish_firm
 from persian.jalali import today
-from tests.market import build_findings
+from tests.editions import build_editions
+from tests.market import build_cases, build_findings
 from tests.members import build_firms
+from tests.reports.build_results import members, survey
 from tests.reports.build_year import day, evidence, small_year
 from tests.support import build
 from tests.trainings import build_jobs, build_trainings
@@ -69,6 +74,27 @@ def indicators_and_money(made):
         for amount in (1_200_000, 800_000, 2_300_000)
     ]
     PaymentReversal.objects.create(payment=made.payments[1], reason="دو بار ثبت شد", by=made.facilitator)
+
+
+def publish_survey(_made):
+    survey(1403, members(5))
+
+
+def publish_purchases(_made):
+    for firm in build_cases.filers(5):
+        build_cases.row(firm=firm)
+    publish_figures(by=None)
+
+
+def publish_edition(made):
+    Verification.objects.create(entry=made.waiting, verdict="verified", percent=80, by=made.supervisor)
+    ProgramYear.objects.filter(year=1403).update(state=ProgramYear.State.CLOSED)
+    ready = SimpleNamespace(year=ProgramYear.objects.get(year=1403), facilitator=made.facilitator)
+    build_editions.publish(build_editions.frozen(ready))
+
+
+# The tables that ``open_world`` leaves empty, because their rows bring more firms or close the year.
+PUBLISHERS = {"firm-returns": publish_survey, "procurement": publish_purchases, "editions": publish_edition}
 
 
 def hide(firm):

@@ -87,10 +87,14 @@ def test_progress_is_what_the_page_of_that_day_shows(client):
     assert rows_of(client, "progress", as_of="2999-01-01") == []
 
 
-def test_drafts_are_nowhere(client):
+def test_drafts_are_nowhere(client, fill):
+    for name in TABLES:
+        fill(name)
     told = {name: json.dumps(rows_of(client, name), ensure_ascii=False) for name in TABLES}
 
     hidden = ["پیش‌نویس", "جلسه پنهان", "draft-course", "گفته محرمانه", "هنوز پذیرفته", "متن محرمانه"]
+    assert told
+    assert [name for name, text in told.items() if text == "[]"] == []
     assert [(name, word) for name, text in told.items() for word in hidden if word in text] == []
 
 
@@ -184,7 +188,8 @@ def test_filters_of_other_tables(client, name, key, asked, expected):
 
 
 @pytest.mark.parametrize("name", TABLES)
-def test_page_by_page_one_meets_every_row_once_and_each_at_its_own_address(client, name):
+def test_page_by_page_one_meets_every_row_once_and_each_at_its_own_address(client, fill, name):
+    fill(name)
     table, everything, following = TABLES[name], [], f"/api/v1/{name}?limit=1"
     while following:
         page = client.get(following.removeprefix("https://portal.example")).json()
@@ -192,6 +197,7 @@ def test_page_by_page_one_meets_every_row_once_and_each_at_its_own_address(clien
         assert len(everything) <= 100, "The pages go round in a circle."
         following = page["next"]
 
+    assert everything
     assert everything == rows_of(client, name, limit=100)
     for row in everything:
         row_model(table).model_validate(row)
@@ -209,10 +215,11 @@ def test_a_row_that_comes_meanwhile_moves_no_page(client):
 
 
 @pytest.mark.parametrize("name", TABLES)
-def test_a_list_takes_as_many_queries_for_many_rows_as_for_one(client, name, django_assert_num_queries):
+def test_a_list_takes_as_many_queries_for_many_rows_as_for_one(client, fill, name, django_assert_num_queries):
+    fill(name)
     for limit in (1, 3, 100):
         with django_assert_num_queries(QUERIES[name]):
-            rows_of(client, name, limit=limit)
+            assert rows_of(client, name, limit=limit)
 
 
 def test_a_deep_page_costs_one_query_more_to_find_its_place(client, django_assert_num_queries):
@@ -316,6 +323,7 @@ def test_a_second_look_gets_no_body_and_other_sites_may_read(client):
 def test_the_first_page_leads_to_every_table(client):
     body = client.get("/api/v1/").json()
 
+    assert body["tables"]
     assert [table["name"] for table in body["tables"]] == list(TABLES)
     for table in body["tables"]:
         assert client.get(table["rows"].removeprefix("https://portal.example")).status_code == 200

@@ -27,7 +27,8 @@ def lines_of(client, name):
 
 
 @pytest.mark.parametrize("name", TABLES)
-def test_a_file_holds_the_rows_of_the_api_and_no_formula(client, name):
+def test_a_file_holds_the_rows_of_the_api_and_no_formula(client, fill, name):
+    fill(name)
     rows = client.get(f"/api/v1/{name}?limit=100").json()["rows"]
     text = file_of(client, name, "csv")
     head, *lines = lines_of(client, name)
@@ -35,6 +36,7 @@ def test_a_file_holds_the_rows_of_the_api_and_no_formula(client, name):
     assert json.loads(file_of(client, name, "json")) == {"table": name, "licence": LICENCE_URL, "rows": rows}
     assert text.startswith("\ufeff")
     assert head == [field.name for field in TABLES[name].fields]
+    assert rows
     assert len(lines) == len(rows)
     assert [cell for line in lines for cell in line if cell.startswith(FORMULA_STARTS)] == []
 
@@ -69,6 +71,7 @@ def test_the_catalogue_is_dcat_with_titles_in_both_languages(client, django_asse
     catalogues = list(graph.subjects(RDF.type, DCAT.Catalog))
     assert catalogues == [URIRef("https://portal.example/open-data/")]
     datasets = set(graph.objects(catalogues[0], DCAT.dataset))
+    assert datasets
     assert len(datasets) == len(TABLES)
     for about in [*catalogues, *datasets]:
         assert {title.language for title in graph.objects(about, DCTERMS.title)} == {"fa", "en"}
@@ -91,6 +94,7 @@ def test_the_dictionary_leads_to_every_table(client, language, django_assert_num
     with django_assert_num_queries(1):  # the frame's
         page = client.get(f"{language}/open-data/")
 
+    assert TABLES
     assert re.findall(r'href="([^"]+)"><bdi>CSV', page.content.decode()) == [
         f"/open-data/{name}.csv" for name in TABLES
     ]
@@ -105,6 +109,7 @@ def test_the_page_of_a_table_names_fields_filters_and_rules(client, name, django
     english = client.get(f"/en/open-data/{name}/").content.decode()
     table = TABLES[name]
 
+    assert table.fields
     for field in table.fields:
         assert f"<code>{field.name}</code>" in persian
         assert field.means.split(";")[0].replace("'", "&#x27;") in english

@@ -40,6 +40,7 @@ def test_it_is_openapi_3_1_and_documents_each_answer():
 
     assert document["openapi"] == "3.1.0"
     assert document["info"]["license"]["name"] == "CC BY 4.0"
+    assert document["paths"]
     for path, operations in document["paths"].items():
         assert list(operations) == ["get"], path
         moved = {"301"} if path.endswith("/firms/{slug}") else set()
@@ -47,8 +48,10 @@ def test_it_is_openapi_3_1_and_documents_each_answer():
 
 
 def test_every_field_has_a_meaning_an_example_of_its_own_kind_and_a_rule_that_exists():
+    assert TABLES
     for table in TABLES.values():
         names = [field.name for field in table.fields]
+        assert names, table.name
         assert len(names) == len(set(names)), table.name
         assert "id" not in names
         for field in table.fields:

@@ -72,7 +72,9 @@ def test_rows_have_the_keys_that_exports_and_annual_reports_use(client, world):
     assert (funding["key"], world.funding.key, funding["paid"]) == ("1403/1/f3", "1403/1/f3", 3_500_000)
     assert keys(rows_of(client, "payments")) == [payment.key for payment in world.payments]
     assert keys(rows_of(client, "indicators")) == [world.indicator.key]
-    assert keys(rows_of(client, "readings")) == [one.key for one in world.indicator.readings.order_by("pk")]
+    readings = world.indicator.readings.order_by("pk")
+    assert readings
+    assert keys(rows_of(client, "readings")) == [one.key for one in readings]
 
 
 def test_verified_readings_can_be_asked_for(client):

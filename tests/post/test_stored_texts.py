@@ -25,7 +25,9 @@ def test_a_failed_job_is_listed_under_its_label(client):
 
 def test_labels_belong_to_texts_that_are_still_stored():
     assert JOB_LABELS.keys() <= {*clock.jobs(), leases.JOB}
-    assert {text for text in ERROR_LABELS if "SMS" in text} <= set(SENTENCES)
+    of_sms = {text for text in ERROR_LABELS if "SMS" in text}
+    assert of_sms
+    assert of_sms <= set(SENTENCES)
 
 
 def test_a_stored_gateway_error_is_shown_with_its_label():

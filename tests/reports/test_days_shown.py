@@ -27,9 +27,10 @@ def test_a_decision_of_a_later_year_bears_its_year_on_the_page_of_the_earlier_on
 
 def test_english_days_of_a_past_year_bear_it(client):
     small_year()
+    pages = {url: shown(client.get(url)) for url in ("/en/", "/en/progress/1403/", "/en/progress/1403/plans/1/")}
+    assert any(page.all(class_="plot") for page in pages.values())
 
-    for address in ("/en/", "/en/progress/1403/", "/en/progress/1403/plans/1/"):
-        page = shown(client.get(address))
+    for address, page in pages.items():
         for plot in page.all(class_="plot"):  # the page's title names the year
             assert "2024/25" in page.one("title").text
             plot.children = []

@@ -231,7 +231,9 @@ def test_every_link_of_the_money_blocks_leads_somewhere(client, paid):
         "/council/institutions/school/",
         "/council/decisions/1403-01-01/",
     ]:
-        for words, address in section(client.get(page), "money").links():
+        links = section(opened(page), "money").links()
+        assert links, page
+        for words, address in links:
             path, _hash, anchor = address.partition("#")
             target = opened(path)
             assert target.status_code == 200, (page, words, address)

@@ -49,7 +49,10 @@ def test_the_workbook_and_the_listing_of_a_frozen_edition(client, facilitator, c
     build_plans.planning_year(1404)
     client.force_login(facilitator)
 
-    for made in edition.files.filter(kind__in=["xlsx", "csv"]):
+    files = edition.files.filter(kind__in=["xlsx", "csv"])
+    assert {made.kind for made in files} == {"xlsx", "csv"}
+
+    for made in files:
         with case(kind=made.kind, language=made.language), default_storage.open(made.file.path) as file:
             found = imported(client, file.read(), f"report.{made.kind}")
             assert [(number, weight, [row[1] for row in rows]) for number, _title, weight, rows in found] == [

@@ -107,7 +107,9 @@ def test_no_cell_of_the_list_is_a_formula(client, staff, course):
 
     assert {cell.data_type for row in book.active.iter_rows() for cell in row if cell.value} == {"s"}
     starts = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
-    assert [cell for row in csv.reader(io.StringIO(text)) for cell in row if cell.startswith(starts)] == []
+    head, *rows = csv.reader(io.StringIO(text))
+    assert rows
+    assert [cell for row in (head, *rows) for cell in row if cell.startswith(starts)] == []
 
 
 def test_people_of_a_firm_that_is_no_member_any_more_stay_in_their_course_and_enter_no_other(client, staff):

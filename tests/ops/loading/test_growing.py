@@ -138,7 +138,9 @@ def test_rows_are_what_the_portal_would_have_written(capsys):
 
     assert listed() == entries
     assert {tuple(row) for row in DirectoryCell.objects.exclude(count=0).values_list(*CELL)} == cells
-    for own in ReturnRound.objects.select_related("year"):
+    surveys = ReturnRound.objects.select_related("year")
+    assert surveys
+    for own in surveys:
         assert own.sums == summed_anew(own)
     assert {line.sha256 == line_hash(line) for line in StateChange.objects.all()} == {True}
     call_command("check_minutes")
