@@ -6,7 +6,7 @@ from decimal import Decimal
 from django.urls import reverse
 from django.utils.translation import override
 
-from actionplans.models import ActionPlan, Evidence
+from actionplans.models import ActionPlan, Evidence, IndicatorReading
 from filing.models import StoredFile
 from tests.support import build
 
@@ -100,3 +100,10 @@ def evidence(entry, name="برگه.pdf"):
 def waiting(activity, percent="50", **fields):
     """An entry for 31 Shahrivar that no supervisor has seen."""
     return build.entry(activity, Decimal(percent), as_of=SHAHRIVAR_31, **fields)
+
+
+def reading(plan, value="87", by=None):
+    indicator = build.indicator(plan)
+    return IndicatorReading.objects.create(
+        indicator=indicator, value=Decimal(value), as_of=SHAHRIVAR_31, recorded_by=by or build.user()
+    )

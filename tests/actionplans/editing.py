@@ -5,9 +5,22 @@ from lxml import html
 
 from tests.support.page_forms import form_with
 
+ADD = "/admin/actionplans/actionplan/add/"
+EARLIER_ROWS = {  # the form of 0.6.0 had rows, and may still be open in a browser
+    "activities-TOTAL_FORMS": "1",
+    "activities-0-profile": "linear",
+    "budget-TOTAL_FORMS": "1",
+    "budget-0-kind": "cash",
+}
+
 
 def url(plan, page="actionplan_change"):
     return reverse(f"admin:actionplans_{page}", args=[plan.pk])
+
+
+def new_row(index=0, **fields):
+    row = {"title": "فعالیت تازه", "weight": "۱۰۰", "start": "۱۴۰۳/۰۱/۰۱", "finish": "۱۴۰۳/۱۲/۳۰"} | fields
+    return {f"activities__{index}__{name}": value for name, value in row.items()}
 
 
 def changed(form, fields):

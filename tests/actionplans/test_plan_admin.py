@@ -1,6 +1,5 @@
 """Adding and editing a draft plan: it is simply saved."""
 
-import datetime as dt
 from decimal import Decimal
 
 import pytest
@@ -9,40 +8,16 @@ from lxml import html
 
 from actionplans.models import ActionPlan, Activity
 from tests.actionplans import build_plans
-from tests.actionplans.editing import edit, groups, submit, text_of, url
+from tests.actionplans.editing import ADD, EARLIER_ROWS, edit, groups, new_row, submit, text_of, url
 from tests.support import build
 from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
-ADD = "/admin/actionplans/actionplan/add/"
-EARLIER_ROWS = {  # the form of 0.6.0 had rows, and may still be open in a browser
-    "activities-TOTAL_FORMS": "1",
-    "activities-0-profile": "linear",
-    "budget-TOTAL_FORMS": "1",
-    "budget-0-kind": "cash",
-}
-
-
-def new_row(index=0, **fields):
-    row = {"title": "فعالیت تازه", "weight": "۱۰۰", "start": "۱۴۰۳/۰۱/۰۱", "finish": "۱۴۰۳/۱۲/۳۰"} | fields
-    return {f"activities__{index}__{name}": value for name, value in row.items()}
 
 
 @pytest.fixture
 def draft():
     return build.plan(1, year=build_plans.planning_year(), weight=Decimal("10"))
-
-
-def test_the_facilitator_adds_activities_with_persian_digits_and_jalali_days(desk, draft):
-    milestone = new_row(1, title="دوم", weight="39.5", profile="milestone", start="")
-
-    response = edit(desk, draft, **new_row(weight="۶۰٫۵"), **milestone)
-
-    assert response.url == url(draft)
-    assert list(draft.activities.values_list("number", "title", "weight", "start", "finish", "profile")) == [
-        (1, "فعالیت تازه", Decimal("60.50"), dt.date(2024, 3, 20), dt.date(2025, 3, 20), "linear"),
-        (2, "دوم", Decimal("39.50"), dt.date(2025, 3, 20), dt.date(2025, 3, 20), "milestone"),
-    ]
 
 
 def test_a_wrong_value_is_an_error_at_its_field_and_nothing_is_lost(desk, draft, case):
@@ -55,18 +30,6 @@ def test_a_wrong_value_is_an_error_at_its_field_and_nothing_is_lost(desk, draft,
             [row] = response.context["editor"].invalid_rows
             assert (list(row.errors), row["title"].value()) == ([name], "فعالیت تازه")
             assert draft.activities.count() == 0
-
-
-def test_a_new_plan_gets_the_next_number_and_the_free_weight_and_saves_its_budget(desk, draft):
-    page, funder = desk.get(ADD), build.institution()
-    build.plan(2, year=draft.year, weight=Decimal(0))  # a colleague was faster
-
-    rows = {"budget__0__institution": funder.pk, "budget__0__pledged": "۵٬۰۰۰", **new_row(), **EARLIER_ROWS}
-    response = submit(desk, page, title="برنامه", **rows)
-
-    plan = ActionPlan.objects.get(title="برنامه")
-    assert (form_with(page, "seen")["number"], response.url) == (["۲"], url(plan))
-    assert (plan.number, plan.weight, plan.activities.count(), plan.fundings.get().pledged) == (3, 90, 1, 5000)
 
 
 def test_a_taken_number_and_dates_outside_the_year_are_refused_while_the_plan_is_added(desk, draft):

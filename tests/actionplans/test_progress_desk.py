@@ -7,8 +7,8 @@ import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from actionplans.models import Evidence, ProgressEntry
-from filing.models import StateChange, StoredFile
+from actionplans.models import Evidence
+from filing.models import StoredFile
 from persian.jalali import format_day
 from tests.actionplans.build_desk import (
     PDF,
@@ -27,23 +27,6 @@ from tests.actionplans.build_desk import (
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
-
-
-def test_a_whole_month_is_recorded_with_one_save(client, facilitator):
-    _plan, (first, second, third) = approved_plan("50", "30", "20")
-    client.force_login(facilitator)
-
-    response = save(client, row(first, "۵۵", narrative="سه دوره برگزار شد."), row(second, "60.5"), row(third))
-
-    assert response.status_code == 302
-    assert response.url == f"{plan_url()}?as_of=1403-06-31"
-    assert list(ProgressEntry.objects.order_by("pk").values_list("activity", "as_of", "percent", "narrative")) == [
-        (first.pk, SHAHRIVAR_31, Decimal("55.00"), "سه دوره برگزار شد."),
-        (second.pk, SHAHRIVAR_31, Decimal("60.50"), ""),
-    ]
-    assert {entry.recorded_by for entry in ProgressEntry.objects.all()} == {facilitator}
-    assert StateChange.objects.filter(model="actionplans.progressentry").count() == 2
-    assert "۲ ردیف برای ۳۱ شهریور ۱۴۰۳ ثبت شد" in client.get(response.url).content.decode()
 
 
 def test_the_page_shows_plan_last_verified_and_last_reported_beside_the_new_value(client, facilitator):

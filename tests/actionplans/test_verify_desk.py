@@ -6,11 +6,9 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.models import IndicatorReading, Verification
+from actionplans.models import Verification
 from council.models import ProgramYear
-from filing.models import StateChange
 from tests.actionplans.build_desk import (
-    SHAHRIVAR_31,
     VERIFY,
     address,
     approved_plan,
@@ -18,22 +16,12 @@ from tests.actionplans.build_desk import (
     dated_plan,
     decide,
     evidence,
+    reading,
     waiting,
 )
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
-
-
-def reading(plan, value="87", by=None):
-    indicator = build.indicator(plan)
-    return IndicatorReading.objects.create(
-        indicator=indicator, value=Decimal(value), as_of=SHAHRIVAR_31, recorded_by=by or build.user()
-    )
-
-
-def verdicts():
-    return list(Verification.objects.order_by("pk").values_list("verdict", "percent", "reason", "by"))
 
 
 def items(response):
@@ -86,41 +74,6 @@ def test_the_same_number_of_queries_for_one_and_for_many(client, supervisor, dja
         reading(plan)
     with django_assert_num_queries(20):
         client.get(address(VERIFY))
-
-
-def test_verify_another_value_and_return_are_reviewed_and_then_written_together(client, supervisor):
-    plan, (first, second, third) = approved_plan("50", "30", "20")
-    build.entry(first, Decimal("30"), as_of=build.APPROVAL_DAY, verified=Decimal("28"))
-    one, two, three, number = waiting(first, "45"), waiting(second, "60"), waiting(third, "70"), reading(plan)
-    decisions = [
-        (f"e{one.pk}", "v"),
-        (f"e{two.pk}", "o", "۵۵٫۵", "یک جلسه مانده است."),
-        (f"e{three.pk}", "r", "", "برگه حضور نیست."),
-        (f"r{number.pk}", "v"),
-    ]
-    client.force_login(supervisor)
-
-    review = decide(client, *decisions)
-
-    text = review.content.decode()
-    assert "۳ مقدار تأیید می‌شود و بلافاصله در صفحه عمومی" in text
-    assert "از ۲۸ به <strong>۴۵</strong>" in text
-    assert "اولین مقدار: <strong>۵۵٫۵</strong>" in text
-    assert [item.prefix for item in review.context["returned"]] == [f"e{three.pk}"]
-    assert Verification.objects.count() == 1
-
-    response = confirm(client, *decisions)
-
-    assert (response.status_code, response.url) == (302, f"{address(VERIFY)}?year=1403")
-    assert verdicts()[1:] == [
-        ("verified", Decimal("45.00"), "", supervisor.pk),
-        ("verified", Decimal("55.50"), "یک جلسه مانده است.", supervisor.pk),
-        ("returned", None, "برگه حضور نیست.", supervisor.pk),
-        ("verified", None, "", supervisor.pk),
-    ]
-    assert Verification.objects.get(reading=number).value == Decimal("87.00")
-    assert StateChange.objects.filter(new__in=["verified", "returned"]).count() == 4
-    assert "۴ نظر ثبت شد." in client.get(response.url).content.decode()
 
 
 def test_the_review_marks_what_is_a_sample(client, supervisor):

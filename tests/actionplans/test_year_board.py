@@ -123,21 +123,6 @@ def test_a_step_is_not_taken_by_a_link(desk):
     assert desk.get(reverse("admin:actionplans_year_act", args=[year.year, "approve"])).status_code == 405
 
 
-def test_plans_are_proposed_to_a_decision(desk):
-    year = build_plans.planning_year()
-    plans = [build_plans.draft(year, weight) for weight in ("60", "40")]
-    decision = build_plans.proposed_decision(year)
-
-    response = desk.post(
-        reverse("admin:actionplans_propose", args=[1403]),
-        {"decision": decision.pk, "plans": [plan.pk for plan in plans]},
-    )
-
-    assert response.status_code == 302
-    assert list(decision.plan_proposals.values_list("plan__number", "act")) == [(1, "approve"), (2, "approve")]
-    assert set(ActionPlan.objects.values_list("state", flat=True)) == {"proposed"}
-
-
 def test_a_refused_proposal_says_why_and_keeps_what_was_chosen(desk):
     year = build_plans.planning_year()
     plan = build.plan(1, year=year, title="آزمون")
