@@ -176,7 +176,8 @@ def as_officer(user, administrator):
 
 
 @pytest.mark.parametrize("appoint", [as_staff, as_agent, as_officer])
-def test_an_appointment_proves_nothing_and_invites_the_owner(appoint, administrator):
+def test_an_appointment_proves_nothing_and_invites_the_owner(appoint, administrator, stopped_clock):
+    """Ten seconds on, the stranger's sign-in would send another code after the invitation."""
     user, _session = signed_up_by_a_stranger("owner@example.org")
     Authenticator.objects.all().delete()
 

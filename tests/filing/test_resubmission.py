@@ -11,7 +11,7 @@ from django.urls import path
 from cluster_portal import urls
 from filing import resubmission
 
-pytestmark = pytest.mark.urls(__name__)
+pytestmark = [pytest.mark.urls(__name__), pytest.mark.usefixtures("stopped_clock")]  # some replays last only seconds
 answers = []
 
 

@@ -1,5 +1,7 @@
 """A running plan, its next meeting and a signed-in facilitator, in the autumn of 1403."""
 
+import datetime as dt
+
 import pytest
 import time_machine
 from django.utils import translation
@@ -20,6 +22,16 @@ def approved(shared):
 def clock():
     with time_machine.travel(NOW) as traveller:
         yield traveller
+
+
+@pytest.fixture(autouse=True)
+def slow_requests(monkeypatch):
+    """Records that are seconds apart count as separate saves, and a busy machine takes that long for one.
+
+    A stopped clock would not do: the history is ordered by time.
+    """
+    monkeypatch.setattr("actionplans.admin.detail.edits.SAME_SAVE", dt.timedelta(minutes=30))
+    monkeypatch.setattr("actionplans.hooks.amendment_checks.ONE_REQUEST", dt.timedelta(minutes=30))
 
 
 @pytest.fixture

@@ -18,7 +18,7 @@ from tests.actionplans.editing import amend, edit, elements, history, rows_in, t
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
-OCTOBER = dt.date(2024, 10, 1)
+OCTOBER, HOUR = dt.date(2024, 10, 1), dt.timedelta(hours=1)
 LIST = "/en/admin/actionplans/actionplan/"
 
 
@@ -71,9 +71,9 @@ def test_the_list_shows_progress_and_status(editor, reported):
 
 def test_history_shows_before_after_who_and_why(editor, plan, meeting, staff, facilitator, clock):
     amend(editor, plan, contact="Arash", activities__0__title_en="Internship", indicators__0__target="18")
-    clock.shift(60)
+    clock.shift(HOUR)
     decision = adopt(staff)
-    clock.shift(60)
+    clock.shift(HOUR)
     revoke_decision(decision=decision, by=staff, why="Wrong count")
 
     target = ("Target Indicator 1: Interns", "20", "18")
@@ -97,7 +97,7 @@ def test_history_shows_before_after_who_and_why(editor, plan, meeting, staff, fa
 def test_history_shows_a_drafts_rows_partners_and_budget(editor, plan, clock):
     draft, chamber = build_plans.draft(build_plans.planning_year(1404), "10"), Institution.objects.get(key="chamber")
     build.funding(draft, institution=chamber)
-    clock.shift(60)
+    clock.shift(HOUR)
 
     edit(editor, draft, partners=[chamber.pk], activities__0__weight="70", budget__0__pledged="2000")
 
