@@ -66,10 +66,11 @@ def test_a_removed_person_is_nowhere_under_any_address_they_had(client, administ
     change_addresses(client)
     person.refresh_from_db()
     assert (person.email, person.mobile) == (SECOND, NEXT)
+    known = [one.removeprefix("+98") for one in HAD]
+    assert any(one in text for _table, text in everything_written() for one in known)
 
     pseudonymise_user(user=person, by=administrator)
 
-    known = [one.removeprefix("+98") for one in HAD]
     assert [found for found in everything_written() if any(one in found[1] for one in known)] == []
     assert set(Message.objects.filter(key__startswith="letter").values_list("subject", "body")) == {("", "")}
     assert Firm.objects.get(pk=firm.pk).contact_email == ""

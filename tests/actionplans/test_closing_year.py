@@ -84,6 +84,7 @@ def test_what_the_next_year_has_taken_along_is_not_asked_about(client, facilitat
 
     context = client.get(CLOSE).context
 
+    assert context["unfinished"]
     assert untouched not in [row for row, _ends in context["unfinished"]]
     assert [kind.rows[0][0] for kind in context["kinds"] if "later year" in kind.title] == [
         f"{plan} › {untouched}, in 1404"

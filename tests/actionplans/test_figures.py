@@ -83,6 +83,7 @@ def test_one_plan_alone_has_the_same_figures_as_in_its_year():
     year = write_worked_case()
     whole = figures.year_progress(year, user=ANYBODY, day=SHAHRIVAR)
 
+    assert whole.plans
     for row in whole.plans:
         alone = figures.plan_progress(ActionPlan.objects.select_related("year").get(pk=row.plan.pk), day=SHAHRIVAR)
         assert alone.figures == row.figures
@@ -91,11 +92,14 @@ def test_one_plan_alone_has_the_same_figures_as_in_its_year():
 
 def test_reported_and_verified_on_activities_are_those_of_the_arithmetic():
     year = write_worked_case()
+    days = [oracle.day(day) for day in oracle.case()["days"] if day <= "2024-12-20"]
 
-    for day in [oracle.day(day) for day in oracle.case()["days"] if day <= "2024-12-20"]:
+    assert days
+    for day in days:
         whole = figures.year_progress(year, user=ANYBODY, day=day)
         expected = {row.facts.activity: row.reported for plan in whole.figures.plans for row in plan.activities}
         rows = Activity.objects.with_reported(as_of=day).filter(pk__in=expected)
+        assert expected
         assert {row.pk: row.reported for row in rows} == expected
 
 

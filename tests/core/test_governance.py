@@ -104,6 +104,7 @@ def test_code_that_names_them_uses_the_gettext_of_core_governance():
     paths = [path for app in APPS for path in (settings.BASE_DIR / app).rglob("*.py")]
     sources = {str(path.relative_to(settings.BASE_DIR)): path.read_text(encoding="utf-8") for path in paths}
 
+    assert sources
     assert texts_with_fixed_names("from django.utils.translation import gettext as _\n_('Council')") == ["Council"]
     assert [
         name for name, text in sources.items() if not FIXED_TEXTS.search(name) and texts_with_fixed_names(text)
@@ -112,6 +113,7 @@ def test_code_that_names_them_uses_the_gettext_of_core_governance():
 
 def template_sources():
     paths = [path for path in (settings.BASE_DIR / "templates").rglob("*") if path.suffix in {".html", ".txt"}]
+    assert paths
     return {str(path): " ".join(path.read_text(encoding="utf-8").split()) for path in paths}
 
 

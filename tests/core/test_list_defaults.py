@@ -62,7 +62,9 @@ def test_every_list_has_a_default(rf):
 
 
 def test_open_states_exist():
-    for one in (one for one in site._registry.values() if one.open_states):
+    lists = [one for one in site._registry.values() if one.open_states]
+    assert lists
+    for one in lists:
         assert set(one.open_states) < set(dict(one.opts.get_field("state").flatchoices)), one
 
 

@@ -250,6 +250,7 @@ def test_pages_share_a_years_rows_and_stay_the_same(client, settings):
 
     with CaptureQueriesContext(connection) as queries:
         shared = client.get(YEAR).text
+        assert queries
         assert not [one for one in queries if "actionplans_payment" in one["sql"] or "council_cluster" in one["sql"]]
 
     settings.CACHE_PAGES = False
@@ -297,5 +298,6 @@ def test_cached_pending_tasks_equal_fresh_ones_and_read_only_content():
         for provider in waiting._cacheable:
             provider(user)
 
+    assert queries
     assert [table for query in queries for table in HOUSEKEEPING if table in query["sql"]] == []
     assert waiting.items_for(user, "1") == waiting.items_for(user, "1") == waiting.items_for(user)

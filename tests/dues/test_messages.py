@@ -129,6 +129,7 @@ def test_erasing_a_producer_removes_its_receipts_and_messages_but_not_the_money(
     upload = SimpleUploadedFile("Zahra.pdf", PDF)
     services.send_receipt(charge=charge, amount=5, paid_on=today(), reference="Zahra-7", upload=upload, by=staff)
     assert Message.objects.filter(to="zahra@example.org").exists()
+    assert any("zahra" in text.lower() for text in all_rows().values())
 
     erase_record(producer)
 

@@ -215,7 +215,9 @@ def test_credit_is_a_transfer(treasurer, staff, firm, charge):
     assert exported(staff, "refunds") == []
     assert exported(staff, "transfers") == [-2_000_000, 2_000_000]
     assert exported(staff, "charges", "Received (rials)") == [0, 2_000_000]
-    for entry in Payment.objects.filter(is_credit_transfer=True):
+    transfers = Payment.objects.filter(is_credit_transfer=True)
+    assert transfers
+    for entry in transfers:
         assert f"Credit transfer {entry.pk}" in open_page(staff, "dues:receipt", entry.pk).text
 
 

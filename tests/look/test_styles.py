@@ -26,6 +26,7 @@ YOUNGER = re.compile(
     r"^(?:rotate|scale|translate|aspect-ratio|border-(?:start|end)-(?:start|end)-radius)\s*:"
     r"|^(?:float:\s*inline-|overflow:\s*clip|[a-z-]*size:\s*fit-content)|color-mix\(|\d[dsl]v[hw]\b"
 )
+ADDRESS = re.compile(r"url\(\"?([^\")]*)")
 NUMBERS_HANG_ON_THEIR_UNITS = ".tbl .n { text-align: right; white-space: nowrap; }"
 
 
@@ -69,7 +70,7 @@ def test_what_old_browsers_do_not_know_has_a_plain_line_before_it(path):
 
 @pytest.mark.parametrize("path", SHEETS, ids=lambda path: path.name)
 def test_a_style_sheet_asks_nobody_else_for_anything(path):
-    addresses = re.findall(r"url\(\"?([^\")]*)", path.read_text())
+    addresses = ADDRESS.findall(path.read_text())
 
     assert [address for address in addresses if "//" in address] == []
 
@@ -77,6 +78,7 @@ def test_a_style_sheet_asks_nobody_else_for_anything(path):
 def test_the_checks_see_what_they_look_for():
     assert without_plain_lines(".a { float: inline-start; rotate: 45deg; }") == ["float: inline-start", "rotate: 45deg"]
     assert without_plain_lines(".a { color: red; color: color-mix(in srgb, red, blue); }") == []
+    assert ADDRESS.findall('.a { background: url("//example.org/a.png"); }') == ["//example.org/a.png"]
     assert INLINE.search('<p style="color:red">')
     assert INLINE.search('<a onclick="go()">')
     assert INLINE.search("<script>go()</script>")
@@ -158,6 +160,7 @@ def test_every_token_that_is_used_is_defined():
         used |= set(re.findall(r"var\(--([\w-]+)", text))
         defined |= set(re.findall(r"--([\w-]+)\s*:", text))
 
+    assert used
     assert used - defined == set()
 
 

@@ -29,11 +29,16 @@ def test_every_folder_has_its_licence():
         folder.name for folder in folders if not any((folder / name).exists() for name in ("LICENSE", "OFL.txt"))
     ]
 
+    assert folders
     assert without == []
 
 
 def test_no_style_sheet_points_to_a_map_that_is_not_there():
-    assert [path.name for path in VENDOR.rglob("*.css") if "sourceMappingURL" in path.read_text()] == []
+    """No vendored file is a sheet or a script today, so our own are read as well."""
+    files = [path for pattern in ("*.css", "*.js") for path in VENDOR.parent.rglob(pattern)]
+
+    assert files
+    assert [path.name for path in files if "sourceMappingURL" in path.read_text()] == []
 
 
 def test_the_font_of_a_first_visit_is_light():

@@ -113,4 +113,5 @@ def test_a_new_row_holds_the_text_that_the_database_would_write():
     rows = [model() for model in apps.get_models()]
     columns = [(row, field) for row in rows for field in row._meta.local_concrete_fields if field.editable]
 
+    assert columns
     assert [str(field) for row, field in columns if isinstance(getattr(row, field.attname), DatabaseDefault)] == []

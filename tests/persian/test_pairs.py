@@ -32,6 +32,7 @@ def test_a_city_has_its_english_name_on_english_pages_alone(typed, english):
 def test_each_line_of_the_cities_holds_a_persian_and_an_english_name():
     lines = [line.split("\t") for line in FILE.read_text(encoding="utf-8").splitlines()]
 
+    assert lines
     assert all(len(line) == 2 and not line[0].isascii() and line[1].isascii() for line in lines)
 
 

@@ -285,6 +285,7 @@ def test_no_preview_writes_or_locks_a_row(desk, case):
             with CaptureQueriesContext(connection) as queries:
                 wizard = Wizard(desk, importer, rows)
             sql = [query["sql"] for query in queries if "django_session" not in query["sql"]]
+            assert sql
             assert [one for one in sql if one.startswith(("INSERT", "UPDATE", "DELETE")) or "FOR UPDATE" in one] == []
             assert (stored(importer), len(wizard.accept())) == ([], 1)
 
