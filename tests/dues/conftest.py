@@ -1,4 +1,5 @@
 import datetime as dt
+from itertools import count
 
 import pytest
 import time_machine
@@ -7,10 +8,12 @@ from django.test import Client
 from django.utils import translation
 
 from accounts.domain import roles
+from dues.importing import payments_importer
 from persian.jalali import to_gregorian
 from tests.dues import build_dues
 from tests.members import build_firms
 from tests.spreadsheets.importers import Wizard
+from tests.spreadsheets.steps import Steps
 from tests.support import build
 
 
@@ -66,10 +69,21 @@ def upload(treasurer, firm, english):
     build_dues.fees(1403, small=300_000)
     build_dues.fees(1404, small=400_000)
 
-    def send(*lines, direction="first"):
+    def send(*lines, direction="first", with_pages=True):
         translation.activate("en")  # each case starts in the default language
-        wizard = Wizard(treasurer, "dues", "\n".join(["مبالغ به هزار ریال", *lines]).encode(), "a.csv")
+        content = "\n".join(["مبالغ به هزار ریال", *lines]).encode()
+        if with_pages:
+            wizard = Wizard(treasurer, "dues", content, "a.csv")
+        else:
+            wizard = Steps(treasurer.user, payments_importer(treasurer.user), content, "a.csv")
         is_asked = any("file_direction" in name for name in wizard.questions)
         return wizard.choose(direction) if is_asked and direction else wizard
 
     return send
+
+
+@pytest.fixture
+def upload_case(upload):
+    """For a rule's many cases: a test's first file goes through the pages, and the others only through their steps."""
+    sent = count()
+    return lambda *lines: upload(*lines, with_pages=next(sent) == 0)

@@ -10,13 +10,13 @@ BANK = "تاریخ تراکنش|شرح سند|بستانکار|بدهکار"
 
 def written(wizard):
     """The year and amount of each new payment."""
-    wizard.press("write")
+    wizard.write()
     rows = Payment.objects.filter(pk__in=ImportBatch.objects.first().created).order_by("pk")
     return [(row.charge and row.charge.schedule.year, row.amount // 1000) for row in rows]
 
 
 def selected(wizard):
-    return [wizard.form("answer").fields[name] for name in wizard.questions]
+    return wizard.selected
 
 
 def told(wizard, section="skipped"):

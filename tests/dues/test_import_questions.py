@@ -9,7 +9,7 @@ from tests.members import build_firms
 from tests.trainings import build_trainings
 
 
-def test_unfamiliar_remarks_are_asked(upload, case):
+def test_unfamiliar_remarks_are_asked(upload_case, case):
     remarks = (
         "تخفیف مصوب هیئت مدیره|سوخت مطالبات|قرض الحسنه به شبکه|دریافت چک حق عضویت|پرداخت به کارون|معوق|ورودیه"
         "|واریز به حساب شرکت کارون|پرداخت از حساب شبکه|برای وصول|انتقال از سال قبل|پرداخت در اسفند|واریز شد؟|loan1404"
@@ -17,12 +17,12 @@ def test_unfamiliar_remarks_are_asked(upload, case):
     )
     for text in remarks.split("|"):
         with case(text=text):
-            wizard = upload(LIST + "مبلغ|وضعیت|شرح", ROW + "100|موفق|حق عضویت", f"{ROW}50|موفق|{text}")
+            wizard = upload_case(LIST + "مبلغ|وضعیت|شرح", ROW + "100|موفق|حق عضویت", f"{ROW}50|موفق|{text}")
             assert selected(wizard) == [""]
             assert written(wizard.choose("skip")) == [(1403, 100)]
 
 
-def test_every_column_is_screened(upload, case):
+def test_every_column_is_screened(upload_case, case):
     for heads, good, bad in [
         ("بستانکار|بدهکار|شرح", "100||", "50||وام"),
         ("مبلغ|نوع تراکنش", "100|واریز", "50|واریز وام"),
@@ -38,11 +38,11 @@ def test_every_column_is_screened(upload, case):
         ("مبلغ|شرح", "100|", "50|????"),
     ]:
         with case(heads=heads, bad=bad):
-            wizard = upload(LIST + heads, ROW + good, ROW + bad)
+            wizard = upload_case(LIST + heads, ROW + good, ROW + bad)
             assert written(wizard.choose("skip")) == [(1403, 100)]
 
 
-def test_unfamiliar_titles_are_asked_once(upload, case):
+def test_unfamiliar_titles_are_asked_once(upload_case, case):
     for title, heads, more in [
         ("صورتحساب‌های صادرشده حق عضویت", LIST + "مبلغ", ""),
         ("صورت‌حساب حق عضویت", LIST + "مبلغ", ""),
@@ -57,7 +57,7 @@ def test_unfamiliar_titles_are_asked_once(upload, case):
         ("", "ذینفع|تاریخ|مبلغ", ""),
     ]:
         with case(title=title, heads=heads):
-            wizard = upload(title, heads, f"{ROW}100{more}", f"{ROW}50{more}")
+            wizard = upload_case(title, heads, f"{ROW}100{more}", f"{ROW}50{more}")
             assert selected(wizard) == [""]
             assert written(wizard.choose("each").choose("import", "skip")) == [(1403, 100)]
 
@@ -88,7 +88,7 @@ def test_course_title_is_not_dues(upload):
     assert "What is it for?" in upload("شهریه دوره", LIST + "مبلغ", ROW + "100").text()
 
 
-def test_plain_lists_need_no_question(upload, case):
+def test_plain_lists_need_no_question(upload_case, case):
     for title, heads, cells in [
         ("فهرست واریزی‌های اعضای شبکه", "مبلغ|شماره فیش|تلفن", "100|55|0613"),
         ("وصول حق عضویت معوق", "مبلغ|نحوه پرداخت|بانک", "100|کارت به کارت|آینده"),
@@ -97,7 +97,7 @@ def test_plain_lists_need_no_question(upload, case):
         ("", "مبلغ|شماره چک|وضعیت", "100|4455|وصول شد"),
     ]:
         with case(title=title, heads=heads):
-            assert written(upload(title, LIST + heads, ROW + cells)) == [(1403, 100)]
+            assert written(upload_case(title, LIST + heads, ROW + cells)) == [(1403, 100)]
 
 
 def test_answer_for_all_spares_returns(upload):

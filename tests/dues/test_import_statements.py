@@ -42,7 +42,7 @@ def other_member(name):
     return other
 
 
-def test_a_row_without_incoming_money_is_skipped_and_listed(upload, case):
+def test_a_row_without_incoming_money_is_skipped_and_listed(upload_case, case):
     for heads, good, bad in [
         ("مبلغ|وضعیت تراکنش", "100|پرداخت شده", "50|پرداخت نشده"),
         ("مبلغ|پاسخ بانک", "100|Successful", "50|Failed"),
@@ -66,12 +66,12 @@ def test_a_row_without_incoming_money_is_skipped_and_listed(upload, case):
         ("حق عضویت|وصولی|مانده", "300|100|200", "300|-|300"),
     ]:
         with case(heads=heads):
-            wizard = upload(LIST + heads, ROW + good, ROW + bad)
+            wizard = upload_case(LIST + heads, ROW + good, ROW + bad)
             assert "Row 4" in told(wizard)
             assert written(wizard) == [(1403, 100)]
 
 
-def test_what_is_not_certain_is_asked_without_a_default(upload, case):
+def test_what_is_not_certain_is_asked_without_a_default(upload_case, case):
     for heads, rows, answer in [
         ("مبلغ|وضعیت", ["100|2"], "received"),
         ("مبلغ|وضعیت", ["100|موفق", "50|"], ""),
@@ -100,7 +100,7 @@ def test_what_is_not_certain_is_asked_without_a_default(upload, case):
         ("مبلغ|کد رهگیری", ["100|7", "100|7"], "skip"),
     ]:
         with case(heads=heads, rows=rows):
-            wizard = upload(LIST + heads, *(ROW + row for row in rows)).choose()
+            wizard = upload_case(LIST + heads, *(ROW + row for row in rows)).choose()
             assert len(wizard.questions) == 1
             assert (written(wizard.choose(answer)), ListWord.objects.count()) == ([(1403, 100)], 0)
 
@@ -150,7 +150,7 @@ def test_thousands_taken_for_rials_give_a_warning(upload):
     assert "Check the unit" in told(upload(LIST + "مبلغ", ROW + "300 ریال"), "warnings")
 
 
-def test_money_goes_to_the_named_year_else_the_equal_debt_else_the_oldest(upload, case):
+def test_money_goes_to_the_named_year_else_the_equal_debt_else_the_oldest(upload_case, case):
     for title, heads, cells, expected in [
         ("", "مبلغ|سال", "300|1404", [(1404, 300)]),
         ("", "مبلغ|سال", "700|۱۴۰۳ و ۱۴۰۴", [(1403, 300), (1404, 400)]),
@@ -171,8 +171,8 @@ def test_money_goes_to_the_named_year_else_the_equal_debt_else_the_oldest(upload
         ("", "مبلغ", "350", [(1403, 300), (1404, 50)]),
     ]:
         with case(title=title, heads=heads, cells=cells):
-            wizard = upload(title, LIST + heads, ROW + cells)
-            assert all(f"Dues for {year}" in wizard.text("//td") for year, _amount in expected)
+            wizard = upload_case(title, LIST + heads, ROW + cells)
+            assert all(f"Dues for {year}" in wizard.previewed for year, _amount in expected)
             assert written(wizard) == expected
 
 

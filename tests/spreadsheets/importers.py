@@ -101,6 +101,14 @@ class Wizard:
         return {box.name: {one.text_content(): one.get("value") for one in box.xpath("option")} for box in boxes}
 
     @property
+    def selected(self):
+        return [self.form("answer").fields[name] for name in self.questions]
+
+    @property
+    def previewed(self):
+        return self.text("//td")
+
+    @property
     def problems(self):
         checked, form = self.page.context.get("checked"), self.page.context.get("form")
         refused = [text for errors in form.errors.values() for text in errors] if form else []
@@ -119,6 +127,9 @@ class Wizard:
     def choose(self, *values):
         """Answer the questions in their order; without values, accept what the page proposes."""
         return self.press("answer", dict(zip(self.questions, values, strict=False)))
+
+    def write(self):
+        self.press("write")
 
     def accept(self):
         """Accept what the pages propose, up to writing."""

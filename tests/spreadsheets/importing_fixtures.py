@@ -3,16 +3,13 @@
 import pytest
 import time_machine
 
-from tests.spreadsheets.importers import NOW, build_cluster
-from tests.support import build
+from accounts.models import User
+from tests.spreadsheets.importers import NOW
 
 
 @pytest.fixture
-def desk(client, staff, facilitator):
+def desk(db, client, importing_user):
     """Somebody who may use every importer, signed in."""
     with time_machine.travel(NOW, tick=False):
-        build_cluster()
-        user = build.user(is_staff=True)
-        user.groups.set([*staff.groups.all(), *facilitator.groups.all()])
-        client.force_login(user)
+        client.force_login(User.objects.get(pk=importing_user.pk))
         yield client

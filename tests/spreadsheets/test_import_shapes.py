@@ -1,6 +1,7 @@
 """Plans, firms, people, seats and tenders in the shapes that offices give their lists."""
 
 import datetime as dt
+import json
 import struct
 
 import pytest
@@ -10,6 +11,9 @@ from council.models import ProgramYear
 from market.models import Need
 from members.models import Firm
 from persian.typed_days import MONTHS_FA
+from spreadsheets.reading.limits import refuse_hostile
+from spreadsheets.reading.signed_table import packed_source
+from spreadsheets.reading.source import open_source
 from tests.filing.office_files import old_office, open_document
 from tests.members.test_import_limits import repacked
 from tests.spreadsheets.importers import GOVERNORATE, MARKET, TOWNS, TVTO, Wizard, drafts, pledges
@@ -79,11 +83,22 @@ SHAPES = {
 
 def test_every_usual_shape_of_plans_gives_the_same_drafts(desk, case):
     for name, pages in SHAPES.items():
-        for ending, write in WRITERS.items():
-            with case(shape=name, ending=ending):
-                wizard = Wizard(desk, "plans", write(*pages), f"a.{ending}")
-                assert (wizard.items("warnings"), len(wizard.items("notes"))) == ([], len(pages))
-                assert wizard.accept() == PLANS
+        with case(shape=name):
+            wizard = Wizard(desk, "plans", as_xlsx(*pages))
+            assert (wizard.items("warnings"), len(wizard.items("notes"))) == ([], len(pages))
+            assert wizard.accept() == PLANS
+
+
+@pytest.mark.parametrize("shape", SHAPES)
+def test_every_usual_shape_gives_the_same_cells_in_every_format(shape):
+    """The wizard's steps see nothing of a file but these cells."""
+    cells = {}
+    for ending, write in WRITERS.items():
+        content = write(*SHAPES[shape])
+        refuse_hostile(content, f"a.{ending}")
+        cells[ending] = json.dumps(packed_source(open_source(content)), ensure_ascii=False)
+
+    assert cells["ods"] == cells["xls"] == cells["xlsx"]
 
 
 def test_a_month_may_be_written_as_year_and_number(desk):

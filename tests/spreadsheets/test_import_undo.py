@@ -68,6 +68,7 @@ def undo(wizard):
     wizard.address = wizard.address.partition("?")[0]
 
 
+@pytest.mark.long
 def test_every_import_is_undone_and_the_corrected_file_comes_in(desk, case):
     for importer in FILES:
         with case(importer=importer, file="corrected alone"):
@@ -207,7 +208,9 @@ def test_a_buyer_undoes_their_own_tenders_only(desk):
     desk.force_login(own)
     go_on(desk, send(desk, address, xlsx([heads, [*cells, day]])))
     address += f"?undo={ImportBatch.objects.get().pk}"
-    assert "admin/base.html" not in [template.name for template in desk.get(address).templates]
+    templates = [template.name for template in desk.get(address).templates]
+    assert templates
+    assert "admin/base.html" not in templates
 
     for user, status in ((other, 404), (own, 302)):
         desk.force_login(user)
