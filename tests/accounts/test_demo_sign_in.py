@@ -5,7 +5,7 @@ import threading
 import pytest
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from django.contrib.auth import get_user
-from django.test import Client, RequestFactory
+from django.test import Client, RequestFactory, override_settings
 
 from accounts.models import User
 from accounts.views import demo_sign_in
@@ -33,13 +33,18 @@ def record(event):
     record_change(Cluster(), by=None, old="", new=event)
 
 
+@pytest.fixture(scope="module")
+def sample_accounts(shared):
+    with override_settings(DEMO=True):
+        load_accounts()
+
+
 @pytest.fixture
-def client(settings, groups, monkeypatch):
+def client(sample_accounts, settings, groups, monkeypatch):
     """A browser on the machine of a portal with DEMO=1 and the sample accounts."""
     settings.DEMO, settings.STAFF_SECOND_FACTOR = True, False
     settings.ALLOWED_HOSTS = ["localhost", "portal.example"]
     monkeypatch.setattr(demo_sign_in, "started_by_demo", threading.Event())
-    load_accounts()
     return Client(headers={"Host": "localhost:8000"})
 
 

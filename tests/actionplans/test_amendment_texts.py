@@ -3,9 +3,11 @@
 import datetime as dt
 
 import pytest
+from django.test import Client
+from django.utils import translation
 
 from actionplans.domain.amendments.amendment_texts import requested_changes
-from actionplans.models import PlanProposal
+from actionplans.models import ActionPlan, PlanProposal
 from council.models import Decision
 from tests.actionplans import editing
 from tests.support import build
@@ -15,14 +17,22 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 PROPOSED = Decision.objects.filter(state="proposed")
 
 
-@pytest.fixture
-def plan(staff, staff_client):
+@pytest.fixture(scope="module")
+def amended(shared_cast):
+    staff, client = shared_cast["staff"], Client()
+    client.force_login(staff)
     [plan] = drafts(build.year(state="planning"), None)
     build.funding(plan, pledged=500, institution=build.institution(name="Bank"))
     approve_on_paper(plan.year, staff)
     build.meeting(held_on=dt.date(2024, 9, 1))
-    editing.amend(staff_client, plan, activities__0__finish="1403/08/30")
+    with translation.override("en"):
+        editing.amend(client, plan, activities__0__finish="1403/08/30")
     return plan
+
+
+@pytest.fixture
+def plan(amended):
+    return ActionPlan.objects.get(pk=amended.pk)
 
 
 def test_text_follows_a_revision(plan, staff_client):

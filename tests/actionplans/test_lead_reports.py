@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from actionplans import services
 from actionplans.hooks import queues
-from actionplans.models import Indicator, IndicatorReading, LeadReport, ProgressEntry
+from actionplans.models import ActionPlan, Indicator, IndicatorReading, LeadReport, ProgressEntry
 from actionplans.notifications import letters
 from actionplans.services.leading import send_lead_value
 from council.models import InstitutionAgent
@@ -35,13 +35,19 @@ def now():
         yield
 
 
-@pytest.fixture
-def plan(now, facilitator):
+@pytest.fixture(scope="module")
+def running(shared):
     """A running plan of two activities that the vocational office leads."""
-    plan = build_plans.running_plan(by=facilitator, activities=2)
-    plan.lead = build.institution("tvto", "اداره کل فنی و حرفه‌ای")
-    plan.save()
+    with time_machine.travel(MEHR, tick=False):
+        plan = build_plans.running_plan(by=build.user(), activities=2)
+        plan.lead = build.institution("tvto", "اداره کل فنی و حرفه‌ای")
+        plan.save()
     return plan
+
+
+@pytest.fixture
+def plan(running, now, facilitator):
+    return ActionPlan.objects.get(pk=running.pk)
 
 
 @pytest.fixture

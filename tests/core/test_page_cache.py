@@ -238,6 +238,7 @@ def changes(made):
     ]
 
 
+@pytest.mark.long
 def test_whatever_happens_nobody_is_given_what_is_old_or_somebody_else_s(web, clock, year, cast):
     """What a stranger gets was true within the last ten seconds; what somebody signed in gets is true now."""
     dice, browser = random.Random(2), Client()  # noqa: S311  (no secret)
