@@ -8,12 +8,16 @@ import pytest
 from django import forms
 from django.db import connection
 
+from actionplans.services.years import held_plans
 from compat import first_release
 from compat.curve import curve
+from editions.domain.released.chart import ProgressChart
 from members.importing.sheets import made_file
-from persian.jalali import month_ends
+from persian.jalali import month_ends, year_of
+from reports.domain.reading.reading import read_trainings
 from reports.domain.wording.words import Words
 from tests.support import build
+from tests.trainings.certifying import ended_course
 
 
 @pytest.mark.parametrize("extension", ["csv", "xlsx"])
@@ -44,3 +48,31 @@ def test_curve_keeps_its_geometry(db, english):
     chart = curve(build.year(), day, [point], month_ends(1403), Words("en"))
     assert chart["verified"] == "4.0,100.0 50.0,70.0"
     assert [float(label["y"]) for label in chart["labels"]] == [193, 220.5]
+
+
+def test_held_plans_takes_one_state_or_several(db):
+    draft, other = build.plan(), build.plan()
+    build.approve(other)
+    other.refresh_from_db()
+    year = draft.year
+
+    assert held_plans(year, "draft") == held_plans(year, state="draft") == [draft]
+    assert held_plans(year, states=["draft", other.state]) == [draft, other]
+
+
+def test_read_trainings_takes_a_year(db):
+    course = ended_course()
+    year = build.year(year_of(course.ends_on))
+
+    assert read_trainings(year) == read_trainings(year=year) == [course]
+    assert read_trainings(build.year(year.year - 1)) == []
+
+
+@pytest.mark.parametrize(
+    ("of_plan", "title"), [(True, "Share of the plan’s work"), (False, "Share of the year’s work")]
+)
+def test_progress_chart_can_be_of_a_plan(db, english, of_plan, title):
+    day = dt.date(2024, 9, 18)
+    point = SimpleNamespace(day=day, planned=Decimal(50), reported=Decimal(40), verified=Decimal(30))
+
+    assert title in ProgressChart(build.year(), day, [point], Words("en"), of_plan=of_plan).large()

@@ -7,7 +7,6 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from core.refusals import require_reason
 from council.domain.addresses import host
 from council.domain.minutes.canonical import digest, in_nfc
 from council.models import Cluster
@@ -18,6 +17,7 @@ from post.services import send_missing, written
 from trainings.models import Certificate, Course, Enrolment
 from trainings.notifications.places import certificate_key, certificate_letter
 from trainings.services.courses import result_of, with_attended
+from trainings.services.guards import required_reason
 
 FORMAT = 2  # 2: the signatory, and a place for the stamp
 SIGNATORY = ("signatory", "signatory_en", "signatory_title", "signatory_title_en")
@@ -157,7 +157,7 @@ def revoke_certificate(*, certificate, by, why):
     certificate = Certificate.objects.select_for_update().get(pk=certificate.pk)
     if certificate.revoked_at:
         return certificate
-    reason = require_reason(why, _("Give a reason for revoking it. Anyone who checks the code will see it."))
+    reason = required_reason(why, _("Give a reason for revoking it. Anyone who checks the code will see it."))
     certificate.revoked_because, certificate.revoked_at, certificate.revoked_by = reason, timezone.now(), by
     certificate.clean_fields(exclude=["enrolment", "payload", "issued_by", "revoked_by"])
     certificate.save(update_fields=["revoked_because", "revoked_at", "revoked_by"])
@@ -187,7 +187,7 @@ def reinstate_certificate(*, certificate, by, why):
     certificate.revoked_because, certificate.revoked_at, certificate.revoked_by = "", None, None
     certificate.times_reinstated += 1
     certificate.save(update_fields=["revoked_because", "revoked_at", "revoked_by", "times_reinstated"])
-    record_change(certificate, by=by, old=REVOKED, new="reinstated", why=require_reason(why))
+    record_change(certificate, by=by, old=REVOKED, new="reinstated", why=required_reason(why))
 
 
 def explain(enrolments, course):

@@ -12,7 +12,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from core import modules
-from core.refusals import require_reason
 from filing.models import StateChange
 from filing.services import move_row, record_change, record_changes, require_step
 from persian.jalali import format_day, to_jalali, today
@@ -23,7 +22,7 @@ from trainings.models.course import RESERVED_SLUGS
 from trainings.notifications.invitations import tell_invited_of_end
 from trainings.notifications.places import BEGUN, CANCELLED, NOT_COMPLETED, tell, tell_many
 from trainings.notifications.teachers import tell_teacher
-from trainings.services.guards import certified_ids, require_no_certificate
+from trainings.services.guards import certified_ids, require_no_certificate, required_reason
 from trainings.services.places import end, lock_course
 
 State = Course.State
@@ -223,7 +222,7 @@ def cancel_course(*, course, by, why):
 def cancel_and_tell(*, course, by, why):
     """``cancel_course()``, with what was queued. Invited colleagues are told too."""
     course = lock_course(course)
-    course.cancelled_because = require_reason(
+    course.cancelled_because = required_reason(
         why, _("Give a reason for cancelling the course. Everyone enrolled will see it.")
     )
     require_no_certificate(course)

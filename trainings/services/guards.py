@@ -7,9 +7,9 @@ from core.refusals import require_reason
 from trainings.models import Certificate, Course, Enrolment
 
 
-def required_reason(why: str) -> str:
-    """The released name of ``require_reason``."""
-    return require_reason(why)
+def required_reason(why: str, message: str = "") -> str:
+    """``require_reason`` with the error code that this app's services were released with."""
+    return require_reason(why, message, code="required")
 
 
 def certified_ids(course: Course) -> set[int]:

@@ -10,7 +10,6 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from core import modules
-from core.refusals import require_reason
 from filing.models import StateChange
 from filing.services import move_row, record_changes
 from members.models import Firm
@@ -22,6 +21,7 @@ from trainings.notifications.places import REINSTATED, REOPENED, drop_unsent, te
 from trainings.notifications.teachers import tell_teacher
 from trainings.notifications.terms import open_invitations, terms_of
 from trainings.services import places
+from trainings.services.guards import required_reason
 
 State = Enrolment.State
 UNDO_WITHIN = dt.timedelta(days=1)  # for learners and firms; staff have no limit
@@ -154,7 +154,9 @@ def reopen_course(*, course: Course, why: str, by: User) -> Outcome:
     """Undo the end. Results are cleared and the waiting list returns; all else stays, also retained fees."""
     course = places.lock_course(course)
     check_reopening(course)
-    move_row(course, Course.State.RUNNING, by=by, why=require_reason(why), was_reopened=True, changed_at=timezone.now())
+    move_row(
+        course, Course.State.RUNNING, by=by, why=required_reason(why), was_reopened=True, changed_at=timezone.now()
+    )
     everyone = course.enrolments.select_related("learner", "enrolled_by", "firm").order_by("number")
     latest = {row.learner_id: row for row in everyone}.values()
     for old, new in (

@@ -10,7 +10,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from core.refusals import require_reason
 from filing.numbering import insert_numbered
 from filing.services import record_change
 from members.models import Firm
@@ -23,6 +22,7 @@ from trainings.domain.job_matching import fitting_learners
 from trainings.models import Learner, Vacancy
 from trainings.models.vacancy import offered_on
 from trainings.notifications import jobs as notices
+from trainings.services.guards import required_reason
 from trainings.services.hires import lock_hires
 
 State = Vacancy.State
@@ -175,7 +175,7 @@ def reopen_vacancy(*, vacancy: Vacancy, why: str, by: User) -> Outcome:
     vacancy.asked_at = timezone.now() if vacancy.last_day < today() else None
     keep(vacancy, "state", "taken_on", "from_course", "closed_on", "is_paused", "asked_at")
     vacancy.applications.update(is_taken_on=False)
-    record_change(vacancy, by=by, old=State.CLOSED, new=State.OPEN, why=require_reason(why))
+    record_change(vacancy, by=by, old=State.CLOSED, new=State.OPEN, why=required_reason(why))
     if vacancy.last_day < today() and not vacancy.is_paused:
         return notices.tell_applicants(vacancy, vacancy.applications.originals(), is_over=True)
     return tell_of_change(vacancy)

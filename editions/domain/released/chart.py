@@ -56,6 +56,7 @@ class ProgressChart:
     series: Sequence[Any]
     words: Words
     figures: Any = None  # Totals; None for an annual report before schema 6
+    of_plan: bool = False  # for callers of 0.3.0 and 0.4.0
 
     def context(self) -> dict[str, Any]:
         """For ``editions/released_curve.html``."""
@@ -182,7 +183,7 @@ class ProgressChart:
 
     def _axes(self) -> Plot:
         plot = Plot()
-        title = _("Share of the year’s work")
+        title = _("Share of the plan’s work") if self.of_plan else _("Share of the year’s work")
         plot.y_axis(title, (0, 25, 50, 75, 100), lambda value: with_percent_sign(self.words.figure(value)))
         for number, end in enumerate(month_ends(self.year.year), 1):
             plot.vertical(self.x(end), -1.5, 0)

@@ -106,8 +106,10 @@ def ended_courses(year):
     return ended.order_by("ends_on", "pk")
 
 
-def read_trainings(courses):
-    """Courses with whom they reached. One query."""
+def read_trainings(courses=None, *, year=None):
+    """Courses with whom they reached. One query. 0.1.0 took a year instead, by position or by name."""
+    if courses is None or isinstance(courses, ProgramYear):
+        courses = ended_courses(year or courses)
     people = Enrolment.objects.filter(course=OuterRef("pk"))
     trained = people.filter(state__in=TRAINED)
     return list(
