@@ -1,35 +1,31 @@
-"""What the rooms' ``models`` and ``services`` offer: functions with their arguments, classes, constants, fields."""
+"""The public names of a release with their arguments or fields, and which of them no longer work."""
 
+import dataclasses
 import importlib
 import inspect
 import pkgutil
+from inspect import Parameter
 
 from django.apps import apps
 
+POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
+PREFIXES = {Parameter.VAR_POSITIONAL: "*", Parameter.VAR_KEYWORD: "**"}
 
-def offered():
-    """``{"trainings.services.places.offer": ["enrolment", "now"]}``: names made there, with arguments of functions;
-    ``{"council.Seat": [...]}``: the fields of each model. What is written down for a new release.
+
+def offered(mentioned=()):
+    """The ``names.json`` of a new release: what each app's ``models``, ``services`` and ``registries`` export, the
+    ``mentioned`` names of its ``imported.txt``, and the fields of each model (``{"council.Seat": [...]}``).
     """
-    found = {}
+    found = {name: arguments_of(value_of(name)) for name in mentioned}
     for config in apps.get_app_configs():
         if "site-packages" in config.path or config.name.startswith("tests"):
             continue
         for part in ("models", "services", "registries"):
-            for module in modules_of(f"{config.name}.{part}"):
+            if exists(f"{config.name}.{part}"):
+                module = importlib.import_module(f"{config.name}.{part}")
                 found |= {f"{module.__name__}.{name}": arguments_of(value) for name, value in names_of(module)}
         found |= {model._meta.label: fields_of(model) for model in config.get_models()}
     return dict(sorted(found.items()))
-
-
-def modules_of(name):
-    try:
-        module = importlib.import_module(name)
-    except ModuleNotFoundError:
-        return
-    yield module
-    for part in pkgutil.iter_modules(getattr(module, "__path__", [])):
-        yield importlib.import_module(f"{name}.{part.name}")
 
 
 def names_of(module):
@@ -42,7 +38,18 @@ def names_of(module):
 
 
 def arguments_of(value):
-    return list(inspect.signature(value).parameters) if inspect.isfunction(value) else None
+    """``["year", "day=", "*", "by", "**fields"]`` for a function or dataclass; ``=`` marks a default."""
+    is_dataclass = inspect.isclass(value) and dataclasses.is_dataclass(value)
+    if not is_dataclass and not inspect.isfunction(inspect.unwrap(value) if inspect.isroutine(value) else value):
+        return None
+    arguments = []
+    for name, parameter in inspect.signature(value).parameters.items():
+        if parameter.kind is Parameter.KEYWORD_ONLY and not any(one.startswith("*") for one in arguments):
+            arguments.append("*")
+        arguments.append(
+            PREFIXES.get(parameter.kind, "") + name + ("" if parameter.default is Parameter.empty else "=")
+        )
+    return arguments
 
 
 def fields_of(model):
@@ -50,21 +57,43 @@ def fields_of(model):
 
 
 def missing(name, parts):
-    """Which of these arguments or fields are gone; the name itself if all of it is."""
-    place, _dot, last = name.rpartition(".")
-    if place in apps.app_configs:
+    """What broke since ``parts`` were this name's arguments or fields; the name itself if all of it is gone."""
+    place, _dot, _last = name.rpartition(".")
+    if place in apps.app_configs and parts is not None and not exists(name):
         try:
             return sorted(set(parts) - set(fields_of(apps.get_model(name))))
         except LookupError:
             return [name]
-    value = getattr(importlib.import_module(place), last, None)
-    if value is None:
+    if not exists(name):
         return [name]
-    if not parts or not inspect.isfunction(value):
-        return []
-    takes = inspect.signature(value).parameters
-    takes_any = any(one.kind is one.VAR_KEYWORD for one in takes.values())
-    return [] if takes_any else sorted(set(parts) - set(takes))
+    return [] if parts is None else broken_calls(value_of(name), parts)
+
+
+def broken_calls(function, released):
+    """Why the shortest or the longest call of the ``released`` arguments, by name or by position, fails today."""
+    signature = inspect.signature(function)
+    first_star = next((place for place, one in enumerate(released) if one.startswith("*")), len(released))
+    positional = [one.rstrip("=") for one in released[:first_star]]
+    named = [one.rstrip("=") for one in released if not one.startswith("*")]
+    required = [one for one in released if not one.startswith("*") and not one.endswith("=")]
+    if inspect.isclass(function):  # releases disagree on the order of optional fields, so those are given by name
+        positional = [name for name in positional if name in required]
+    faults = set()
+    for args, kwargs in (([], required), ([], named), (positional, named[len(positional) :])):
+        try:
+            signature.bind(*args, **dict.fromkeys(kwargs))
+        except TypeError as error:
+            faults.add(str(error))
+    today = [name for name, one in signature.parameters.items() if one.kind in POSITIONAL]
+    faults |= {f"{name!r} moved" for place, name in enumerate(positional) if name in today[:place] + today[place + 1 :]}
+    return sorted(faults)
+
+
+def value_of(name):
+    """As ``from place import last`` finds it: a function goes before a sibling module of the same name."""
+    place, _dot, last = name.rpartition(".")
+    owner = pkgutil.resolve_name(place)
+    return getattr(owner, last) if hasattr(owner, last) else importlib.import_module(name)
 
 
 def exists(name):
