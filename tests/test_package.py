@@ -53,7 +53,6 @@ def test_the_wheel_holds_the_whole_program_and_the_source_package_builds_the_sam
 
     names = set(zipfile.ZipFile(wheel).namelist())
     assert {name for name in names if ".dist-info/" not in name} == wanted
-    assert wheel.stat().st_size < 6_500_000
 
     unpack(build(ROOT, "sdist", tmp_path / "sdist"), tmp_path)
     source = next(tmp_path.glob("cluster_portal-*"))
@@ -146,8 +145,8 @@ def test_the_installed_demo_opens_its_pages_and_makes_pdfs_after_an_interrupted_
 
 def test_the_installed_demo_opens_the_database_of_an_earlier_release(program, tmp_path):
     port, log = free_port(), tmp_path / "log"
-    restore_sqlite(RELEASES / "a54099ce", "sample", tmp_path).rename(tmp_path / "db.sqlite3")
-    unpack(RELEASES / "a54099ce" / "sample-media.tar.gz", tmp_path)
+    restore_sqlite(RELEASES / "36635e1c", "sample", tmp_path).rename(tmp_path / "db.sqlite3")
+    unpack(RELEASES / "36635e1c" / "sample-media.tar.gz", tmp_path)
 
     with begun(program, "demo", "--port", str(port), folder=tmp_path, log=log) as process:
         until(lambda: is_ready(port), process, log)

@@ -1,7 +1,7 @@
 """What users of an earlier release stored, opened by today's code on the engine of this run.
 
-The files lie in ``tests/data/releases/<release>/``: ``sample`` is the sample year as `make run` loads it, ``used`` the
-same with registrations, returns, enrolments and certificates. PostgreSQL has ``sample`` only.
+The files lie in ``tests/data/releases/<release>/``: ``sample`` is the sample year as `make run` loads it, ``used`` a
+database that was worked in through the pages. PostgreSQL has ``sample`` only.
 """
 
 import gzip
@@ -69,8 +69,11 @@ class Opened(NamedTuple):
 
 
 @contextmanager
-def opened(release, name, folder, *, fails_at=None):
-    """Connect to an upgraded copy of a stored database; if ``fails_at`` names a migration, it failed there first."""
+def opened(release, name, folder, *, fails_at=None, host=None):
+    """Connect to an upgraded copy of a stored database; if ``fails_at`` names a migration, it failed there first.
+
+    ``host`` is the name that it was served under, by default the one in its certificates.
+    """
     before = {name: getattr(settings, name) for name in ("MEDIA_ROOT", "BACKUP_ROOT", "SITE_URL")}
     database_before, new = connection.settings_dict["NAME"], schema()
     unpack(RELEASES / release / f"{name}-media.tar.gz", folder)
@@ -79,7 +82,7 @@ def opened(release, name, folder, *, fails_at=None):
     try:
         prepared_databases.use(unpacked(RELEASES / release, name, folder))
         cache.clear()
-        settings.SITE_URL = f"http://{Certificate.objects.values_list('payload__host', flat=True)[0]}"
+        settings.SITE_URL = f"http://{host or Certificate.objects.values_list('payload__host', flat=True)[0]}"
         stood = table_sums()
         failure = failure_at(fails_at) if fails_at else ""
         then = table_sums() if fails_at else {}

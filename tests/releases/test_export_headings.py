@@ -76,6 +76,8 @@ def test_exports_keep_released_headings(client, db, shared_cast, world):
     with reworded():
         found = exported(client, world)
 
-    for name, sheets in json.loads(RELEASED.read_bytes()).items():
+    exports = json.loads(RELEASED.read_bytes())
+    assert any(exports.values())
+    for name, sheets in exports.items():
         for released in sheets:
             assert released in [[head for head in sheet if head in released] for sheet in found[name]], name

@@ -65,7 +65,7 @@ def test_a_database_that_was_not_upgraded_is_refused(tmp_path, empty_database):
 
 
 def test_a_stored_release_moves_and_passes_every_check(tmp_path, empty_database):
-    release = stored.RELEASES / "3ce93a35"
+    release = stored.RELEASES / "a54099ce"
     stored.restore_sqlite(release, "used", tmp_path).rename(tmp_path / "db.sqlite3")
     stored.unpack(release / "used-media.tar.gz", tmp_path)
     (tmp_path / ".env").write_text("DEBUG=1\nSITE_URL=https://new-name.example\n")

@@ -17,7 +17,11 @@ from tests.releases import stored
 from tests.support.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
-COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce"]
+COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce", "36635e1c"]
+# The others are upgraded by ``make test-release``.
+IN_CI = {"sqlite": {COMMITS[0], "a54099ce", COMMITS[-1]}, "postgresql": {COMMITS[-1]}}
+# A default office instead of the sample: one clerk, one firm, and no certificates.
+SMALL_OFFICE = "36635e1c", "used"
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -51,11 +55,16 @@ DESKS = {
 }
 
 
-@pytest.fixture(scope="module", params=COMMITS)
+def cases(commits):
+    return [pytest.param(one, marks=[] if one in IN_CI[connection.vendor] else pytest.mark.release) for one in commits]
+
+
+@pytest.fixture(scope="module", params=cases(COMMITS))
 def release(request, django_db_setup, django_db_blocker, tmp_path_factory):
     """The stored database, upgraded, for the tests of this file."""
     folder, commit, name = tmp_path_factory.mktemp("release"), request.param, STORED[connection.vendor]
-    with django_db_blocker.unblock(), stored.opened(commit, name, folder, fails_at=FAILS_AT.get(commit)) as found:
+    options = {"fails_at": FAILS_AT.get(commit), "host": "localhost" if (commit, name) == SMALL_OFFICE else None}
+    with django_db_blocker.unblock(), stored.opened(commit, name, folder, **options) as found:
         yield found
 
 
@@ -95,7 +104,7 @@ def compiled(cursor, questions):
     return found
 
 
-@pytest.mark.parametrize("release", FAILS_AT, indirect=True)
+@pytest.mark.parametrize("release", cases(FAILS_AT), indirect=True)
 def test_an_upgrade_that_fails_leaves_everything_as_it_was(release):
     what, how_it_stands, _what_to_do = release.failure.splitlines()
     assert what.startswith("Tables: ")
@@ -130,8 +139,30 @@ def test_it_opens_whole(release):
 
     visitor = Walk(Client(), of_a_kind=OF_A_KIND[connection.vendor])
     assert {path: status for path, status in visitor.met.items() if status not in GOOD[connection.vendor]} == {}
+    if (release.commit, STORED[connection.vendor]) == SMALL_OFFICE:
+        check_small_office(visitor)
+    else:
+        check_sample(visitor)
+
+
+def check_sample(visitor):
     assert len(visitor.met) > 100
     for name, desks in DESKS.items():
-        client = Client()
-        client.force_login(User.objects.get(email=f"{name}@sample.example"))
-        assert {desk: client.get(desk, follow=True).status_code for desk in desks} == dict.fromkeys(desks, 200), name
+        check_desks(User.objects.get(email=f"{name}@sample.example"), desks)
+
+
+def check_small_office(visitor):
+    assert len(visitor.met) > 90
+    assert {"/council/meetings/1405-01/minutes.pdf", "/trainings/course-1405-10/", "/news/1/"} <= set(visitor.met)
+    clerk, representative = User.objects.order_by("-is_staff")
+    check_desks(clerk, DESKS["admin"])
+    check_desks(representative, DESKS["firm"])
+    plans = [f"/progress/1405/plans/{number}/" for number in range(1, 10)]
+    assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    assert "داده‌پردازان نمونه کارون" in Client().get("/members/").text
+
+
+def check_desks(user, desks):
+    client = Client()
+    client.force_login(user)
+    assert {desk: client.get(desk, follow=True).status_code for desk in desks} == dict.fromkeys(desks, 200), user
