@@ -1,9 +1,10 @@
-# Development tasks. Needs git, make and Python 3.11 or newer (or uv); dependencies are installed into .venv.
+# Development tasks. Needs git, make and Python 3.11 to 3.15 (or uv); dependencies are installed into .venv.
 SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
 .PHONY: simulate snapshot test-all test-extended test-extended-sqlite test-remaining lint-static
+.PHONY: smoke test-ci test-release
 
 # Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
@@ -18,18 +19,38 @@ PRODUCTION := ENV_FILE=/dev/null DEBUG=0 DEMO=0 TESTING=0 ALLOWED_HOSTS=portal.e
 	SMS_GATEWAY=tests.support.gateway.SilentSms \
 	SECRET_KEY=$$($(PYTHON) -c "import secrets; print(secrets.token_urlsafe(64))")
 ON_SQLITE := env -u DATABASE_URL
+# Our own code: the clone may also hold a virtual environment or a portal's data.
+SOURCES := $(dir $(wildcard */__init__.py)) deploy docs locale samples $(wildcard *.py *.md) pyproject.toml
 QUIET_ENV := ENV_FILE=/dev/null DEBUG=1 DATABASE_URL=sqlite:///:memory:
 
-help: ## show this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+help:
+	@awk -F ':.*## ' '/^##/ { print "\n" substr($$0, 4) } /^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
+## To begin with:
 run: .venv/.installed ## start the demo at http://localhost:8000 (PORT, DATABASE_URL, DEMO_SAMPLE)
 	@exec $(PYTHON) deploy/demo.py
+
+smoke: .venv/.installed-dev ## test the main uses through their pages; the quickest check
+	@deploy/run_tests.sh smoke
+
+TESTS ?= $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEAD); git ls-files --others --exclude-standard; } \
+	| $(PYTHON) deploy/changed_tests.py)
+
+check: .venv/.installed-dev ## run lint and the ordinary tests of the packages that differ from main (TESTS)
+	@$(MAKE) --no-print-directory --jobs=2 lint proofs
+	@PYTEST_PATHS="$(TESTS)" deploy/run_tests.sh ordinary
 
 test: .venv/.installed-dev ## run lint and the ordinary tests on SQLite; needs no system package
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
 	@deploy/run_tests.sh ordinary
 	@echo "== make test-all adds the browser, long, race, simulation and nginx tests, and the suite on PostgreSQL."
+
+## More tests:
+test-ci: .venv/.installed-dev ## run the tests that .ci/run adds to test
+	@deploy/run_tests.sh ci
+
+test-release: .venv/.installed-dev ## run the tests that .ci/run leaves out; required before a release
+	@deploy/run_tests.sh release
 
 test-all: test lint-static test-extended ## run every test on both databases; installs Chromium, nginx, Node and PostgreSQL if they are missing
 
@@ -39,7 +60,7 @@ test-extended: .venv/.installed-dev ## run only the tests that test-all adds to 
 test-extended-sqlite: .venv/.installed-dev
 	@deploy/run_tests.sh extended
 
-test-remaining: .venv/.installed-dev ## run each test that test leaves out once, as .ci/run does
+test-remaining: .venv/.installed-dev ## run test-ci and test-release together
 	@deploy/run_tests.sh remaining
 
 test-postgresql: .venv/.installed-dev ## run all but the browser tests on PostgreSQL
@@ -49,13 +70,6 @@ old-browsers: .venv/.installed-dev ## install Chrome 90 and Firefox 115, and tes
 	@deploy/old_browsers.sh
 	$(ON_SQLITE) $(PYTEST) tests/browser/test_old_browsers.py
 
-TESTS ?= $(shell { git diff --name-only $$(git merge-base HEAD main || echo HEAD); git ls-files --others --exclude-standard; } \
-	| $(PYTHON) deploy/changed_tests.py)
-
-check: .venv/.installed-dev ## run lint and the ordinary tests of the packages that differ from main (TESTS)
-	@$(MAKE) --no-print-directory --jobs=2 lint proofs
-	@PYTEST_PATHS="$(TESTS)" deploy/run_tests.sh ordinary
-
 simulate: .venv/.installed-dev ## simulate random years, for MINUTES per state machine (MACHINE, SEED, ENGINE=postgresql, SHRINK)
 	SIMULATE_MINUTES=$(MINUTES) SIMULATE_SEED=$(SEED) SIMULATE_SHRINK_SECONDS=$(or $(SHRINK),300) \
 		$(if $(filter postgresql,$(ENGINE)),$(PYTHON) deploy/with_postgres.py,$(ON_SQLITE)) \
@@ -64,9 +78,10 @@ simulate: .venv/.installed-dev ## simulate random years, for MINUTES per state m
 coverage: .venv/.installed-dev ## measure test coverage on SQLite; fails below 95%
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not browser" --cov --cov-report=term:skip-covered
 
+## Maintenance:
 lint: .venv/.installed-dev ## check formatting, lint rules, import layers, types and templates
-	$(PYTHON) -m ruff format --check --quiet
-	$(PYTHON) -m ruff check --quiet
+	$(PYTHON) -m ruff format --check --quiet $(SOURCES)
+	$(PYTHON) -m ruff check --quiet $(SOURCES)
 	.venv/bin/lint-imports --no-logo --no-cache
 	$(PYTHON) deploy/check_types.py
 	$(PYTHON) deploy/check_templates.py

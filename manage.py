@@ -15,7 +15,7 @@ from django.utils import translation
 from core.terminal import command_language
 from core.version import portal_version
 
-ORDINARY_TESTS = "not (browser or long or race or simulation or nginx or system_postgresql)"
+ORDINARY_TESTS = "not (browser or long or race or simulation or nginx or system_postgresql or release)"
 
 
 def run_tests(arguments: list[str]) -> int | str:

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Run the test suite for the Makefile. Installs the programs that it needs, and ends with each run's result and duration
 # and with the tests that could not run. With REQUIRE_ALL_TESTS=1, a missing program is a failure.
-# usage: deploy/run_tests.sh ordinary|extended|postgresql|remaining ...
+# usage: deploy/run_tests.sh smoke|ordinary|ci|release|remaining|extended|postgresql ...
 set -eu
 cd "$(dirname "$0")/.."
 python=.venv/bin/python
-extended="(browser or long or race or simulation or nginx or system_postgresql)"
+extended="(browser or long or race or simulation or nginx or system_postgresql or release)"
 excluded= summary= status=0
 
 report() { summary="$summary== $1
@@ -31,22 +31,31 @@ run() {
 
 on_postgresql() { "$python" deploy/with_postgres.py "$@"; }
 
-case " $* " in *" extended "* | *" remaining "*)
+# once TITLE [CONDITION]: each test that "ordinary" leaves out, once; those marked engines or race on both databases
+once() {
+    sqlite="$extended and (browser or sqlite or engines or race)${2:+ and $2}"
+    postgresql="($extended or postgresql or engines) and not browser${2:+ and $2}"
+    run "$1 on SQLite" "$sqlite" env -u DATABASE_URL
+    run "$1 on PostgreSQL" "$postgresql" on_postgresql
+}
+
+case " $* " in *" extended "* | *" remaining "* | *" ci "* | *" release "*)
     if CHROMIUM=$(deploy/chromium.sh); then export CHROMIUM; else exclude browser "no Chromium could be installed"; fi
 esac
-if [ "$*" != ordinary ]; then
+if [ "$*" != ordinary ] && [ "$*" != smoke ]; then
     deploy/nginx.sh >/dev/null || exclude nginx "nginx is not installed"
     deploy/postgres.sh >/dev/null || exclude system_postgresql "only the embedded PostgreSQL is available"
 fi
 
 for name in "$@"; do
     case $name in
+        smoke) PYTEST_PATHS=tests/journeys; run "Short journeys on SQLite" "not $extended" env -u DATABASE_URL ;;
         ordinary) run "Ordinary tests on SQLite" "not $extended" env -u DATABASE_URL ;;
         extended) run "Extended tests on SQLite" "$extended" env -u DATABASE_URL ;;
         postgresql) run "All tests on PostgreSQL" "not browser" on_postgresql ;;
-        remaining)  # each test that "ordinary" leaves out, once; those marked engines or race on both databases
-            run "Remaining tests on SQLite" "$extended and (browser or sqlite or engines or race)" env -u DATABASE_URL
-            run "Remaining tests on PostgreSQL" "($extended or postgresql or engines) and not browser" on_postgresql ;;
+        ci) once "CI's other tests" "not release" ;;
+        release) once "Release tests" release ;;
+        remaining) once "Remaining tests" ;;
         *) echo "Unknown test run: $name" >&2; exit 2 ;;
     esac
 done
