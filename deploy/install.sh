@@ -5,6 +5,10 @@ set -eu
 cd "$(dirname "$0")/.."
 requirements=$1
 new_enough='import sys; sys.exit(sys.version_info < (3, 11))'
+# The pinned dependencies have wheels for these only. A free-threaded build needs other wheels.
+supported='import sys, sysconfig
+sys.exit(not (3, 11) <= sys.version_info < (3, 16) or sys.implementation.name != "cpython"
+    or bool(sysconfig.get_config_var("Py_GIL_DISABLED")))'
 unfinished=.venv/.unfinished
 
 case $(uname -sm 2>/dev/null) in
@@ -21,29 +25,35 @@ esac
 is_usable() { [ ! -e $unfinished ] && .venv/bin/python -c "$new_enough" >/dev/null 2>&1; }
 
 # Prefer the system's Python: servers run on it, and it is faster than a locally compiled one.
-case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-4]) ;; *) own= ;; esac
+case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-5]) ;; *) own= ;; esac
 # Prefer one that can create a virtual environment; one left behind by a system upgrade often cannot.
 python=
-for wanted in "import ensurepip; $new_enough" "$new_enough"; do
-    for name in $own python3.11 python3.12 python3.13 python3.14 python3 python; do
+for wanted in "import ensurepip; $supported" "$supported"; do
+    for name in $own python3.11 python3.12 python3.13 python3.14 python3.15 python3 python; do
         if [ -z "$python" ] && command -v "$name" >/dev/null 2>&1 && "$name" -c "$wanted" >/dev/null 2>&1; then
             python=$name
         fi
     done
 done
 
+no_python() {
+    found=$(python3 --version 2>/dev/null || echo "no python3")
+    echo "The portal needs the standard build of Python 3.11 to 3.15, but this machine has $found." >&2
+    echo "Install one of these versions, or uv, which downloads one." >&2
+    exit 1
+}
+
 if command -v uv >/dev/null 2>&1; then
-    is_usable || { uv venv --quiet --clear --python "${python:-3.11}" .venv; : >$unfinished; }
+    if ! is_usable; then
+        uv venv --quiet --clear --python "${python:-cpython>=3.11,<3.16}" .venv || { [ -n "$python" ] || no_python; exit 1; }
+        : >$unfinished
+    fi
     echo "Installing $requirements into .venv with uv ..."
     uv pip install --quiet --python .venv/bin/python --require-hashes -r "$requirements"
     exec rm -f $unfinished
 fi
-if [ -z "$python" ]; then
-    found=$(python3 --version 2>/dev/null || echo "no python3")
-    echo "The portal needs Python 3.11 or newer, but this machine has $found. Install a newer Python, or uv." >&2
-    exit 1
-fi
 if ! is_usable || ! .venv/bin/python -m pip --version >/dev/null 2>&1; then
+    [ -n "$python" ] || no_python
     if ! { "$python" -m venv --clear --without-pip .venv && : >$unfinished && "$python" -m venv .venv; } >/dev/null 2>&1; then
         echo "$python cannot create a virtual environment. Install its venv module (on Debian: apt-get install python3-venv)." >&2
         exit 1

@@ -1,7 +1,9 @@
 """The scripts behind the Makefile on machines that lack programs or root, with a stub for each command."""
 
+import shlex
 import shutil
 import subprocess
+import sys
 import tomllib
 from collections import defaultdict
 from pathlib import Path
@@ -145,16 +147,48 @@ def test_the_ordinary_tests_look_for_no_program_and_the_extended_ones_are_all_ot
     ],
 )
 def test_ci_runs_each_test_once(equipped, markers, databases):
+    assert databases_of(equipped, markers, "ordinary", "ci") == databases
+    assert databases_of(equipped, markers, "release") == []
+    assert databases_of(equipped, markers, "ordinary", "remaining") == databases
+
+
+@pytest.mark.parametrize(
+    ("markers", "databases"),
+    [
+        ("release", ["postgresql"]),
+        ("release long", ["postgresql"]),
+        ("release long sqlite", ["sqlite"]),
+        ("release browser", ["sqlite"]),
+        ("release long engines", ["sqlite", "postgresql"]),
+    ],
+)
+def test_the_release_marker_moves_a_test_from_ci_to_the_release_tests(equipped, markers, databases):
+    assert databases_of(equipped, markers, "ordinary", "ci") == []
+    assert databases_of(equipped, markers, "release") == databases
+    assert databases_of(equipped, markers, "remaining") == databases
+    assert set(databases_of(equipped, markers, "extended", "postgresql")) >= set(databases)
+
+
+def test_the_smoke_test_collects_only_the_short_journeys(equipped):
+    assert equipped.run("run_tests.sh", "smoke").returncode == 0
+
+    (call,) = equipped.calls("python")
+    assert call.endswith(f" -m {ORDINARY_TESTS} tests/journeys")
+    assert equipped.calls("nginx.sh") == []
+
+
+def databases_of(machine, markers, *names):
+    """The databases on which these runs of the script select a test with these markers."""
     marked = defaultdict(bool, dict.fromkeys(markers.split(), True))
-    equipped.run("run_tests.sh", "ordinary", "remaining")
+    (machine.folder / "calls").write_text("")
+    assert machine.run("run_tests.sh", *names).returncode == 0
 
     runs = []
-    for call in equipped.calls("python"):
+    for call in machine.calls("python"):
         database, other = ("postgresql", "sqlite") if "with_postgres" in call else ("sqlite", "postgresql")
         if eval(call.rpartition(" -m ")[2], {}, marked) and not marked[other]:  # noqa: S307  (our marker expression)
             runs.append(database)
-
-    assert runs == databases
+    return runs
 
 
 @pytest.mark.parametrize("creator", ["uv", "python3"])
@@ -168,6 +202,49 @@ def test_only_an_interrupted_first_install_starts_again(machine, creator):
         return sum("--clear" in call for call in machine.calls(creator))
 
     assert [environments_after(STATUS=status) for status in ("130", "0", "130", "0")] == [1, 2, 2, 2]
+
+
+def stub_python(machine, name, version, build="cpython"):
+    """It answers ``-c`` as that version and build would, and creates an environment with itself in it."""
+    pretend = (
+        f"import sys, sysconfig; sys.version_info = {version}; sys.modules['ensurepip'] = sys\n"
+        f"sys.implementation.name = {build.replace('free-threaded', 'cpython')!r}\n"
+        f"sysconfig.get_config_var = {{'Py_GIL_DISABLED': {build == 'free-threaded'}}}.get\n"
+        "exec(sys.argv[1])"
+    )
+    check = shlex.join([sys.executable, "-c", pretend])
+    body = f'case "$1 $2" in -c*) exec {check} "$2" ;; --v*) echo Python {version[0]}.{version[1]} ;; esac'
+    machine.stub(f"bin/{name}", f'{body}\n[ "$2" != venv ] || cp "$0" .venv/bin/python')
+
+
+@pytest.mark.parametrize("python", [((3, 10),), ((3, 16),), ((3, 14), "free-threaded"), ((3, 11), "pypy")], ids=str)
+def test_a_python_without_wheels_is_not_used(machine, python):
+    stub_python(machine, "python3", *python)
+    refused = machine.run("install.sh", "requirements.txt")
+    assert (refused.returncode, "Python 3.11 to 3.15" in refused.stderr) == (1, True)
+
+    machine.stub("bin/uv", "exit 2")  # it cannot download one
+    refused = machine.run("install.sh", "requirements.txt")
+    assert (refused.returncode, "Python 3.11 to 3.15" in refused.stderr) == (1, True)
+
+    machine.stub("bin/uv")
+    assert machine.run("install.sh", "requirements.txt").returncode == 0
+    assert "--python cpython>=3.11,<3.16 .venv" in machine.calls("uv")[-2]
+
+    stub_python(machine, "python", (3, 15))
+    assert machine.run("install.sh", "requirements.txt").returncode == 0
+    assert "--python python .venv" in machine.calls("uv")[-2]
+
+
+def test_an_environment_that_somebody_made_with_a_newer_python_is_kept(machine):
+    stub_python(machine, "python3", (3, 16))
+    shutil.copy(machine.folder / "bin/python3", machine.folder / ".venv/bin/python")
+
+    assert machine.run("install.sh", "requirements.txt").returncode == 0
+    assert [call.split()[2:4] for call in machine.calls("python3") if " -m " in call] == [
+        ["pip", "--version"],
+        ["pip", "install"],
+    ]
 
 
 @pytest.mark.parametrize(
