@@ -63,7 +63,7 @@ def portal():
 
 
 @pytest.fixture
-def visit(portal, settings, tmp_path, monkeypatch):
+def visit(portal, settings, plain_checkout, tmp_path, monkeypatch):
     """``visit("/", **headers)`` gives the status that nginx answers with; ``visit.stop()`` ends nginx."""
     found = subprocess.run([settings.BASE_DIR / "deploy/nginx.sh"], stdout=subprocess.PIPE, text=True, check=True)
     program, port = found.stdout.strip(), free_port()

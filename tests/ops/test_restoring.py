@@ -3,7 +3,6 @@
 import io
 import os
 import signal
-import warnings
 from contextlib import ExitStack
 
 import pytest
@@ -179,9 +178,7 @@ def test_killed_in_the_middle_of_the_last_step_the_good_data_are_whole(monkeypat
             next(steps)(*words)
 
         connection.close()
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore", DeprecationWarning)  # threads of other tests do not come along
-            child = os.fork()
+        child = os.fork()
         if not child:
             monkeypatch.setattr(sqlite.Watch, "look", die)
             monkeypatch.setattr(postgresql, "rename", rename_once)

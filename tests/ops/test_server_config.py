@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 @pytest.fixture
-def production(settings, tmp_path_factory):
+def production(settings, plain_checkout, tmp_path_factory):
     settings.SITE_URL, settings.ALLOWED_HOSTS = "https://portal.example", ["portal.example", "old.example", "127.0.0.1"]
     settings.BEHIND_PROXY, settings.TRUSTED_PROXIES = True, 1
     settings.MEDIA_ROOT = settings.BACKUP_ROOT = tmp_path_factory.mktemp("data")
@@ -43,7 +43,7 @@ def test_names_ports_and_folders_are_those_of_the_portal(production, monkeypatch
     assert "Environment=BIND=127.0.0.1:8123" in units["cluster-portal-web.service"]
     for name in ("web", "worker", "backup", "watch"):
         lines = units[f"cluster-portal-{name}.service"].splitlines()
-        assert {"User=portal", f"WorkingDirectory={ROOT}"} <= set(lines)
+        assert {"User=portal", f"WorkingDirectory={production.BASE_DIR}"} <= set(lines)
         assert f"ReadWritePaths=-{production.MEDIA_ROOT} -{production.BACKUP_ROOT}" in "\n".join(lines)
 
 
