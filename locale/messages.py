@@ -1,7 +1,7 @@
 """The Persian catalogue without gettext's tools: extract, write, check.
 
 The catalogue is sorted by English text and holds no line numbers and no dates, so that a difference shows what changed
-and nothing else. ``make messages`` writes it; ``tests/test_translations.py`` proves that it is complete and fresh.
+and nothing else. ``make messages`` writes it; ``make test`` checks that it is complete and fresh.
 """
 
 import ast

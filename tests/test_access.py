@@ -172,6 +172,7 @@ def test_each_role_is_given_the_rows_that_it_may_see(db, shared_cast, world, pyt
 def test_only_the_admin_has_addresses_without_a_name():
     nameless = [name for name in named_addresses() if name.startswith("unnamed")]
 
+    assert nameless
     assert [name for name in nameless if not UNNAMED.fullmatch(name)] == []
 
 
@@ -190,4 +191,5 @@ def test_nobody_without_an_account_opens_the_desk():
 
 
 def test_no_address_answers_with_a_fault():
+    assert read_table()
     assert [name for name, (gets, posts) in read_table().items() if "[" in gets + posts] == []

@@ -22,6 +22,7 @@ CODE = [*sorted(LEVEL), "tests", "benchmarks", "deploy", "locale"]
 
 def python_files(root=ROOT, folders=CODE):
     files = [path for folder in folders for path in sorted((root / folder).rglob("*.py"))]
+    assert files
     return [path for path in files if "migrations" not in path.parts]
 
 
@@ -107,8 +108,8 @@ def upward_relations(models, level=LEVEL):
 
 
 INLINE = {
-    "style attribute": re.compile(r"<[^>]*\sstyle\s*=", re.IGNORECASE),
-    "handler": re.compile(r"<[^>]*\son[a-z]+\s*=", re.IGNORECASE),
+    "style attribute": re.compile(r"<[^>\n]*\sstyle\s*=|\sstyle\s*=\s*[\"']", re.IGNORECASE),
+    "handler": re.compile(r"<[^>\n]*\son[a-z]+\s*=|\son[a-z]+\s*=\s*[\"']", re.IGNORECASE),
     "style element": re.compile(r"<style\b", re.IGNORECASE),
     "script without src": re.compile(
         r"<script\b(?![^>]*\bsrc=)(?![^>]*type=\"application/(?:ld\+)?json\")", re.IGNORECASE
@@ -119,10 +120,10 @@ INLINE = {
 
 
 def inline_in(path):
-    for number, text in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
-        for name, pattern in INLINE.items():
-            if pattern.search(text):
-                yield f"{number}: {name}"
+    text = path.read_text(encoding="utf-8")
+    for name, pattern in INLINE.items():
+        for found in pattern.finditer(text):
+            yield f"{len(text[: found.end()].splitlines())}: {name}"
 
 
 def test_every_room_is_registered_and_every_own_app_is_a_room():
@@ -141,6 +142,7 @@ def test_the_anatomy_covers_every_app_and_its_exceptions_only_shrink():
 def test_no_relation_points_upwards():
     own = [model for model in apps.get_models(include_auto_created=True) if model._meta.app_label in LEVEL]
 
+    assert own
     assert list(upward_relations(own)) == []
 
 
@@ -190,16 +192,20 @@ def test_no_file_is_too_long():
 def test_no_function_is_too_long():
     functions = [(path, first, last) for path in rooms_files() for _name, first, last in code_of(path).functions]
 
+    assert functions
     assert [line(path, first) for path, first, last in functions if last - first >= LONGEST_FUNCTION] == []
 
 
 def test_templates_hold_no_inline_style_script_or_handler():
+    assert len(templates()) > 500
     assert [f"{path.relative_to(ROOT)}:{found}" for path in templates() for found in inline_in(path)] == []
 
 
 def test_migrations_are_named_by_hand_and_stand_in_one_line():
-    for room in LEVEL:
-        names = sorted(path.stem for path in (ROOT / room / "migrations").glob("[0-9]*.py"))
+    found = [sorted(path.stem for path in (ROOT / room / "migrations").glob("[0-9]*.py")) for room in LEVEL]
+
+    assert any(found)
+    for names in found:
         assert [name for name in names if "auto" in name.split("_")[1:2] or re.search(r"_\d{8}_", name)] == []
         assert [name[:4] for name in names] == [f"{number:04d}" for number in range(1, len(names) + 1)]
 
@@ -208,6 +214,7 @@ def test_migrations_are_named_by_hand_and_stand_in_one_line():
     ("text", "found"),
     [
         ('<p style="color: red">', ["1: style attribute"]),
+        ('<p {% if a > b %}hidden{% endif %}\n   style="color: red">', ["2: style attribute"]),
         ('<a href="/" onclick="go()">', ["1: handler"]),
         ("<style>p {}</style>", ["1: style element"]),
         ("<script>go()</script>", ["1: script without src"]),

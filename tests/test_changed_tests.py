@@ -38,6 +38,7 @@ def test_tests_lie_in_the_folder_of_their_package(path, test_file):
 
 def test_every_package_has_tests():
     packages = {path.parent.name for path in ROOT.glob("*/__init__.py")} - {"tests", "benchmarks"}
+    assert packages
     assert [name for name in packages if select([f"{name}/new.py"]) == select([])] == []
 
 

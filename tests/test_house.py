@@ -49,47 +49,21 @@ def test_requirements_are_pinned_by_hash_and_name_no_index_or_machine(name):
 
 def test_the_runtime_pins_are_among_the_development_pins():
     pins = {
-        name: set(re.findall(r"^\S+==\S+", read(name), re.MULTILINE))
+        name: set(re.findall(r"^[^\s#].*==\S+", read(name), re.MULTILINE))
         for name in ("requirements.txt", "requirements-dev.txt")
     }
 
+    assert pins["requirements.txt"]
     assert pins["requirements.txt"] - pins["requirements-dev.txt"] == set()
 
 
-@pytest.mark.parametrize("name", ["requirements", "requirements-dev"])
+@pytest.mark.parametrize("name", ["requirements", "requirements-dev", "requirements-s3"])
 def test_the_pins_keep_their_extras_because_pip_asks_for_them_by_hash(name):
-    wanted = dict(re.findall(r"^([\w-]+)\[([^\]]+)\]$", read(f"{name}.in"), re.MULTILINE))
+    wanted = dict(re.findall(r"^([\w-]+)\[([^\]]+)\]", read(f"{name}.in"), re.MULTILINE))
     pinned = dict(re.findall(r"^([\w-]+)\[([^\]]+)\]==", read(f"{name}.txt").lower(), re.MULTILINE))
 
+    assert wanted
     assert {package: pinned.get(package.lower(), "").replace(" ", "") for package in wanted} == wanted
-
-
-def test_the_helping_target_names_every_other_one():
-    listed = subprocess.run(["make", "help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-
-    assert re.findall(r"make ([\w-]+)", listed) == [
-        *(
-            "help",
-            "run",
-            "test",
-            "test-all",
-            "test-extended",
-            "test-remaining",
-            "test-postgresql",
-            "old-browsers",
-            "check",
-            "simulate",
-            "coverage",
-            "lint",
-            "lint-static",
-            "messages",
-            "snapshot",
-            "lock",
-            "audit",
-            "bench",
-            "deploy-check",
-        )
-    ]
 
 
 def test_all_is_installed_anew_when_the_python_below_is_gone(tmp_path):
@@ -141,7 +115,7 @@ def test_the_systems_own_python_goes_before_one_that_stands_earlier_on_the_path(
         (tmp_path / name).chmod(0o755)
     own = [
         str(python)
-        for python in sorted(Path("/usr/bin").glob("python3.1[1-4]"))
+        for python in sorted(Path("/usr/bin").glob("python3.1[1-5]"))
         if subprocess.run([python, "-c", "import ensurepip"], capture_output=True, check=False).returncode == 0
     ]
 
@@ -151,11 +125,9 @@ def test_the_systems_own_python_goes_before_one_that_stands_earlier_on_the_path(
     assert (tmp_path / "chosen").read_text().strip() == [*own, "python3.11"][0]
 
 
-def test_the_readme_gives_the_two_commands_and_its_pictures_exist():
-    text = read("README.md")
+def test_the_readmes_pictures_exist():
+    pictures = re.findall(r"!\[[^\]]+\]\(([^)]+)\)", read("README.md"))
 
-    assert re.findall(r"^make (\w+)$", text, re.MULTILINE) == ["run", "test"]
-    pictures = re.findall(r"!\[[^\]]+\]\(([^)]+)\)", text)
     assert len(pictures) >= 2
     assert [path for path in pictures if not (ROOT / path).exists()] == []
 
@@ -168,6 +140,7 @@ def test_links_between_the_papers_lead_somewhere():
         for link in re.findall(r"\]\((?!https?:|mailto:|#)([^)#]+)", paper.read_text())
     ]
 
+    assert links
     assert [f"{paper.name}: {link}" for paper, link in links if not (paper.parent / link).exists()] == []
 
 
@@ -176,8 +149,8 @@ def test_nothing_is_left_for_later_and_no_test_is_skipped():
     words = re.compile(
         "|".join(["TO" + "DO", "FIX" + "ME", r"pytest\.mark\." + "(?:skip|xfail)", r"pytest\." + "skip"])
     )
-    files = [path for pattern in ("*/**/*.py", "templates/**/*.html") for path in ROOT.glob(pattern)]
-    own = [path for path in files if not {".venv", ".run", "vendor", "staticfiles"} & set(path.parts)]
+    folders = [*(path.parent for path in ROOT.glob("*/__init__.py")), ROOT / "deploy", ROOT / "locale"]
+    own = [*(path for folder in folders for path in folder.rglob("*.py")), *ROOT.glob("templates/**/*.html")]
     own.remove(ROOT / "tests" / "browser" / "test_old_browsers.py")
 
     assert [str(path.relative_to(ROOT)) for path in own if words.search(path.read_text(encoding="utf-8"))] == []

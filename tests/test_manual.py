@@ -102,6 +102,7 @@ def test_the_index_lists_every_page():
     listed = re.findall(r"\]\(([^)#]+)", read("docs/README.md"))
     pages = [str(path.relative_to(ROOT / "docs")) for path in ROOT.glob("docs/*/*.md")]
 
+    assert pages
     assert set(pages) - set(listed) == set()
 
 

@@ -83,12 +83,14 @@ def test_shared_forms_and_admin_classes_can_be_imported_before_autodiscovery(tmp
 def test_no_alias_hides_a_real_module():
     paths = [ROOT.joinpath(*name.split(".")) for name in OLD_MODULES]
 
+    assert paths
     assert [path for path in paths if path.with_suffix(".py").exists() or (path / "__init__.py").exists()] == []
 
 
 def test_each_package_that_lost_a_module_installs_the_aliases():
     packages = {name.partition(".")[0] for name in OLD_MODULES}
 
+    assert packages
     assert {name for name in packages if not hasattr(importlib.import_module(name), "compat")} == set()
 
 

@@ -36,6 +36,7 @@ def test_no_pinned_version_is_older_than_the_lowest_safe_one(name):
 
 
 def test_each_line_names_its_advisory_and_its_day():
+    assert SAFE
     assert all(facts["advisory"] and facts["released"].year >= 2026 for facts in SAFE.values())
 
 

@@ -1,4 +1,4 @@
-"""The committed catalogue is complete and fresh: this is ``make messages`` having been run."""
+"""The catalogue tool. ``make test`` and ``make check`` run its check on the committed catalogue."""
 
 import gettext
 import sys
@@ -44,10 +44,6 @@ def persian():
     catalogue.add("Year %(y)s", "سال %(y)s")
     catalogue.add("May", "مه", context="month")
     return catalogue
-
-
-def test_every_text_of_the_portal_has_a_fresh_translation():
-    assert messages.check() == []
 
 
 def test_texts_are_found_in_code_and_templates(house):

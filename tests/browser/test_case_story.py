@@ -59,6 +59,7 @@ def test_from_the_unions_report_to_the_public_table(visit, axe, no_horizontal_sc
     assert axe(union.page) == []
     codes = list(ProcurementCase.objects.filter(state="submitted").order_by("pk").values_list("code", flat=True))
 
+    assert codes
     for code in codes:
         desk.page.goto("/admin/")
         desk.page.click("text=گزارش‌های خرید در انتظار بررسی")

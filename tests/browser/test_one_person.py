@@ -170,7 +170,7 @@ def test_defaults_give_a_true_site(newcomer):
     owner, visitor, year_page = newcomer(), newcomer(), f"/en/progress/{year_of(today())}/"
 
     sign_in_first(owner)
-    assert all(cookie["secure"] for cookie in owner.page.context.cookies())
+    assert {cookie["secure"] for cookie in owner.page.context.cookies()} == {True}
     publish_plans(owner)
     assert owner.forms == 6
     page = visitor.read(year_page)

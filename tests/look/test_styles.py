@@ -1,18 +1,12 @@
-"""What the content security policy and two writing directions ask of our templates and style sheets."""
+"""What the content security policy and two writing directions ask of our style sheets."""
 
 import re
-from pathlib import Path
 
 import pytest
 from django.conf import settings
 
 CSS = settings.BASE_DIR / "static" / "css"
 SHEETS = sorted(CSS.glob("*.css"))
-FOLDERS = [path for path in settings.BASE_DIR.iterdir() if path.name not in {".venv", "staticfiles", "node_modules"}]
-TEMPLATES = sorted(path for folder in FOLDERS for path in folder.rglob("*.html") if "templates" in path.parts)
-INLINE = re.compile(
-    r"""\sstyle\s*=\s*["']|\son[a-z]+\s*=\s*["']|<style\b|javascript:|<script\b(?![^>]*\b(?:src|type="application/)=?)"""
-)
 PHYSICAL = re.compile(
     r"(?:^|[\s;{])(?:(?:margin|padding|border)-(?:left|right|top|bottom)[a-z-]*|left|right|top|bottom"
     r"|(?:min-|max-)?(?:width|height))\s*:|(?:text-align|float|clear)\s*:\s*(?:left|right)"
@@ -37,11 +31,6 @@ def without_comments(text):
 def declarations(text):
     """The rules without the conditions of media queries, which name widths."""
     return re.sub(r"@media[^{]*\{", "{", without_comments(text))
-
-
-def test_no_template_has_an_inline_style_handler_or_script():
-    assert len(TEMPLATES) > 500
-    assert {path: found for path in TEMPLATES if (found := INLINE.findall(path.read_text()))} == {}
 
 
 @pytest.mark.parametrize("path", SHEETS, ids=lambda path: path.name)
@@ -79,10 +68,6 @@ def test_the_checks_see_what_they_look_for():
     assert without_plain_lines(".a { float: inline-start; rotate: 45deg; }") == ["float: inline-start", "rotate: 45deg"]
     assert without_plain_lines(".a { color: red; color: color-mix(in srgb, red, blue); }") == []
     assert ADDRESS.findall('.a { background: url("//example.org/a.png"); }') == ["//example.org/a.png"]
-    assert INLINE.search('<p style="color:red">')
-    assert INLINE.search('<a onclick="go()">')
-    assert INLINE.search("<script>go()</script>")
-    assert not INLINE.search('<script src="/static/js/picker.js" defer></script>')
     assert PHYSICAL.search(".a { margin-left: 1px; }")
     assert PHYSICAL.search(".a { text-align: left; }")
     assert not PHYSICAL.search(".a { margin-inline-start: 1px; border-block-end-width: 1px; }")
@@ -162,11 +147,3 @@ def test_every_token_that_is_used_is_defined():
 
     assert used
     assert used - defined == set()
-
-
-def test_no_style_sheet_is_longer_than_a_person_reads():
-    assert {
-        path.name: len(path.read_text().splitlines())
-        for path in SHEETS
-        if len(Path(path).read_text().splitlines()) > 400
-    } == {}

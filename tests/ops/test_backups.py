@@ -56,6 +56,7 @@ def test_what_was_backed_up_while_others_wrote_comes_back_whole_in_an_empty_plac
         hashes = set(StoredFile.objects.values_list("sha256", flat=True))
 
     assert made.faults == []
+    assert hashes
     assert (restored.uploads, restored.former) == (len(hashes), None)
     assert {sha256: came[sha256] for sha256 in hashes} == {sha256: sha256 for sha256 in hashes}
     assert {name: came.get(name) for name in stood if name != "filing_storedfile"} == {

@@ -95,7 +95,9 @@ def test_a_busy_hour_leaves_nothing_in_the_log_that_was_typed_or_sent(said, monk
     secrets = {*secrets_sent(), *TYPED.values(), "zahra", "karimi", "کریمی"}
     assert len(secrets) > len(TYPED) + 4
 
-    for name, text in said().items():
+    logs = said()
+    assert logs
+    for name, text in logs.items():
         assert {word for word in secrets if word in text} == set(), name
         assert "IntegrityError" in text
         assert "Not Found: /nothing/…/" in text

@@ -182,6 +182,7 @@ def test_each_plan_has_its_own_notes():
 
 
 def test_every_session_has_a_topic():
+    assert CourseSession.objects.exists()
     assert all(row.subject and row.subject_en for row in CourseSession.objects.all())
 
 
@@ -270,7 +271,9 @@ def test_pages_api_and_files_give_the_same_figures(client, settings, live_media)
 def test_something_waits_for_each_role_and_the_data_checks_find_nothing():
     call_command("worker", once=True)
 
-    for user in User.objects.filter(is_sample=True, is_staff=True):
+    users = User.objects.filter(is_sample=True, is_staff=True)
+    assert users
+    for user in users:
         assert any(item.count and item.is_task for item in waiting.items_for(user)), user
         assert data_checks.count_for(user) == 0
     assert Duty.objects.get(state="transferred").receiver.officers.get().user.email == "firm@sample.example"

@@ -39,6 +39,7 @@ def indexed(whole_sample, django_db_blocker):
 
 def test_every_service_that_the_search_knows_is_there(client):
     assert SearchEntry.objects.filter(kind=Kind.PAGE).count() == PortalPage.objects.count()
+    assert pages_of_portal().exists()
     for data in pages_of_portal().values_list("data", flat=True):
         answer = client.get(address_of(Kind.PAGE, data))
         assert answer.status_code == 200, data["slug"]
@@ -61,7 +62,9 @@ def test_each_question_finds_its_page_among_the_first_three_results(client, subt
 def test_a_kind_of_firm_in_a_town_finds_such_firms(client):
     asked = [("", "شرکت نرم‌افزاری اهواز"), ("", "شركت نرم افزاري اهواز"), ("/en", "software company Ahvaz")]
     for prefix, text in asked:
-        for page in first_three(client, text, prefix):
+        pages = first_three(client, text, prefix)
+        assert pages, text
+        for page in pages:
             shown = client.get(page).content.decode()
             assert "اهواز" in shown, (text, page)
             assert "نرم‌افزار" in shown, (text, page)
@@ -77,7 +80,9 @@ def test_a_person_in_published_minutes_leads_to_them(client):
     who = Attendance.objects.filter(meeting__state=Meeting.State.PUBLISHED, seat__isnull=False).first()
 
     for text, prefix in ((who.seat.person, ""), (who.seat.person_en, "/en")):
-        for page in first_three(client, text, prefix):
+        pages = first_three(client, text, prefix)
+        assert pages, text
+        for page in pages:
             assert who.seat.person in client.get(page).content.decode()
 
 

@@ -114,6 +114,7 @@ def summed(groups):
 
 
 def test_no_payment_lies_before_its_decision_or_above_what_it_approved():
+    assert Payment.objects.exists()
     for payment in Payment.objects.select_related("funding__decision"):
         assert payment.funding.decision.adopted_on < payment.paid_on < payment.recorded_at.date()
     assert all(funding.paid <= funding.approved for funding in Funding.objects.approved().with_paid())
@@ -166,6 +167,7 @@ def test_nothing_reported_is_marked_and_everything_made_up_is():
 
 
 def test_the_weights_in_force_sum_to_100_on_every_day_of_every_year():
+    assert ProgramYear.objects.exists()
     for year in ProgramYear.objects.all():
         facts = facts_of(year, list(year.plans.order_by("number")))
         days = (year.start + dt.timedelta(days=number) for number in range((year.end - year.start).days + 1))
@@ -206,6 +208,7 @@ def test_one_plan_has_a_new_baseline_and_one_was_stopped_each_by_a_later_decisio
 
 def test_every_adopted_decision_had_its_quorum_frozen_as_the_seats_still_say():
     decisions = Decision.objects.adopted().filter(is_sample=True, agenda_item__meeting__number__gt=Meeting.BETWEEN)
+    assert decisions.exists()
     for decision in decisions.select_related("agenda_item__meeting__year"):
         quorum, snapshot = quorum_of(decision.agenda_item.meeting), decision.snapshot
         assert (snapshot["voting"], snapshot["present"], snapshot["needed"]) == (
@@ -234,6 +237,7 @@ def test_every_verified_figure_leads_to_a_decision_and_published_minutes():
 
 
 def test_nobody_verified_their_own_and_times_follow_each_other():
+    assert Verification.objects.exists()
     for verification in Verification.objects.select_related("entry", "reading"):
         row = verification.subject
         assert row.recorded_by_id != verification.by_id
