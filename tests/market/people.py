@@ -4,7 +4,6 @@ import re
 from decimal import Decimal
 
 from django.core import mail
-from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
@@ -14,6 +13,7 @@ from market.services.needs import write_letters
 from members.models import Firm
 from post.models import Message
 from tests.members import build_firms
+from tests.post.rounds import work_once
 from tests.support import build
 
 BID = "پیشنهاد محرمانه"
@@ -54,7 +54,7 @@ def delivered():
     """The addresses that the worker's next round writes to."""
     mail.outbox.clear()
     write_letters()
-    call_command("worker", "--once")
+    work_once()
     return sorted(address for message in mail.outbox for address in message.to)
 
 

@@ -5,7 +5,6 @@ import re
 
 import pytest
 import time_machine
-from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
 
@@ -18,6 +17,7 @@ from post.models import Message
 from tests.filing.sending import downloaded, go_on, problems, send
 from tests.market import build_needs
 from tests.members import build_firms
+from tests.post.rounds import work_once
 from tests.spreadsheets.sheets import xlsx
 from tests.support import build
 
@@ -107,7 +107,7 @@ def test_a_pasted_notice_reaches_the_firms_that_fit_with_one_press(client, union
     )  # fmt: skip
     assert list(need.capabilities.all()) == [repair]
 
-    call_command("worker", "--once")
+    work_once()
     letter = Message.objects.get(key__startswith="need/")
     assert letter.to == "shop@example.org"
     assert NUMBER in letter.body
@@ -246,7 +246,7 @@ def test_who_acts_for_two_says_once_who_announces_the_list(client, union, repair
 def test_a_letter_does_not_say_the_title_twice(client, union, repair):
     build_needs.firm_of(build.user(email="shop@example.org"), letters=True, capabilities=[repair])
     tell(client)
-    call_command("worker", "--once")
+    work_once()
 
     letter = Message.objects.get(key__startswith="need/")
     assert letter.body.count(READ["title"]) == 1
@@ -256,7 +256,7 @@ def test_a_short_message_leads_straight_to_the_system(client, union, repair):
     owner = build.user(email="", mobile="+989121234567")
     build_needs.firm_of(owner, letters=True, capabilities=[repair])
     tell(client)
-    call_command("worker", "--once")
+    work_once()
 
     body = Message.objects.get(key__startswith="need/").body
     assert (NUMBER in body, "https://setadiran.ir/" in body) == (True, True)

@@ -36,7 +36,7 @@ def two_surveys(*, both, skipping, staff=12):
 
 
 def count(indicator):
-    return measures.with_live(Indicator.objects.filter(pk=indicator.pk)).get().live
+    return measures.with_live(Indicator.objects.filter(pk=indicator.pk), only=[indicator.measure]).get().live
 
 
 @pytest.mark.parametrize(

@@ -6,63 +6,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from council.services.modules import switch_modules
 from filing.models import StateChange
 from members.models import Firm, FirmReview, MembershipGap
 from members.services.leaving import leave_cluster
 from members.services.merging import merge_firms
-from ops.loading.loading import remove_sample
 from persian.jalali import today
 from reports.models import PriceIndex
 from tests.members import build_firms
 from tests.reports.build_results import BILLION, index, members, survey, visit
+from tests.reports.results_page import PAGE, headings
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
-PAGE = "/en/results/"
-
-
-def headings(client):
-    context = client.get(PAGE).context
-    return {card.key: card.heading for card in (*context.get("cards", ()), *context["records"])}
-
-
-@pytest.fixture
-def equal_sales():
-    firms = members(10)
-    survey(1402, firms, local_sales=BILLION, verdict=["agree"] * 5 + ["disagree"] * 5)
-    survey(1403, firms, local_sales=BILLION, staff=9, verdict=["agree"] * 7 + ["disagree"] * 3)
-    return firms
-
-
-def test_equal_sales_with_an_index_of_100_and_145_are_a_fall(client, equal_sales):
-    index(1402, 100)
-    index(1403, 145)
-
-    page = client.get(PAGE).text
-
-    assert headings(client) == {
-        "jobs": "The same firms lost 10 jobs in 2024/25",
-        "local_sales": "The same firms’ local sales fell 31% in real terms in 2024/25",
-        "exports": "Too few firms reported exports for a total to be shown",
-    }
-    assert "In 2024/25, member firms lost jobs and local sales fell in real terms." in page
-    assert "At current prices the amount did not change, while prices rose 45%." in page
-    assert "10 of 10 firms responded for 2024/25 (100%)" in page
-    assert "A change is not proof that the cluster caused it." in page
-    assert (
-        "در سال ۱۴۰۳، فروش استانی بنگاه‌های پاسخ‌دهنده در دو سال متوالی به قیمت ثابت ۳۱" in client.get("/results/").text
-    )
-
-
-def test_without_an_index_the_page_says_so(client, equal_sales):
-    index(1403, 145)
-
-    page = client.get(PAGE).text
-
-    assert "No price index has been entered for 2023/24, so amounts are not adjusted for inflation." in page
-    assert headings(client)["local_sales"] == "The same firms’ local sales did not change at current prices in 2024/25"
-    assert "in real terms" not in page
 
 
 def test_one_good_year_does_not_hide_a_longer_fall(client):
@@ -142,15 +97,6 @@ def test_a_survey_that_few_have_answered_so_far_is_no_fall(client):
     assert "5 of 12 firms responded for 2024/25 (42%)" in client.get(PAGE).text
 
 
-def test_the_verdict_names_its_best_and_worst_answer_beside_the_year_before(client, equal_sales):
-    verdict = client.get(PAGE).context["verdict"]
-
-    assert verdict["heading"] == (
-        "70% of firms say membership is worth their time, but only 30% say they won customers through the cluster"
-    )
-    assert [(row["firms"], row["earlier"]) for row in verdict["rows"]] == [("10 firms", "50%")] * 2
-
-
 def test_firms_reached_are_counted_once_among_the_years_members(client):
     firms = members(4)
     visit(1403, firms[:3] + firms[:1])
@@ -195,32 +141,6 @@ def test_an_empty_portal_and_a_survey_of_four_show_no_figures(client):
     assert client.get("/api/v1/results").json()["rows"][0]["staff"] is None
 
 
-def test_with_the_surveys_module_off_only_the_clusters_records_remain(client, equal_sales):
-    build.cluster()
-    visit(1403, equal_sales[:5])
-    switch_modules(choices={"surveys": False}, by=None)
-
-    main = client.get(PAGE).text.partition("<main")[2]
-
-    assert list(headings(client)) == ["reach"]
-    assert "survey" not in main
-    assert "verdict" not in main
-
-
-def test_the_open_data_table_has_the_pages_figures(client, equal_sales):
-    index(1402, 100)
-    index(1403, 145)
-    visit(1403, equal_sales[:4])
-
-    earlier, later = client.get("/api/v1/results").json()["rows"]
-
-    assert (earlier["local_sales"], earlier["local_sales_constant"]) == (10 * BILLION, 14_500_000_000)
-    assert (later["local_sales_change"], later["local_sales_real_change"]) == ("0.00", "-31.00")
-    assert (later["jobs_added"], later["worthwhile_agree"], later["worthwhile_firms"]) == (-10, 7, 10)
-    assert (later["firms_reached"], later["members"], later["exports"], earlier["firms_reached"]) == (4, 10, None, None)
-    assert b"14500000000" in client.get("/open-data/results.csv").getvalue()
-
-
 def test_the_comparison_of_years_leads_with_constant_prices(client):
     for year in (1402, 1403):
         plan = build.plan(year=build.year(year))
@@ -240,26 +160,6 @@ def test_the_comparison_of_years_leads_with_constant_prices(client):
     assert "Price index for 2023/24: 100. Source: SCI. The price index is sample data." in response.text
 
 
-def test_a_years_page_of_firms_compares_sales_at_constant_prices(client, equal_sales):
-    def table():
-        page = client.get("/en/progress/1403/firms/")
-        return page.text, [row["amounts"] for row in page.context["years"]]
-
-    text, amounts = table()
-    assert "so amounts are not adjusted for inflation" in text
-    assert amounts == [[("—", ""), ("10,000,000,000", "")]] * 2
-    index(1402, 100)
-    index(1403, 145)
-
-    text, amounts = table()
-
-    assert [local for _exports, local in amounts] == [
-        ("10,000,000,000", ""),
-        ("14,500,000,000", "10,000,000,000 at current prices"),
-    ]
-    assert all(part in text for part in ("Constant prices are those of 2024/25.", "10,000,000,000 at current prices"))
-
-
 def test_staff_enter_one_index_a_year_with_its_source(client, staff):
     client.force_login(staff)
     add, typed = (
@@ -275,13 +175,3 @@ def test_staff_enter_one_index_a_year_with_its_source(client, staff):
     assert errors(value="150") == ["year"]
     assert str(PriceIndex.objects.get().value) == "145.50"
     assert StateChange.objects.get(model="reports.priceindex").by == staff
-
-
-def test_a_sample_index_is_marked_and_leaves_with_the_sample(client, equal_sales):
-    index(1402, 100, is_sample=True)
-    real = index(1403, 145)
-    assert "The price index is sample data." in client.get(PAGE).text
-
-    remove_sample()
-
-    assert list(PriceIndex.objects.all()) == [real]

@@ -4,11 +4,11 @@ import datetime as dt
 
 import pytest
 import time_machine
-from django.core.management import call_command
 from django.urls import reverse
 
 from accounts.services.contact_codes import new_code
 from post.models import Message
+from tests.post.rounds import work_once
 from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import EnrolmentRequest
@@ -27,8 +27,8 @@ def test_the_reminder_that_the_clock_writes_after_midnight_leaves_at_eight():
         sent = []
         for hour in (0, 7, 8):
             clock.move_to(MIDNIGHT.replace(hour=hour))
-            call_command("worker", once=True)  # the clock comes last: what it writes is met by the next round
-            call_command("worker", once=True)
+            work_once()  # the clock comes last: what it writes is met by the next round
+            work_once()
             sent.append(Message.objects.filter(key__startswith="reminder/", state="sent").count())
 
     assert sent == [0, 0, 1]
@@ -40,7 +40,7 @@ def test_who_enrols_at_night_is_answered_at_once(client):
         asked = EnrolmentRequest.objects.create(course=course, full_name="زهرا کریمی", contact=MOBILE)
         code = new_code(asked)
         client.post(reverse("trainings:enrol_code", args=[course.slug, asked.pk]), {"code": code})
-        call_command("worker", once=True)
+        work_once()
 
     assert Message.objects.get(key__startswith="enrolment/").state == "sent"
 
@@ -51,6 +51,6 @@ def test_a_course_that_is_called_off_at_night_is_told_at_once_only_when_it_is_ne
         course = make.course(days=(first_day,))
         make.enrolment(course, make.learner(mobile=MOBILE))
         cancel_course(course=course, by=build.user(), why="کلاس تعطیل است")
-        call_command("worker", once=True)
+        work_once()
 
     assert Message.objects.get(key__contains="cancelled").state == state
