@@ -2,6 +2,7 @@
 
 import datetime as dt
 from collections import Counter
+from pathlib import Path
 from unittest import mock
 
 import pytest
@@ -17,7 +18,7 @@ from accounts.domain.roles import ROLES
 from council.models import SitePage
 from ops.schema import snapshot
 from ops.schema.dump import dump_snapshot
-from tests.releases.stored import quoted, schema
+from tests.releases.stored import RELEASES, landed_migrations, quoted, schema
 from tests.support.prepared_databases import empty_database
 
 pytestmark = pytest.mark.engines
@@ -68,6 +69,7 @@ def contents_from_snapshot():
         return contents()
 
 
+@pytest.mark.release
 @pytest.mark.long
 def test_the_snapshot_and_migrate_equal_all_migrations_and_so_would_a_new_snapshot(use_snapshot):
     call_command(migrate.Command(), verbosity=0)
@@ -89,6 +91,16 @@ def test_the_snapshot_names_existing_migrations_and_records_this_portals_time():
     assert set(loader.applied_migrations) <= set(loader.disk_migrations), "Run `make snapshot`."
     assert set(MigrationRecorder.Migration.objects.values_list("applied", flat=True)) == {MOMENT}
     assert set(SitePage.objects.values_list("changed_at", flat=True)) == {MOMENT}
+
+
+def test_the_snapshot_holds_every_released_migration():
+    """Each one that it lacks costs every new database seconds."""
+    paths = {Path(path) for release in RELEASES.glob("*/") for path in landed_migrations(release.name)}
+    snapshot.load_snapshot()
+
+    assert paths
+    applied = set(MigrationLoader(connection).applied_migrations)
+    assert {(path.parts[0], path.stem) for path in paths} - applied == set(), "Run `make snapshot`."
 
 
 def test_a_database_that_has_a_table_is_left_alone():
