@@ -14,7 +14,7 @@ from tests.support.walking import LEAVING, name_of
 from tests.support.world import make_world
 from tests.test_access import ROLES, addresses, read_table
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.release]
 # The first of these roles that may open a page sends its forms.
 SENDERS = ["anonymous", "firm_a", "council_member", "supervisor", "facilitator", "staff", "administrator"]
 SAVES_TOO = ("_continue", "_addanother")  # the admin's variants of Save

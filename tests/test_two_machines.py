@@ -22,6 +22,7 @@ from tests.conftest import make_person
 from tests.support.debian_postgres import DebianPostgres
 from tests.support.live import LivePortal
 
+pytestmark = pytest.mark.release
 WITHIN, A_MOMENT = 60, 0.5  # seconds: on a busy machine; between two tries
 PAUSED = "تا چند دقیقه امکان ذخیره تغییرات در سامانه وجود ندارد"
 

@@ -7,6 +7,7 @@ from accounts.models import User
 from tests.accounts.codes import code_sent_to
 from tests.support import build
 
+pytestmark = pytest.mark.release
 DEVICE = {
     "protocol": "ctap2",
     "transport": "internal",

@@ -9,6 +9,7 @@ from tests.actionplans.build_ballots import by_mail
 from tests.handover import build_handover
 from tests.support import build
 
+pytestmark = pytest.mark.release
 ADDING = [
     "/admin/council/meeting/add/",
     "/admin/trainings/course/add/",

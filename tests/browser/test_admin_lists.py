@@ -1,11 +1,13 @@
 """Admin lists in a browser."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.market import build_needs
 from tests.members.build_firms import firm
 from tests.support import build
 
+pytestmark = pytest.mark.release
 MEMBERS = "/admin/members/firm/"
 
 

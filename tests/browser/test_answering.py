@@ -11,6 +11,8 @@ from council.models import Invitation
 from persian.jalali import today
 from tests.support import build
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def link(db):

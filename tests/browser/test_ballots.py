@@ -14,6 +14,8 @@ from tests.council import voting_by_mail
 from tests.council.build_council import held_meeting, proposal
 from tests.support import build
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def seats(db):

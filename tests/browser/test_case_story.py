@@ -10,6 +10,8 @@ from tests.market import build_cases
 from tests.members import build_firms
 from tests.support import build
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def cluster(groups, staff):

@@ -10,7 +10,7 @@ from trainings.models import Certificate, CourseFeedback
 from trainings.services.certificates import revoke_certificate
 from trainings.views.asking.views import feedback_token
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 PHONE = {"width": 360, "dark": True}
 LONG = "طراحی و پیاده‌سازی سامانه‌های اطلاعات مدیریت در بنگاه‌های کوچک و متوسط استان"
 

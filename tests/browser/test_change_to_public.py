@@ -13,6 +13,8 @@ from tests.actionplans.build_desk import PDF
 from tests.browser.counting import Hand
 from tests.support import build
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def plan(person_in):

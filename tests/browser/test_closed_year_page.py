@@ -1,7 +1,11 @@
 """A closed year's page in a browser."""
 
+import pytest
+
 from tests.reports.build_year import small_year
 from tests.support import build
+
+pytestmark = pytest.mark.release
 
 
 def unfold(page):

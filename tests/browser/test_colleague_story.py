@@ -20,6 +20,7 @@ from tests.members import build_firms
 from tests.notices import build_notices
 from tests.support import build
 
+pytestmark = pytest.mark.release
 OWNER, OLD, NEW = "owner@example.org", "sara@example.org", "sara.nouri@example.org"
 BID = "نصب با دو سال ضمانت"
 

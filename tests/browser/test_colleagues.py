@@ -1,11 +1,14 @@
 """The pages for colleagues, recipients and replies in a real browser."""
 
+import pytest
 from django.urls import reverse
 
 from members.services.colleagues import remove_representative
 from members.services.enquiries import reply_to_enquiry, write_to_firm
 from tests.members import build_firms
 from tests.support import build
+
+pytestmark = pytest.mark.release
 
 
 def test_the_pages_are_right(look_over, firm_a, staff):

@@ -2,6 +2,8 @@
 
 from decimal import Decimal
 
+import pytest
+
 from actionplans.models import ProgressEntry
 from council.models import Decision, Meeting, Minutes, Seat
 from persian.jalali import format_day, today, year_of
@@ -9,6 +11,7 @@ from tests.actionplans import build_plans
 from tests.browser.meeting_keys import Keyboard
 from tests.support import build
 
+pytestmark = pytest.mark.release
 INTERACTIONS = 60
 KEY, PRESS = 0.28, 1.5  # seconds: forty words a minute, and a hand that goes to the mouse and back
 MONTH = 5 * 60  # seconds

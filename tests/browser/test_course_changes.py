@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.test import Client
 
 from post.models import Message
@@ -11,6 +12,8 @@ from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import day
 from trainings.models import Enrolment
 from trainings.services.places import enrol
+
+pytestmark = pytest.mark.release
 
 
 def link_of(message, number=0):

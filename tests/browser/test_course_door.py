@@ -6,6 +6,7 @@ from tests.support import build
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment
 
+pytestmark = pytest.mark.release
 PHONE = {"width": 360, "height": 740}
 
 

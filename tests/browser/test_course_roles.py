@@ -3,6 +3,7 @@
 import datetime as dt
 import re
 
+import pytest
 from django.core.management import call_command
 from django.db.models import F
 from django.test import Client
@@ -15,6 +16,7 @@ from tests.support import build
 from tests.trainings.course_forms import day
 from trainings.models import Certificate, Course, CourseSession, SessionAttendance
 
+pytestmark = pytest.mark.release
 TITLE, SARA, TEACHER = "Network security", "sara@example.org", "teacher@example.org"
 
 

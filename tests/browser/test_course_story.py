@@ -17,7 +17,7 @@ from tests.support import build
 from tests.support.outbox import code_in
 from trainings.models import Certificate, Course, CourseSession, Enrolment
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 FIRST, SECOND = "first@example.org", "second@example.org"
 FORM = {
     "title": "امنیت شبکه برای بنگاه‌ها", "title_en": "Network security", "hours": "۸", "seats": "۱",

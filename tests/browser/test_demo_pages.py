@@ -1,10 +1,13 @@
 """Every page of the demo's menu and footer, and the first record of each list."""
 
+import pytest
+
 from cluster_portal.navigation import FOOTER, MENU
 from core.db.validation import trusted_data
 from ops.loading.loading import load_cluster
 from tests.reports.shown import shown
 
+pytestmark = pytest.mark.release
 OTHERS = ["/", "/market/cases/", "/market/findings/", "/council/institutions/industrial-towns/"]
 
 

@@ -17,6 +17,7 @@ from tests.actionplans.build_desk import (
 )
 from tests.support import build
 
+pytestmark = pytest.mark.release
 TALL = 3000  # nothing lies under the bar at the lower edge
 AS_OF = "?as_of=1403-06-31"
 

@@ -10,6 +10,7 @@ from persian.jalali import today
 from tests.members import build_firms
 from tests.support import build
 
+pytestmark = pytest.mark.release
 PAGES = ["/members/", "/members/?q=شبکه&city=اهواز", "/members/?q=هیچ", "/members/karun/", "/members/networks/",
          "/members/networks/buyers/"]  # fmt: skip
 

@@ -1,11 +1,14 @@
 """The pages of a decision that is entered from paper minutes."""
 
+import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from actionplans.services.earlier_approval import record_earlier_approval
 from council.services.paper_decisions import Paper
 from tests.support import build
 from tests.support.world import PDF
+
+pytestmark = pytest.mark.release
 
 
 def test_pages_are_accessible(look_over, staff):

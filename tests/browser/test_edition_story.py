@@ -17,7 +17,7 @@ from tests.editions.test_verifying import behind_the_back
 from tests.reports.build_year import day, small_year
 from tests.support import build
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 PREPARE = "/admin/editions/yearedition/prepare/1403/"
 FIRST, SECOND = "/progress/1403/editions/1/", "/progress/1403/editions/2/"
 BEHIND = ("behind:1403/1", "behind:1403/2")

@@ -8,6 +8,7 @@ from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import learner_token
 
+pytestmark = pytest.mark.release
 PAGES = ["/trainings/", "/trainings/programming/", "/trainings/programming/enrol/", "/trainings/mine/"]
 
 

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from django.core.cache import cache
 from django.utils import timezone
 
@@ -10,6 +11,8 @@ from members.models import ExportJob
 from members.services import exports
 from post.tasks import leases
 from tests.members import build_firms
+
+pytestmark = pytest.mark.release
 
 
 def test_a_long_list_is_ordered_left_found_again_and_downloaded(

@@ -10,6 +10,7 @@ from market.models import Finding
 from tests.market import build_findings as make
 from tests.support import build
 
+pytestmark = pytest.mark.release
 FORM = {
     "title": "کمبود نیروی ماهر شبکه", "title_en": "Too few network engineers", "text": "بنگاه‌ها نیرو نمی‌یابند.",
     "identified_on": "۱۴۰۳/۰۲/۱۰", "source_text": "مطالعه شناخت خوشه",

@@ -11,6 +11,7 @@ from tests.members import build_firms
 from tests.members.build_sheets import HEADS, firm_row, xlsx
 from tests.spreadsheets.sheets import text
 
+pytestmark = pytest.mark.release
 DIGITS = str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")
 
 

@@ -6,6 +6,8 @@ from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.test_firms_block import FIRMS, YEAR, file_many
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def firm(person_in):

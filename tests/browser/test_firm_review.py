@@ -7,6 +7,8 @@ from members.models import Firm
 from tests.members import build_firms
 from tests.members.build_review import application, document, reason
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def firm(firm_a):

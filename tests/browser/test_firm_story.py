@@ -18,6 +18,7 @@ from tests.reports.build_year import small_year
 from tests.reports.test_firms_block import file_many
 from tests.support import build
 
+pytestmark = pytest.mark.release
 LETTER = "آگهی ثبت خوانا نیست؛ دوباره بفرستید."
 REFUSAL = "فعالیت بنگاه در حوزه فناوری اطلاعات نیست."
 FIGURES = {"staff": "۱۵", "women": "۷", "graduates": "۹", "local_sales": "2500000000", "exports": "۰"}

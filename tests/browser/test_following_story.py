@@ -11,6 +11,8 @@ from tests.browser.buttons import press_first
 from tests.notices.build_follows import READER, an_hour_ago, follower, next_morning
 from tests.support import build
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def plan(db):

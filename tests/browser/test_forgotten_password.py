@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from tests.accounts.codes import code_sent_to
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 
 
 def test_a_forgotten_password_is_set_anew(visit, firm_a):

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.core.management import call_command
 from django.test import Client
 
@@ -11,6 +12,8 @@ from post.models import Message
 from tests.browser.buttons import press
 from tests.members import build_firms
 from tests.support import build
+
+pytestmark = pytest.mark.release
 
 
 def test_the_office_invites_a_section_and_sees_who_came(visit, facilitator, look_over):

@@ -1,5 +1,6 @@
 """A handicraft cluster goes from an empty portal to a published annual report. No member has an email address."""
 
+import pytest
 from django.test import Client
 
 from accounts.models import User
@@ -13,6 +14,7 @@ from tests.cluster_portal.test_brand import IMAGE
 from tests.support.images import image
 from tests.support.newcomer import Newcomer
 
+pytestmark = pytest.mark.release
 WEAVERS = {"Golnar Ahmadi": "09130000001", "Zivar Karimi": "09130000002", "Rahim Moradi": "09130000003"}
 ACCENT = "#9a2b35"
 

@@ -10,7 +10,7 @@ from tests.council.build_council import ready
 from tests.handover import build_handover as build_here
 from tests.support import build
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 OVERVIEW = "/admin/handover/overview/"
 SCORECARD = "/handover/"
 

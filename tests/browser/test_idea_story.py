@@ -11,7 +11,7 @@ from tests.members import build_firms
 from tests.support import build
 from tests.support.outbox import code_in, last_message
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 TYPED = {
     "title": "انبار مشترک قطعات",
     "problem": "هر بنگاه قطعه را جداگانه و گران می‌خرد.",

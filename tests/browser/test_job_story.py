@@ -18,6 +18,7 @@ from trainings.domain.links import learner_token
 from trainings.models import Learner, Vacancy
 from trainings.services.hires import publish_hires
 
+pytestmark = pytest.mark.release
 WRITER = "sara@example.org"
 
 

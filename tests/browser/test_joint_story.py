@@ -18,6 +18,7 @@ from tests.market import build_joint, build_needs
 from tests.members import build_firms
 from tests.support import build
 
+pytestmark = pytest.mark.release
 OFFER = "سامانه و میزبانی در یک قرارداد"
 
 

@@ -12,6 +12,7 @@ from tests.actionplans.build_desk import plan_url
 from tests.handover import build_handover
 from tests.support import build
 
+pytestmark = pytest.mark.release
 TALL = 3000  # nothing lies under the bar at the lower edge
 
 

@@ -23,6 +23,7 @@ from council.models import (
 from tests.browser.meeting_keys import Keyboard, enter_the_meeting, write_agenda
 from tests.support import build
 
+pytestmark = pytest.mark.release
 MOST = 60
 OFFICES = {
     "governorate": "استانداری خوزستان",

@@ -14,6 +14,7 @@ from post.models import Message
 from tests.browser.meeting_keys import Keyboard
 from tests.support import build
 
+pytestmark = pytest.mark.release
 OFFICES = {
     "governorate": "استانداری خوزستان",
     "tvto": "اداره کل فنی و حرفه‌ای",

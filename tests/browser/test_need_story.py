@@ -15,6 +15,7 @@ from tests.market import build_needs
 from tests.members import build_firms
 from tests.support import build
 
+pytestmark = pytest.mark.release
 NAMES = ("کارون داده", "دز شبکه", "اروند وب")
 OFFER = "سامانه آماده با شش ماه پشتیبانی"
 

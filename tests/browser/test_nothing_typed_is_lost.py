@@ -7,6 +7,7 @@ from django.urls import reverse
 from actionplans.models import ProgressEntry, SupervisionVisit
 from tests.actionplans.build_desk import approved_plan, plan_url
 
+pytestmark = pytest.mark.release
 REPORT = "سه دوره در اهواز، دزفول و آبادان برگزار شد و گواهی‌نامه‌های فراگیران آن‌ها نیز صادر شده است."
 PASSWORD = "a-long-enough-one-17"
 

@@ -18,6 +18,7 @@ from tests.support import build
 from tests.trainings import build_trainings
 from trainings.domain.links import teacher_token
 
+pytestmark = pytest.mark.release
 ROOT = settings.BASE_DIR
 CHROME = Path(os.environ.get("CHROME_90") or ROOT / ".run" / "chrome90" / "bin" / "python")
 FIREFOX_115 = os.environ.get("FIREFOX_115") or ROOT / ".run" / "firefox115" / "bin" / "firefox"

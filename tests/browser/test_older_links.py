@@ -9,6 +9,7 @@ from tests.members import build_firms
 from tests.notices import build_notices
 from tests.support import build
 
+pytestmark = pytest.mark.release
 ADDRESS = "nader@example.org"
 
 

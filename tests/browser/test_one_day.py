@@ -19,7 +19,7 @@ from tests.trainings import build_trainings
 from trainings.models import Enrolment
 from trainings.services.places import enrol
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 SARA = "sara@example.org"
 WORDS = "فهرست خریدهای سه ماه گردآوری شود"
 

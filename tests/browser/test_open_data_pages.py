@@ -2,8 +2,11 @@
 
 import re
 
+import pytest
+
 from tests.support import build
 
+pytestmark = pytest.mark.release
 PAGES = ["/open-data/", "/open-data/entries/"]
 # Names of rules and formats keep the digits of their language; what a program reads stands in <code> or isolated.
 NAMES = re.compile(r"CC BY 4\.0|OpenAPI 3\.1|ISO 8601|SHA-256|UTF-8|DCAT-AP")

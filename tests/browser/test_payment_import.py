@@ -5,6 +5,7 @@ import pytest
 from tests.spreadsheets.importers import SKILLS, TVTO, address_of, build_cluster, stored
 from tests.spreadsheets.workbooks import Page, as_xlsx
 
+pytestmark = pytest.mark.release
 ROWS = [
     ["ردیف", "برنامه", "تأمین‌کننده", "مبلغ", "تاریخ", "وضعیت"],
     [1, SKILLS, TVTO, 120, "1403/10/05", "پرداخت شد"],

@@ -9,6 +9,7 @@ from council.models import ProgramYear
 from persian.text import sort_key
 from tests.support import build
 
+pytestmark = pytest.mark.release
 MEETING = "/admin/council/meeting/add/"
 ICU = Path(__file__).parent.parent / "data" / "jalali-months-1370-1451.csv"
 

@@ -11,6 +11,7 @@ from tests.actionplans.approved_plan import MEETING_DAY, NOW, pending, running_p
 from tests.browser.counting import Hand
 from tests.support import build
 
+pytestmark = pytest.mark.release
 WORDS = {
     "/en": ("Plans", "Cooperation", "Edit", "Review and save", "to the council", "2025-01-14"),
     "": ("برنامه‌ها", "همکاری", "ویرایش", "بازبینی و ذخیره", "به شورا", "۱۴۰۳/۱۰/۲۵"),

@@ -5,6 +5,7 @@ import pytest
 from tests.spreadsheets.importers import address_of, build_cluster, stored
 from tests.spreadsheets.workbooks import Page, as_xlsx
 
+pytestmark = pytest.mark.release
 ROWS = [["برنامه سالانه خوشه"], ["سرفصل", "کارها", "موعد", "ملاحظات"], ["بازار", "خبرنامه", "ماهانه", "با اعضا " * 9]]
 
 

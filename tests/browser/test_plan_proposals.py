@@ -2,6 +2,8 @@
 
 import datetime as dt
 
+import pytest
+
 from actionplans import services
 from actionplans.models import ActionPlan
 from council.models import Meeting
@@ -9,6 +11,8 @@ from persian.jalali import today
 from tests.actionplans import build_plans
 from tests.actionplans.build_ballots import by_mail, send
 from tests.support import build
+
+pytestmark = pytest.mark.release
 
 
 def test_their_pages_are_accessible(look_over, person_in):

@@ -12,6 +12,7 @@ from tests.actionplans.build_sheets import PLANS, last_years_plans
 from tests.browser.counting import Hand
 from tests.support import build
 
+pytestmark = pytest.mark.release
 WEIGHTS = ["10", "15", "10", "12", "15", "10", "10", "8", "10"]
 ACTIVITIES = [5, 5, 5, 5, 4, 4, 4, 4, 4]  # 40
 

@@ -1,5 +1,6 @@
 """One confidential proposal with plans, money and a paper: deferred, cancelled, called again, and adopted once."""
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 
@@ -25,6 +26,8 @@ from tests.council.build_proposals import (
     proposal_at,
 )
 from tests.council.editing import board
+
+pytestmark = pytest.mark.release
 
 
 def press(page, act):

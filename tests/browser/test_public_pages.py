@@ -11,6 +11,7 @@ from tests.market import build_findings
 from tests.reports.build_year import day, evidence, small_year
 from tests.support import build
 
+pytestmark = pytest.mark.release
 FIGURES = ["/", "/progress/", "/progress/1403/?as_of=1403-06-31", "/progress/1403/plans/1/?as_of=1403-06-31"]
 PLANS, MONEY = "/progress/1403/plans/?as_of=1403-06-31", "/progress/1403/money/"
 COUNCIL = ["/council/", "/council/meetings/", "/council/meetings/1403-01/", "/council/decisions/",

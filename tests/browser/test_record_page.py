@@ -8,6 +8,8 @@ from persian.jalali import today
 from tests.support import build
 from tests.support.images import image
 
+pytestmark = pytest.mark.release
+
 
 def test_record_is_accessible(look_over, facilitator):
     item = build.action_item(state="done", closed_on=today())

@@ -12,6 +12,7 @@ from tests.members import build_firms
 from tests.support import build
 from tests.support.outbox import code_in, last_message
 
+pytestmark = pytest.mark.release
 WITHIN = 180  # seconds, for a prepared person
 KEY = 0.15  # seconds that a person needs for one letter on a phone
 TAP = 1.5  # and to find and touch a control

@@ -13,6 +13,7 @@ from tests.actionplans.build_desk import PDF, plan_url
 from tests.browser.buttons import adopt_by_consensus
 from tests.support import build
 
+pytestmark = pytest.mark.release
 TALL = 2400  # nothing lies under the bar at the lower edge
 WEIGHTS = ["10", "15", "10", "12", "15", "10", "10", "8"]  # the ninth plan's 9.50 makes 99.50
 

@@ -12,7 +12,7 @@ from tests.members import build_firms
 from tests.support import build
 from tests.trainings import build_trainings
 
-pytestmark = pytest.mark.usefixtures("empty_cache")
+pytestmark = [pytest.mark.usefixtures("empty_cache"), pytest.mark.release]
 PREFIXES = {"fa": "", "en": "/en"}
 
 

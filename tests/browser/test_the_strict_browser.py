@@ -2,6 +2,7 @@
 
 import pytest
 
+pytestmark = pytest.mark.release
 FAULTS = {
     "console error: broken": "console.error('broken')",
     "console warning: odd": "console.warn('odd')",

@@ -11,6 +11,7 @@ from tests.actionplans import build_plans
 from tests.browser.meeting_keys import Keyboard
 from tests.support import build
 
+pytestmark = pytest.mark.release
 OLD, NEW = 1403, 1404
 TO_VERIFY = "گزارش‌های پیشرفت در انتظار تأیید"  # as the first page calls what waits
 RETURNED = "گزارش‌های پیشرفت برگشت‌خورده از ناظر"

@@ -2,6 +2,7 @@
 
 import datetime as dt
 
+import pytest
 import time_machine
 from django.contrib.auth.models import Group
 from django.test import Client
@@ -13,6 +14,8 @@ from persian.jalali import to_gregorian, today, year_of
 from tests.dues import build_dues
 from tests.members import build_firms
 from tests.support import build
+
+pytestmark = pytest.mark.release
 
 
 def follow(page, name, within="main"):

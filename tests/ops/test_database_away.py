@@ -84,6 +84,7 @@ line.detach()
 """
 
 
+@pytest.mark.release
 @pytest.mark.long
 @pytest.mark.parametrize(
     ("entry", "options", "limits"),

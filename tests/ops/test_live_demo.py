@@ -62,6 +62,7 @@ def later_years():
     return dict(ProgramYear.objects.filter(year__gte=1403).values_list("year", "state"))
 
 
+@pytest.mark.release
 @pytest.mark.long
 @pytest.mark.parametrize(
     ("today", "years", "last_report", "reports"),

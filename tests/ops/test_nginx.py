@@ -22,7 +22,7 @@ HOST = "portal.example"
 PUBLIC = {"Cache-Control": "public, max-age=0, s-maxage=9"}
 AT_ONCE_OLD = PUBLIC | {"X-Accel-Expires": "@1"}
 SIGNED_IN = {"Cookie": "sessionid=somebody"}
-pytestmark = pytest.mark.nginx
+pytestmark = [pytest.mark.nginx, pytest.mark.release]
 
 
 class Portal(ThreadingHTTPServer):

@@ -103,6 +103,7 @@ def test_the_portal_never_runs_as_root(production, tmp_path):
         call_command("write_server_files", root=tmp_path, user="root")
 
 
+@pytest.mark.release
 @pytest.mark.nginx
 def test_folders_that_the_units_may_write_to_are_made_for_their_user(production, tmp_path, monkeypatch):
     given = []
@@ -115,6 +116,7 @@ def test_folders_that_the_units_may_write_to_are_made_for_their_user(production,
     assert (tmp_path / "far/media").is_dir()
 
 
+@pytest.mark.release
 @pytest.mark.nginx
 def test_the_first_certificate_is_made_here_and_a_bought_one_stays(production, tmp_path):
     def write():

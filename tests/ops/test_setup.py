@@ -39,6 +39,7 @@ def answers_for_database():
     return ["۲", place, values["PORT"] or "5432", values["NAME"], values["USER"], values["PASSWORD"]]
 
 
+@pytest.mark.release
 @pytest.mark.long
 @pytest.mark.engines
 @pytest.mark.django_db(transaction=True)

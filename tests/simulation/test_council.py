@@ -5,6 +5,8 @@ import pytest
 from tests.simulation.council.machine import Council
 from tests.simulation.running import simulate
 
+pytestmark = pytest.mark.release
+
 
 @pytest.mark.simulation
 def test_the_council_keeps_its_invariants(db):

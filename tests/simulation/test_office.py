@@ -18,6 +18,7 @@ class VisitsAndDues(Visits, Dues):
     seeds = (1,)
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_visits_and_dues(db):
     statistics = simulate(VisitsAndDues)
@@ -26,6 +27,7 @@ def test_visits_and_dues(db):
     assert {"a new year", "both merged records were charged", "a receipt was sent twice"} <= set(statistics.reached)
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_money(db):
     statistics = simulate(Money)
@@ -34,6 +36,7 @@ def test_money(db):
     assert "a learner who had paid enrolled again" in statistics.reached
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_the_ledger_holds_through_a_cancellation_and_the_undoing_of_an_import(db):
     steps = ["enrol", "pay_course_fee", "cancel_course", "refund", "reverse_course_entry", "import_payments"]
@@ -44,12 +47,14 @@ def test_the_ledger_holds_through_a_cancellation_and_the_undoing_of_an_import(db
         assert machine.statistics.done.total() == machine.statistics.steps
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_debts(db):
     statistics = simulate(Settlement)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_ledger_invents_nothing(db):
     steps = [
@@ -70,6 +75,7 @@ def test_ledger_invents_nothing(db):
         assert "a merge asked which fee stands" in machine.statistics.reached
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_ledger_holds_through_ways_back(db):
     steps = ["enrol", "delete_course", "delete_yearly_fee", "set_fees", "enrol", "enrol", "pay_one_sum", "reverse"]
@@ -82,6 +88,7 @@ def test_ledger_holds_through_ways_back(db):
         assert machine.statistics.done.total() == machine.statistics.steps
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_hires(db):
     statistics = simulate(Hires)
@@ -89,6 +96,7 @@ def test_hires(db):
     assert "hires were published" in statistics.reached
 
 
+@pytest.mark.release
 @pytest.mark.simulation
 def test_verdict(db):
     statistics = simulate(Verdict)

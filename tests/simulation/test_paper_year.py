@@ -7,6 +7,8 @@ import pytest
 from tests.simulation.paper_year import PaperYear
 from tests.simulation.running import simulate
 
+pytestmark = pytest.mark.release
+
 
 @pytest.mark.simulation
 def test_paper_year_keeps_its_invariants(db):

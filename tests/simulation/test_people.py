@@ -18,6 +18,8 @@ from tests.simulation.people.pages import PageChecks
 from tests.simulation.people.records import RecordActions
 from tests.simulation.running import replay, simulate
 
+pytestmark = pytest.mark.release
+
 
 class People(
     MemberActions,

@@ -5,6 +5,8 @@ import pytest
 from tests.simulation.office.takedowns import Takedowns
 from tests.simulation.running import simulate
 
+pytestmark = pytest.mark.release
+
 
 @pytest.mark.simulation
 def test_takedowns(db):

@@ -49,7 +49,7 @@ from tests.reports.shown import section
 from tests.support.word_text import Word
 from trainings.models import CourseSession
 
-pytestmark = [pytest.mark.django_db, pytest.mark.long]
+pytestmark = [pytest.mark.django_db, pytest.mark.long, pytest.mark.release]
 TODAY = to_gregorian(1405, 8, 10)
 
 

@@ -14,7 +14,13 @@ from tests.conftest import taken_back
 from tests.support.form_filling import filled_forms
 from tests.support.walking import LEAVING, links_of, name_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long, pytest.mark.sqlite]
+pytestmark = [
+    pytest.mark.django_db,
+    pytest.mark.usefixtures("whole_sample"),
+    pytest.mark.long,
+    pytest.mark.sqlite,
+    pytest.mark.release,
+]
 ROLES = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]
 WITHOUT_FORMS = re.compile(r"^(api|opendata|reports|editions|search)|_(history|file|pdf|docx|xlsx|csv|word)$|help")
 SAVES_TOO = ("_continue", "_addanother")

@@ -5,7 +5,7 @@ import pytest
 from tests.browser.phone_heights import too_high
 from tests.reports.walk import Bare, pages
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long, pytest.mark.release]
 
 
 @pytest.mark.engines

@@ -10,7 +10,7 @@ from search.sources import pages as pages_of_portal
 from tests.conftest import taken_back
 from trainings.models import Certificate
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("indexed"), pytest.mark.long]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("indexed"), pytest.mark.long, pytest.mark.release]
 QUESTIONS = [
     ("بودجه", "budget", "/progress/1403/money/"),
     ("عضویت", "membership", "/members/register/"),

@@ -43,7 +43,7 @@ from persian.jalali import to_gregorian
 from tests.editions.test_schema import LATEST
 from tests.ops.loading.counted import rows
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("whole_sample"), pytest.mark.long, pytest.mark.release]
 HALF_YEAR = to_gregorian(1403, 6, 31)
 MILLION = 10**6
 SIX_VISITS = [(1403, 4, 9), (1403, 6, 10), (1403, 8, 20), (1403, 10, 9), (1403, 12, 7), (1404, 1, 18)]
