@@ -4,8 +4,9 @@ import datetime as dt
 import re
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
-from django.utils import translation
+from django.utils import timezone, translation
 
 from persian.jalali import format_day, today
 from tests.members import build_firms
@@ -164,6 +165,14 @@ def test_a_session_of_another_course_is_not_found(client, facilitator):
     assert client.get(door(course, other.sessions.first()) + "list.pdf").status_code == 404
 
 
+@pytest.fixture
+def during_the_session():
+    """Once the last session is over, the register asks other queries."""
+    with time_machine.travel(timezone.localtime().replace(hour=10), tick=False):
+        yield
+
+
+@pytest.mark.usefixtures("during_the_session")
 @pytest.mark.parametrize("how_many", [1, 3])
 def test_the_pages_at_the_door_cost_the_same_for_one_and_for_three(
     client, facilitator, how_many, django_assert_num_queries
