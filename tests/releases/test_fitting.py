@@ -12,6 +12,8 @@ from tests.releases.fitting import faults_of, misfits, unseen
 from tests.releases.stored import RELEASES
 
 
+@pytest.mark.long
+@pytest.mark.sqlite  # no database is involved
 def test_the_upgrade_names_each_migration_that_an_earlier_release_cannot_live_with():
     loader = MigrationLoader(None)
     found = {}
