@@ -104,6 +104,7 @@ def add_near_misses(staff):
     data_checks.scan()
 
 
+@pytest.mark.long
 def test_every_count_equals_the_length_of_its_list(client, cast):
     make_world(cast)
     add_near_misses(cast["staff"])

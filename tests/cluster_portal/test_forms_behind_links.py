@@ -91,6 +91,7 @@ class Stranger(Client):
         return self.post(address, reader.forms[0], headers={"origin": origin}, follow=True).status_code
 
 
+@pytest.mark.long
 def test_every_form_that_needs_no_account_is_taken_from_a_browser(world):
     paths = open_addresses(world)
     pages = {name: path for name, path in paths.items() if form_of(Client().get(path))}
