@@ -41,7 +41,8 @@ def run(monkeypatch, capsys):
     return run
 
 
-def test_the_flag_wins_over_the_terminal_and_the_terminal_over_the_portal(run, case, settings, monkeypatch):
+def test_the_flag_wins_over_the_terminal_and_the_terminal_over_the_portal(run, case, settings, monkeypatch, cluster):
+    """With a cluster, ``grow`` refuses before it loads the sample."""
     settings.DEMO = settings.DEBUG = False
     monkeypatch.setattr("builtins.input", lambda _question: "no")
     choices = [
@@ -56,6 +57,14 @@ def test_the_flag_wins_over_the_terminal_and_the_terminal_over_the_portal(run, c
             with case(name=name, terminal=terminal, flag=flag):
                 output = run(terminal, name, *flag)
                 assert (output.startswith("CommandError: "), not re.search("[آ-ی]", output)) == (True, is_english)
+
+
+def test_grow_translates_the_refusal_to_load_the_sample(run, settings):
+    settings.DEMO = settings.DEBUG = False
+
+    output = run("en_US.UTF-8", "grow")
+
+    assert (output.startswith("CommandError: "), re.search("[آ-ی]", output)) == (True, None)
 
 
 def test_every_command_that_translates_follows_the_rule():

@@ -1,5 +1,6 @@
 """An invitation is answered by its links, without signing in: at one press, for one member, until it begins."""
 
+import copy
 import datetime as dt
 import re
 
@@ -20,13 +21,18 @@ pytestmark = pytest.mark.django_db
 LINK = re.compile(r"https://portal\.example(/council/answer/\S+/)")
 
 
-@pytest.fixture
-def meeting():
+@pytest.fixture(scope="module")
+def called(shared):
     """Called for the day after tomorrow, at ten; Zahra and Ali are invited by mail, Sara by SMS."""
     build.seat("زهرا کریمی", email="zahra@example.org")
     build.seat("علی رضایی", email="ali@example.org")
     build.seat("سارا امینی", user=build.user(email=None, mobile="09121234567"))
     return call(held_on=today() + dt.timedelta(days=2))
+
+
+@pytest.fixture
+def meeting(called):
+    return copy.deepcopy(called)
 
 
 def call(**fields):

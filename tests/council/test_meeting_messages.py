@@ -4,6 +4,7 @@ import datetime as dt
 
 import pytest
 from django.core import mail
+from django.test import Client
 from django.urls import reverse
 from icalendar import Calendar
 
@@ -25,8 +26,8 @@ DAY = dt.timedelta(days=1)
 ZAHRA, ALI = "zahra@example.org", "ali@example.org"
 
 
-@pytest.fixture
-def called(desk):
+@pytest.fixture(scope="module")
+def invitations_queued(shared_cast):
     """In two days, in a programme year that goes on for a while."""
     year = build.year(year_of(today()))
     type(year).objects.update(end=today() + 30 * DAY)
@@ -34,7 +35,13 @@ def called(desk):
     build.seat("علی", email=ALI, valid_to=today() + 2 * DAY)
     meeting = build.meeting(year=year, state="draft", held_on=today() + 2 * DAY, starts_at=dt.time(10), place="سالن")
     build.agenda_item(meeting)
+    desk = Client()
+    desk.force_login(shared_cast["facilitator"])
     post(desk, meeting, act="move-called")
+
+
+@pytest.fixture
+def called(invitations_queued):
     return Meeting.objects.get()
 
 

@@ -1,5 +1,6 @@
 """An annual report on a proposal, and a published one when a date is corrected afterwards."""
 
+import copy
 import datetime as dt
 
 import pytest
@@ -18,10 +19,21 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 
+@pytest.fixture(autouse=True)
+def media(shared_media):
+    return shared_media
+
+
+@pytest.fixture(scope="module")
+def frozen(shared, shared_media):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("editions.services.freezing.made_files", build_editions.cheap_files)
+        return build_editions.frozen()
+
+
 @pytest.fixture
-def edition(monkeypatch):
-    monkeypatch.setattr("editions.services.freezing.made_files", build_editions.cheap_files)
-    return build_editions.frozen()
+def edition(frozen, cheap_files):
+    return copy.deepcopy(frozen)
 
 
 def test_it_is_described_by_its_checksum_and_moves_with_its_proposal(edition, staff):

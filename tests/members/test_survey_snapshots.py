@@ -1,5 +1,6 @@
 """No two publications of the annual survey's sums differ by a single firm."""
 
+import copy
 import csv
 import json
 from importlib import import_module
@@ -35,9 +36,14 @@ def publish():
     return run
 
 
-@pytest.fixture(autouse=True)
-def year():
+@pytest.fixture(scope="module", autouse=True)
+def built(shared):
     return small_year()
+
+
+@pytest.fixture
+def year(built):
+    return copy.deepcopy(built)
 
 
 def answer(*staff, year=None, **fields):

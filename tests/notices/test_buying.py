@@ -1,5 +1,6 @@
 """Members of a network buy together: who is asked, who reads what and when, and that nobody else hears of it."""
 
+import copy
 import datetime as dt
 from decimal import Decimal
 
@@ -22,8 +23,8 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def firms():
+@pytest.fixture(scope="module")
+def built(shared):
     """Three of one network; ``firms[3]`` is in another one."""
     build.cluster()
     made = build_joint.neighbours("کارون", "دز", "اروند")
@@ -31,6 +32,11 @@ def firms():
     stranger.person = stranger.representatives.get().user
     build_joint.network(stranger, build_needs.firm_of(), key="two")
     return [*made, stranger]
+
+
+@pytest.fixture
+def firms(built):
+    return copy.deepcopy(built)
 
 
 def typed(firm, **more):

@@ -45,21 +45,20 @@ def test_a_note_is_all_that_must_be_typed_and_a_double_click_records_it_once(off
     assert Visit.objects.count() == 1
 
 
-@pytest.mark.parametrize(
-    ("values", "error"),
-    [
+def test_bad_input_is_explained_and_the_note_is_not_lost(office, firm, plan, case):
+    form = visit_form(office, firm)
+    for values, error in [
         ({"visited_on": "2025-01-21"}, "cannot be in the future"),
         ({"visited_on": "yesterday"}, "date"),
         ({"follow_up": "Call back"}, "Enter the date by which"),
         ({"follow_up_on": "2025-01-19"}, "cannot be before the visit"),
         ({"visited_on": "2024-01-20"}, "This plan belongs to 1403"),
-    ],
-)
-def test_bad_input_is_explained_and_the_note_is_not_lost(office, firm, plan, values, error):
-    page = visit_form(office, firm).submit({"note": "A long note", "plan": plan.pk} | values)
-    assert error in " ".join(page.errors)
-    assert "A long note" in page.source
-    assert not Visit.objects.exists()
+    ]:
+        with case(values=values):
+            page = form.submit({"note": "A long note", "plan": plan.pk} | values)
+            assert error in " ".join(page.errors)
+            assert "A long note" in page.source
+            assert not Visit.objects.exists()
 
 
 def test_a_visit_is_corrected_and_deleted_and_the_count_follows(office, firm, plan):
