@@ -53,4 +53,5 @@ def test_no_role_meets_a_module_that_is_off(client, db, shared_cast, world, role
         if closes(name) and visitor.ask("post", path).letter != "c":
             wrong.append(f"{name} takes a POST")
         wrong += [f"{name} links to {target}" for target in stray_links(name, answer)]
+    assert any(READERS.values())
     assert not wrong, "\n".join(wrong)

@@ -179,5 +179,7 @@ def test_the_timeline_has_each_kind_once_and_the_newest_first(firm, plan, office
     assert len(shown) == len(expected)
     assert [words for words, line in zip(expected, shown, strict=True) if words not in line] == []
     assert "4 times" in page.text
-    for link in page.tree.xpath("//*[@class='timeline']//a/@href"):
+    links = page.tree.xpath("//*[@class='timeline']//a/@href")
+    assert links
+    for link in links:
         office.open(link)
