@@ -190,6 +190,7 @@ def test_who_checks_without_end_is_held_back(client, monkeypatch):
     assert client.get(CHECK).status_code == 200
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_network_has_a_limit(client, monkeypatch):
     monkeypatch.setitem(checking.may.__self__.rates, "check", "6/10m/ip")
     for _time in range(6):

@@ -310,12 +310,14 @@ def test_drafts_that_nobody_touched_for_thirty_days_go_with_their_files(client, 
     assert StoredFile.objects.count() == 0
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_letters_to_one_address_are_throttled(client):
     met = [client.post("/ideas/submit/", {"contact": EMAIL}).status_code for _time in range(4)]
 
     assert met == [302, 302, 302, 429]
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_guesses_of_the_code_are_throttled_by_network(client, monkeypatch):
     monkeypatch.setitem(throttle.may.__self__.rates, "code", "1/10m/ip")
     page = begin(client)

@@ -11,6 +11,7 @@ from tests.reports.shown import shown
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_guesses_of_tracking_codes_are_throttled_and_the_owner_is_not_counted(client, monkeypatch):
     monkeypatch.setitem(throttle.may.__self__.rates, "guess", "2/10m/ip")
     idea = build_ideas.idea()

@@ -84,6 +84,7 @@ def test_a_shop_without_email_replies_from_its_page(client, mailoutbox):
     assert not Enquiry.objects.waiting().exists()
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_replies_are_limited_and_a_refused_one_keeps_its_text(client, firm, person):
     enquiry = enquire(firm, "+989121112233")
     client.force_login(person)

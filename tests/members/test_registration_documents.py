@@ -91,6 +91,7 @@ def test_the_eleventh_of_one_post_is_named_not_dropped(client):
     assert [words.split(":")[0] for words in response.context["problems"]] == ["10.pdf"]
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_who_sends_files_too_often_is_told_to_wait(client, monkeypatch):
     rates = throttle.may.__self__.rates
     assert rates["upload"] == "300/10m/ip"

@@ -6,6 +6,7 @@ import uuid
 from types import SimpleNamespace
 
 import pytest
+import time_machine
 from django.core import signing
 from django.test import Client
 from django.urls import reverse
@@ -144,6 +145,7 @@ def test_the_button_pressed_again_with_the_code_goes_on_and_with_another_it_does
     assert (response.status_code, response.headers["Location"]) == (302, f"{page}?sent=1")
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_guesses_from_one_place_have_a_limit_whatever_draft_they_are_for(client, monkeypatch):
     monkeypatch.setitem(throttle.may.__self__.rates, "code", "6/10m/ip")
     token, draft, code = ready(client)
@@ -166,6 +168,7 @@ def test_the_fifth_guess_may_be_right(client):
     assert send(client, token, code=code).status_code == 302
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_code_lives_half_an_hour(client):
     _token, draft, code = ready(client)
     latin = code.translate(str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789"))
@@ -194,8 +197,16 @@ def test_the_code_is_kept_as_a_keyed_hash_only(client):
     assert latin not in str(RegistrationDraft.objects.values())
 
 
-def test_a_new_code_is_sent_at_most_once_a_minute_and_voids_the_earlier_one(client):
+@pytest.fixture
+def clock():
+    """Moves only when it is shifted. Codes that are sent at the very same moment count as one message."""
+    with time_machine.travel(timezone.now(), tick=False) as stopped:
+        yield stopped
+
+
+def test_a_new_code_is_sent_at_most_once_a_minute_and_voids_the_earlier_one(client, clock):
     token, draft, code = ready(client)
+    clock.shift(1)
     assert client.post(address(token, "check"), {"go": "resend"}).status_code == 302
     assert Message.objects.count() == 1
 
@@ -209,20 +220,24 @@ def test_a_new_code_is_sent_at_most_once_a_minute_and_voids_the_earlier_one(clie
     assert send(client, token, code=fresh).status_code == 302
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_one_address_gets_three_messages_in_ten_minutes(client):
     answers = [client.post(reverse("members:register_start"), {"contact": EMAIL}).status_code for _try in range(4)]
 
     assert (answers, Message.objects.count()) == ([302, 302, 302, 429], 3)
 
 
-def test_the_same_count_holds_for_a_new_code_and_for_another_address(client):
+def test_the_same_count_holds_for_a_new_code_and_for_another_address(client, clock):
     token, _draft, _code = ready(client)
     answers = []
     for _try in range(3):
+        clock.shift(1)
         RegistrationDraft.objects.update(code_sent_at=timezone.now() - dt.timedelta(minutes=2))
         answers.append(client.post(address(token, "check"), {"go": "resend"}).status_code)
     change = reverse("members:register_contact", args=[token])
-    answers += [client.post(change, {"contact": "09161234567"}).status_code for _try in range(4)]
+    for _try in range(4):
+        clock.shift(1)
+        answers.append(client.post(change, {"contact": "09161234567"}).status_code)
 
     assert answers == [302, 302, 429, 302, 302, 302, 429]
     assert sorted(Message.objects.values_list("to", flat=True)) == ["+989161234567"] * 6 + [EMAIL] * 3

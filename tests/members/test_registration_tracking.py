@@ -83,6 +83,7 @@ def test_unknown_codes_rubbish_and_drafts_get_one_answer(client):
     assert len(bodies) == 1
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_after_many_wrong_codes_nothing_is_shown_for_a_while(client, monkeypatch):
     monkeypatch.setitem(throttle.may.__self__.rates, "guess", "5/10m/ip")
     firm = build_firms.firm(state=Firm.State.APPLIED)

@@ -68,6 +68,7 @@ def test_phone_cannot_be_cleared(client, no_messages):
     assert fill_in(client, contact_phone="", contact_email=EMAIL).status == 422
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_rate_limit_stays(client, no_messages):
     assert [client.post(START, {"contact": PHONE}).status_code for _ in range(4)] == [302, 302, 302, 429]
 

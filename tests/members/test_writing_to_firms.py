@@ -60,6 +60,7 @@ def test_a_firm_that_is_not_listed_is_unknown_here(client, shop):
     assert client.post(write_page(shop), SENT).status_code == 404
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_a_slip_keeps_what_was_typed_and_who_writes_again_and_again_is_stopped(client, shop):
     page = client.post(write_page(shop), SENT | {"contact": "x"})
     assert (page.status_code, page.context["form"]["text"].value()) == (422, SENT["text"])

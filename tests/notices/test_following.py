@@ -66,6 +66,7 @@ def test_who_proved_an_address_follows_the_next_thing_by_one_press(client, firm_
     assert Message.objects.count() == 1
 
 
+@pytest.mark.usefixtures("stopped_clock")
 def test_codes_for_one_address_are_throttled(client):
     met = []
     for _time in range(4):
