@@ -109,6 +109,7 @@ def test_a_popup_has_no_menu_pages(facilitator):
     assert texts(opened(facilitator, "council/agreement/?_popup=1"), f"{TABS} | {MORE}") == []
 
 
+@pytest.mark.release
 @pytest.mark.long
 @pytest.mark.parametrize("role", ["staff", "supervisor", "administrator", "council_member"])
 def test_links_lead_to_every_permitted_page(cast, role, english):

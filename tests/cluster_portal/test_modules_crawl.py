@@ -8,6 +8,7 @@ from tests.support.addresses import address
 from tests.support.crawling import Drawing, Visitor
 from tests.test_access import ROLES, addresses, media, read_table, world  # noqa: F401  (the crawl's fixtures)
 
+pytestmark = pytest.mark.release
 # Records that cite a published page of a module as their evidence, and the list of what somebody already follows.
 CITING = (
     *("reports:plan_detail", "reports:year_detail", "council:decision_detail", "opendata:table_detail", "editions:*"),

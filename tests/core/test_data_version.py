@@ -86,6 +86,7 @@ def test_writers_do_not_wait_for_each_other_and_a_late_commit_counts():
     assert data_version() != between
 
 
+@pytest.mark.release
 @commits
 @pytest.mark.long
 def test_a_command_in_another_process_changes_it_even_with_debug_on(settings):

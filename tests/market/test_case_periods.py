@@ -252,7 +252,7 @@ def assert_plain_or_marked(figures, cases):
         assert won.local == sum(case.amount for case in cases if case.winner == "local")
 
 
-@pytest.mark.parametrize("size", [15, pytest.param(60, marks=pytest.mark.long)])
+@pytest.mark.parametrize("size", [15, pytest.param(60, marks=[pytest.mark.long, pytest.mark.release])])
 def test_figures_equal_plain_sums(size, branches, staff):
     play_years(size, list(branches.values()), staff)
     cases = set(ProcurementCase.objects.select_related("branch").prefetch_related("reasons"))

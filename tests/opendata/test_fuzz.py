@@ -8,7 +8,7 @@ from django.http import HttpResponse, JsonResponse
 
 from opendata.tables import TABLES
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("world"), pytest.mark.long]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("world"), pytest.mark.long, pytest.mark.release]
 EXAMPLES = int(os.environ.get("FUZZ", "2"))  # of each operation and way
 
 

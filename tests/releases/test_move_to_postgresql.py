@@ -16,7 +16,7 @@ from tests.releases import stored
 from tests.support import clock, package
 from tests.support.live import database_url, free_port
 
-pytestmark = [pytest.mark.postgresql, pytest.mark.long, pytest.mark.django_db]
+pytestmark = [pytest.mark.postgresql, pytest.mark.long, pytest.mark.django_db, pytest.mark.release]
 CHECKS = ["check_certificates", "check_files", "check_minutes", "verify_editions"]
 SERVER_DATABASE = "postgres://portal@/portal?host=/var/run/postgresql"
 USE_IN_OFFICE = """

@@ -10,6 +10,7 @@ from tests.reports.shown import shown
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.release
 @pytest.mark.long
 def test_every_link_to_a_place_in_a_page_finds_it_there(client):
     """That whole pages are there says the crawl of the access table."""

@@ -128,6 +128,7 @@ def test_a_picture_is_drawn_once_for_the_same_figures(client, year, drawn):
     assert len(drawn) == 2
 
 
+@pytest.mark.release
 @pytest.mark.long
 def test_a_picture_is_1200_by_630(client, year):
     for path in (PICTURE, "/en/progress/1403/plans/1/picture.png"):

@@ -9,7 +9,7 @@ from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.random_lists import TABLES, RandomList
 
 __all__ = ["desk"]  # a fixture
-pytestmark = [pytest.mark.django_db, pytest.mark.long]
+pytestmark = [pytest.mark.django_db, pytest.mark.long, pytest.mark.release]
 SEEDS = range(15)
 
 

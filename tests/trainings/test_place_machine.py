@@ -44,6 +44,7 @@ from trainings.services import courses, places
 from trainings.services.attendance import record_attendance
 from trainings.services.certificates import CertificateRefused, issue_certificate
 
+pytestmark = pytest.mark.release
 RUNS, STEPS = 50, 12  # a wrong rule is mostly found within ten
 PHASES = [Phase.generate, Phase.shrink]  # to explain a failure would take many minutes more
 person, place = st.integers(0, PEOPLE - 1), st.integers(0, 9)

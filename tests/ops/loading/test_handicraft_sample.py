@@ -49,6 +49,7 @@ def pages_seen_by(user, start, seen):
             yield page
 
 
+@pytest.mark.release
 @pytest.mark.long
 def test_the_live_sample_is_a_handicraft_cluster_on_every_page(settings):
     settings.DEMO = True
