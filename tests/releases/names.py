@@ -76,7 +76,7 @@ def broken_calls(function, released):
     positional = [one.rstrip("=") for one in released[:first_star]]
     named = [one.rstrip("=") for one in released if not one.startswith("*")]
     required = [one for one in released if not one.startswith("*") and not one.endswith("=")]
-    if inspect.isclass(function):  # releases disagree on the order of optional fields, so those are given by name
+    if inspect.isclass(function):  # releases have inserted optional fields, so only their names are stable
         positional = [name for name in positional if name in required]
     faults = set()
     for args, kwargs in (([], required), ([], named), (positional, named[len(positional) :])):

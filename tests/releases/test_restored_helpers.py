@@ -75,4 +75,4 @@ def test_progress_chart_can_be_of_a_plan(db, english, of_plan, title):
     day = dt.date(2024, 9, 18)
     point = SimpleNamespace(day=day, planned=Decimal(50), reported=Decimal(40), verified=Decimal(30))
 
-    assert title in ProgressChart(build.year(), day, [point], Words("en"), of_plan=of_plan).large()
+    assert title in ProgressChart(build.year(), day, [point], Words("en"), of_plan).large()

@@ -55,8 +55,8 @@ class ProgressChart:
     day: dt.date
     series: Sequence[Any]
     words: Words
-    figures: Any = None  # Totals; None for an annual report before schema 6
     of_plan: bool = False  # for callers of 0.3.0 and 0.4.0
+    figures: Any = None  # Totals; None for an annual report before schema 6
 
     def context(self) -> dict[str, Any]:
         """For ``editions/released_curve.html``."""
