@@ -280,7 +280,7 @@ def test_public_page_stays_cacheable(client, demo):
     assert client.get("/en/members/").text == anonymous.text
 
 
-def test_view_cache_separates_proxied_requests(client, demo, settings, monkeypatch):
+def test_view_cache_separates_proxied_requests(client, demo, settings, monkeypatch, stopped_clock):
     settings.CACHE_PAGES = True
     monkeypatch.setattr("core.cache.view_cache.data_version", lambda: "proxied-demo")
     build.cluster()

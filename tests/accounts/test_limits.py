@@ -153,7 +153,7 @@ def test_who_comes_in_by_a_code_on_the_way_to_their_address_is_not_told_that_it_
     assert (arrived.url, queued_messages(arrived), "known_browser" in arrived.cookies) == (wanted, [], True)
 
 
-def test_a_second_code_by_sms_within_half_a_minute_is_refused_with_its_wait(client):
+def test_a_second_code_by_sms_within_half_a_minute_is_refused_with_its_wait(client, clock):
     form = {"full_name": "سارا کاظمی", "login": "09123456789", "password1": "a fresh long phrase"}
     client.post(reverse("account_signup"), form)
 

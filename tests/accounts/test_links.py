@@ -161,7 +161,7 @@ def test_a_code_goes_only_to_a_holder_and_the_page_does_not_say_who_is_one(clien
     assert enter_code(client, old_url(group.pk), "000000").status_code == 403
 
 
-def test_a_code_cannot_be_guessed_and_expires(client, group, settings):
+def test_a_code_cannot_be_guessed_and_expires(client, group, settings, stopped_clock):
     url = old_url(group.pk)
     ask_for_code(client, url, GUEST)
     code = code_sent_to(GUEST)

@@ -113,7 +113,7 @@ def test_a_closed_account_is_answered_as_an_unknown_one(hashings, name):
     assert letters_to("closed@example.org").get().subject == letters_to("unknown@example.org").get().subject
 
 
-def test_asking_for_codes_is_throttled_by_address_known_or_not(pair):
+def test_asking_for_codes_is_throttled_by_address_known_or_not(pair, stopped_clock):
     for address in pair:
         asked = [Client().post(reverse("account_request_login_code"), {"login": address}).status_code for _ in range(4)]
         assert asked == [302, 302, 302, 200]

@@ -80,7 +80,7 @@ def shared_media(tmp_path_factory):
 
 @pytest.fixture
 def stopped_clock():
-    """For comparing two signed links, which hold their expiry to the second."""
+    """For steps that must fall within a time window, and for comparing signed links, which hold their expiry."""
     with time_machine.travel(time.time(), tick=False):
         yield
 
