@@ -6,7 +6,7 @@ from fnmatch import fnmatch
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-ALWAYS = ("test_architecture.py", "test_house.py", "test_translations.py")
+ALWAYS = ("journeys", "test_architecture.py", "test_house.py", "test_translations.py")
 LAYOUT = ("look", "cluster_portal", "test_template_lengths.py")
 # In addition to the test folder that has the package's name.
 TESTS_BY_PATTERN = {

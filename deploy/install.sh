@@ -45,7 +45,7 @@ no_python() {
 
 if command -v uv >/dev/null 2>&1; then
     if ! is_usable; then
-        uv venv --quiet --clear --python "${python:-cpython>=3.11,<3.16}" .venv || { [ -n "$python" ] || no_python; exit 1; }
+        uv venv --quiet --clear --python "${python:-3.11}" .venv || { [ -n "$python" ] || no_python; exit 1; }
         : >$unfinished
     fi
     echo "Installing $requirements into .venv with uv ..."

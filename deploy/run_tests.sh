@@ -23,7 +23,7 @@ run() {
     title=$1 markers=$2 started=$(date +%s) result=passed
     shift 2
     echo "== $title"
-    "$@" "$python" -m pytest -n "${WORKERS:-2}" --durations=10 -m "$markers$excluded" ${PYTEST_PATHS:-} ||
+    "$@" "$python" -m pytest -n "${WORKERS:-2}" --durations=10 -m "$markers$excluded" $paths ||
         { result=FAILED; status=1; }
     seconds=$(($(date +%s) - started))
     report "$title: $result in $((seconds / 60)) min $((seconds % 60)) s"
@@ -48,8 +48,9 @@ if [ "$*" != ordinary ] && [ "$*" != smoke ]; then
 fi
 
 for name in "$@"; do
+    paths=${PYTEST_PATHS:-}
     case $name in
-        smoke) PYTEST_PATHS=tests/journeys; run "Short journeys on SQLite" "not $extended" env -u DATABASE_URL ;;
+        smoke) paths=tests/journeys; run "Short journeys on SQLite" "not $extended" env -u DATABASE_URL ;;
         ordinary) run "Ordinary tests on SQLite" "not $extended" env -u DATABASE_URL ;;
         extended) run "Extended tests on SQLite" "$extended" env -u DATABASE_URL ;;
         postgresql) run "All tests on PostgreSQL" "not browser" on_postgresql ;;

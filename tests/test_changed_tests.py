@@ -13,6 +13,7 @@ from deploy.changed_tests import tests_for as select
         ("ops/loading/dues.py", "tests/dues"),
         ("ops/loading/ideas/loading.py", "tests/ops"),
         ("ops/loading/ideas/loading.py", "tests/reports/khuzestan"),
+        ("members/services/review.py", "tests/journeys"),
         ("documents/brand.typ", "tests/editions"),
         ("static/css/base.css", "tests/look"),
         ("static/css/base.css", "tests/cluster_portal/test_brand.py"),

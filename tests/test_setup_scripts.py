@@ -229,7 +229,7 @@ def test_a_python_without_wheels_is_not_used(machine, python):
 
     machine.stub("bin/uv")
     assert machine.run("install.sh", "requirements.txt").returncode == 0
-    assert "--python cpython>=3.11,<3.16 .venv" in machine.calls("uv")[-2]
+    assert "--python 3.11 .venv" in machine.calls("uv")[-2]
 
     stub_python(machine, "python", (3, 15))
     assert machine.run("install.sh", "requirements.txt").returncode == 0
