@@ -12,6 +12,7 @@ from pypdf import PdfReader
 from editions.documents.outputs import made_files
 from tests.editions import build_document as build_here
 
+MARKUP = '#set page(width: 1pt) $x$ *b* _i_ @ref <a> "q" \\u{41} #eval("1") // x'
 SHARES = ("planned", "reported", "verified")
 
 

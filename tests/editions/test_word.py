@@ -8,9 +8,9 @@ from django.utils import translation
 from editions.documents.outputs.word import report_word
 from editions.domain.document import SCHEMA_4, SCHEMA_5
 from tests.editions import build_document as build_here
-from tests.editions.read_outputs import SHARES, in_billions, in_order, moved, shown
+from tests.editions.read_outputs import MARKUP, SHARES, in_billions, in_order, moved, shown
 from tests.editions.rows import published
-from tests.editions.test_outputs import MARKUP, line
+from tests.editions.test_outputs import line
 from tests.reports.build_year import small_year
 from tests.support.word_text import Word
 
