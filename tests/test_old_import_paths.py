@@ -29,7 +29,8 @@ ROOT = Path(__file__).resolve().parent.parent
 
 
 def public_names(module):
-    return [name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__]
+    own = [name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__]
+    return [name for name in own if not name.startswith("__")]  # Python 3.14 adds __annotate__
 
 
 def test_every_moved_module_gives_the_same_objects_with_a_warning():
