@@ -27,7 +27,7 @@ def read_reports(gateway: Any) -> None:
     """Fetch a limited batch of due reports, oldest first."""
     name, at_once = type(gateway).__name__, getattr(gateway, "reports_at_once", 1)
     forget_strangers(name)
-    due = list(Message.objects.filter(ask_at__lte=timezone.now()).order_by("ask_at")[: at_once * CALLS])
+    due = list(Message.objects.filter(ask_at__lte=timezone.now()).order_by("ask_at", "pk")[: at_once * CALLS])
     for start in range(0, len(due), at_once):
         heartbeat.move()
         rows = {row.provider_id.removeprefix(f"{name} "): row for row in due[start : start + at_once]}
