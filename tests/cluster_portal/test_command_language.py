@@ -59,12 +59,13 @@ def test_the_flag_wins_over_the_terminal_and_the_terminal_over_the_portal(run, c
                 assert (output.startswith("CommandError: "), not re.search("[آ-ی]", output)) == (True, is_english)
 
 
-def test_grow_translates_the_refusal_to_load_the_sample(run, settings):
+@pytest.mark.parametrize(("terminal", "is_english"), [("en_US.UTF-8", True), ("fa_IR.UTF-8", False)])
+def test_grow_translates_the_refusal_to_load_the_sample(run, settings, terminal, is_english):
     settings.DEMO = settings.DEBUG = False
 
-    output = run("en_US.UTF-8", "grow")
+    output = run(terminal, "grow")
 
-    assert (output.startswith("CommandError: "), re.search("[آ-ی]", output)) == (True, None)
+    assert (output.startswith("CommandError: "), not re.search("[آ-ی]", output)) == (True, is_english)
 
 
 def test_every_command_that_translates_follows_the_rule():
