@@ -12,6 +12,7 @@ from django.views.decorators.http import require_safe
 from accounts.views.demo_sign_in import is_demo_request
 from actionplans.admin.editing.workspace import first_day, last_day, open_meetings, pending_proposal
 from actionplans.domain.progress.figures import year_progress
+from actionplans.domain.progress.status_rules import shortfall
 from actionplans.models import ActionPlan, Evidence, PlanProposal
 from council.models import Meeting, ProgramYear
 from persian.jalali import today, year_of
@@ -34,7 +35,7 @@ def try_it(request: HttpRequest) -> HttpResponse:
 
 def furthest_behind_first(year: ProgramYear) -> list[Any]:
     rows = [row for row in year_progress(year, user=AnonymousUser()).plans if row.figures]
-    return sorted(rows, key=lambda row: (not is_late(row.figures), row.figures.gap))
+    return sorted(rows, key=lambda row: (not is_late(row.figures), -shortfall(row.figures)))
 
 
 def edit_tour() -> dict[str, Any] | None:

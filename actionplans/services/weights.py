@@ -7,7 +7,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from actionplans.domain.defaults import share_activities, share_weights, typed_weight
-from actionplans.domain.progress import arithmetic, figures
+from actionplans.domain.progress import figures
+from actionplans.domain.progress.weight_totals import days_off_balance
 from actionplans.domain.shares import FULL, fitted, of_whole, scaled, sum_of
 from core.db.validation import validate
 from persian.jalali import format_day
@@ -48,7 +49,7 @@ def check_plan_weights(year, *, approved_on, since):
 
     Days before the year's approval are not looked at when it is approved: a plan may have been amended before.
     """
-    wrong = arithmetic.days_off_balance(figures.weight_facts(year, approved_on), since)
+    wrong = days_off_balance(figures.weight_facts(year, approved_on), since)
     if wrong:
         day, total = wrong[0]
         raise ValidationError(

@@ -61,7 +61,7 @@ class DecisionQuerySet(models.QuerySet):
     def without_corrections(self):
         """Leave out the office's corrections of paper entries. They are stored as decisions, but nobody decided them.
 
-        For what the public sees listed or counted. Budgets, the API and annual reports need every row.
+        For what the public sees listed or counted. Budgets and the API need every row.
         """
         return self.filter(snapshot__paper__corrects__isnull=True)
 

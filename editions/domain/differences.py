@@ -19,6 +19,7 @@ KEYS = {
     "verifications": ("on", "verdict", "percent", "value"),
     "evidence": ("sha256", "caption"),
     "decisions": ("number",),
+    "paper_corrections": ("number",),
     "meetings": ("key",),
     "lines": ("plan", "institution", "kind", "decision", "subject"),
     "courses": ("slug",),
@@ -43,6 +44,8 @@ CHANGED_IN_7 = {  # new or removed fields, and those that follow the new status 
     "purchases", "response", "is_running", "lacks_final_report", "compared_from", "compared_to", "status",
     "display_status", "plans_by_status", "update_overdue", "withdrawn", "activities_left_out",
 }  # fmt: skip
+# These follow from other fields, so a change in them is listed already. All are new in schema 8.
+DERIVED = {"has_schedule", "shortfall", "fell_short", "missed_deadline", "unverified_reports"}
 TEXTS = {"narrative", "fall_reason", "obstacle", "corrective_action", "note", "reason", "progress_word"}
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself
@@ -74,7 +77,7 @@ class Change:
 
 def differences(old, new):
     """The changes from one document to a later one, in the order of the sections; an empty list for equal documents."""
-    old = masked_like(old, new)
+    old = with_paper_corrections(masked_like(old, new), new)
     found, unknown = [], NEW_IN_5 - old.keys()
     for section in sorted((old.keys() | new.keys()) - APART - unknown):
         before, after = old.get(section), new.get(section)
@@ -88,8 +91,21 @@ def differences(old, new):
     return [change for change in map(without_withheld, filter(is_listed, found)) if change]
 
 
+def with_paper_corrections(old, new):
+    """Before schema 8, a report listed them among its decisions."""
+    numbers = {row["number"] for row in new.get("paper_corrections", [])}
+    if "paper_corrections" in old or not numbers:
+        return old
+    return old | {
+        "decisions": [row for row in old["decisions"] if row["number"] not in numbers],
+        "paper_corrections": [row for row in old["decisions"] if row["number"] in numbers],
+    }
+
+
 def is_listed(change):
     """A headline only repeats other fields. Words that were withheld since are not quoted again."""
+    if change.field in DERIVED or ("verifications" in change.path and change.field == "withdrawn"):
+        return False
     return "headline" not in change.path and not (change.field in TEXTS and (change.row or {}).get("withheld"))
 
 

@@ -49,6 +49,8 @@ def has_schedule(document: Row) -> bool:
 
 def is_undated(plan: Row, document: Row) -> bool:
     """Whether to leave out the expected figures that the schema requires of a plan and its activities."""
+    if "has_schedule" in plan:
+        return not plan_headline(plan).allows_planned(has_schedule=plan["has_schedule"])
     return is_in_progress(plan.get("headline")) if has_schedule(document) else plan["headline"]["expected"] is None
 
 

@@ -26,7 +26,7 @@ LABELS = {
     "size": dict(Firm.Size.choices),
     "question": dict(Question.choices),
     "gap": dict(Finding.State.choices),
-    "verdict": dict(Verification.Verdict.choices),
+    "verdict": dict(Verification.Verdict.choices) | {"withdrawn": _("withdrawn by the office")},
     "note": dict(EditionNote.Kind.choices),
     "correction": {"corrected": _("corrected"), "revoked": _("revoked")},
     "level": dict(Indicator.Level.choices),
@@ -45,6 +45,10 @@ def is_before_schema_5(document):
 
 def is_before_schema_6(document):
     return int(document["schema"].rpartition("/")[2]) < 6
+
+
+def is_before_schema_8(document):
+    return int(document["schema"].rpartition("/")[2]) < 8
 
 
 def says_one_course(document):

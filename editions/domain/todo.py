@@ -5,19 +5,23 @@ from dataclasses import dataclass, field
 from django.contrib.auth.models import AnonymousUser
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from actionplans.domain.progress.figures import year_progress
+from actionplans.domain.supervision import ever_had_supervisor
 from actionplans.models import ProgressEntry
 from core import cluster_settings
 from council.models import Meeting
 from editions.domain.document.plans import far_behind
 from editions.domain.document.records import Records
+from editions.domain.told import report_words
 from editions.models import EditionNote
 from filing.withholding import Withheld
 from persian.digits import localised
 from persian.jalali import format_day
 from persian.numbers import percent, points_between
 from reports.domain.reading.reading import read_obstacles
+from reports.domain.wording.words import Words
 
 UNPUBLISHED = [Meeting.State.CALLED, Meeting.State.HELD, Meeting.State.CONFIRMED]
 Kind = EditionNote.Kind
@@ -43,7 +47,7 @@ class Task:
 def tasks_of(edition):
     """Every item, those that a note settled among them. Some fifteen queries, whatever the number of items."""
     notes = {(note.kind, note.subject): note for note in edition.notes.all()}
-    tasks = [*unpublished_meetings(edition), *unverified_reports(edition), *plans_far_behind(edition)]
+    tasks = [*unpublished_meetings(edition), *unverified_reports(edition, notes), *plans_far_behind(edition)]
     for task in tasks:
         task.note = notes.get((task.kind, task.subject))
     return tasks
@@ -72,33 +76,27 @@ def unpublished_meetings(edition):
     ]
 
 
-def unverified_reports(edition):
-    """Reports up to the day on which the supervisor said nothing yet."""
-    return [
-        Task(text=words_of(row), kind=Kind.UNVERIFIED, subject=key, url=plan_url(row.plan))
-        for key, row in Records(edition.year, edition.as_of).unverified()
+def unverified_reports(edition, notes):
+    """One task for all reports without a verdict, if anybody could have verified them.
+
+    A report's own note, as a program may write it, settles that report and is listed so that it can be edited.
+    """
+    reports, year = Records(edition.year, edition.as_of).unverified(), str(edition.year.year)
+    tasks = [
+        Task(text=report_words(key, Words()), kind=Kind.UNVERIFIED, subject=key, url=plan_url(row.plan))
+        for key, row in reports
+        if (Kind.UNVERIFIED, key) in notes
     ]
-
-
-def words_of(row):
-    """Which report it is, as people call it, and what to do."""
-    if isinstance(row, ProgressEntry):
-        text = _(
-            "Have the %(day)s report on activity %(number)s of plan %(plan)s verified or returned, or explain why it "
-            "remains unverified."
+    has_reason = reports and (Kind.UNVERIFIED, year) in notes
+    if has_reason or (len(tasks) < len(reports) and ever_had_supervisor()):
+        text = ngettext(
+            "%(count)s report is not verified. Have it verified or returned, or give the reason.",
+            "%(count)s reports are not verified. Have them verified or returned, or give one reason for all.",
+            len(reports),
         )
-        number = row.activity.number
-    else:
-        text = _(
-            "Have the %(day)s reading for indicator %(number)s of plan %(plan)s verified or returned, or explain why "
-            "it remains unverified."
-        )
-        number = row.indicator.number
-    return text % {
-        "day": format_day(row.as_of),
-        "number": localised(number),
-        "plan": localised(row.plan.number),
-    }
+        url = reverse("reports:year_plans", args=[edition.year.year])
+        tasks.append(Task(text=text % {"count": localised(len(reports))}, kind=Kind.UNVERIFIED, subject=year, url=url))
+    return tasks
 
 
 def plan_url(plan):
@@ -113,31 +111,17 @@ def predates_portal(year):
 
 
 def plans_far_behind(edition):
-    """Plans for which more than ten points less are verified than expected, with what their reports say of it."""
+    """Plans that are more than ten points short, with what their reports say of it."""
     progress = year_progress(edition.year, user=AnonymousUser(), day=edition.as_of)
     behind = far_behind(progress)
     told = read_obstacles([row.plan.pk for row in behind], edition.as_of)
     withheld = Withheld()
     told = {plan: row for plan, row in told.items() if not withheld.text_notice(ProgressEntry, row["pk"])}
-    text = _("Plan %(number)s is %(points)s points behind. Enter the reason and the corrective action.")
     is_optional = bool(behind) and predates_portal(edition.year)
-    if is_optional:
-        text = _("Plan %(number)s is %(points)s points behind.")
-    unverified = _("Plan %(number)s has no verified report. Enter the reason and the corrective action.")
-    unfinished = _("Plan %(number)s has no verified final report. Enter the reason and the corrective action.")
-
-    def text_for(figures):
-        if not figures.has_verification:
-            return unverified
-        return unfinished if figures.is_final and figures.lacks_final_report else text
-
+    request = "" if is_optional else " " + _("Enter the reason and the corrective action.")
     return [
         Task(
-            text=text_for(row.figures)
-            % {
-                "number": localised(row.plan.number),
-                "points": percent(points_between(row.figures.expected, row.figures.verified)),
-            },
+            text=delay_text(row.figures) + request,
             kind=Kind.BEHIND,
             subject=f"{edition.year.year}/{row.plan.number}",
             url=plan_url(row.plan),
@@ -146,3 +130,15 @@ def plans_far_behind(edition):
         )
         for row in behind
     ]
+
+
+def delay_text(figures):
+    text, measured = _("Plan %(number)s is %(points)s points behind."), figures.as_reported or figures
+    if figures.as_reported:
+        text = _("By its latest reports, plan %(number)s is %(points)s points behind.")
+    elif not figures.has_verification:
+        text = _("Plan %(number)s has no verified report.")
+    elif figures.is_final and figures.lacks_final_report:
+        text = _("Plan %(number)s has no verified final report.")
+    points = points_between(measured.expected, measured.verified)
+    return text % {"number": localised(figures.number), "points": percent(points)}

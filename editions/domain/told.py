@@ -9,7 +9,7 @@ from actionplans.models import Verification
 from council.models import Seat
 from council.models.decision import chair_words, paper_note
 from editions.domain.headlines import has_headlines
-from editions.domain.labels import label
+from editions.domain.labels import is_before_schema_8, label
 from editions.domain.progress import comparable, display_status, expected
 from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
@@ -97,6 +97,25 @@ def last_verdict(report):
     return report["verifications"][-1] if report["verifications"] else None
 
 
+def verdict_key(verdict):
+    """For its label. A withdrawal by the office is stored as a return, and marked since schema 8."""
+    return "withdrawn" if verdict.get("withdrawn") else verdict["verdict"]
+
+
+def unverified_text(document):
+    """How many reports nobody verified; empty for none, and before schema 8."""
+    count = document.get("unverified_reports")
+    text = ngettext("%(count)s report was not verified.", "%(count)s reports were not verified.", count or 0)
+    return text % {"count": localised(count)} if count else ""
+
+
+def note_subject(key, words):
+    """A note is about a report, a plan, or all unverified reports of the year."""
+    if key.isdigit():
+        return _("All unverified reports")
+    return report_words(key, words) if "@" in key else plan_words(key, words)
+
+
 def is_returned(report):
     last = last_verdict(report)
     return bool(last) and last["verdict"] == RETURNED
@@ -119,7 +138,7 @@ def late_plans(document):
     notes = {row["subject"]: row for row in document["notes"] if row["about"] == "behind"}
     told = told_by_plan(document)
     unrated = {plan["key"] for plan in document["plans"] if "headline" in plan and display_status(plan) in UNRATED}
-    explained = notes.keys() | (unrated & told.keys())
+    explained = notes.keys() | (unrated & told.keys() if is_before_schema_8(document) else set())
     late = [plan for plan in document["plans"] if is_late(plan) or plan["key"] in explained]
     late.sort(key=lambda plan: (exact_gap(plan), plan["number"]))
     return [(plan, said_of(notes.get(plan["key"]), told.get(plan["key"]))) for plan in late]
@@ -137,10 +156,15 @@ def explained_delays(document):
 
 
 def exact_gap(plan):
+    if "shortfall" in plan:
+        return -Decimal(plan["shortfall"])
     return Decimal(plan["variance"]) + Decimal(plan["planned"]) - Decimal(expected(plan))
 
 
 def is_late(plan):
+    """Stored since schema 8. The rest is the rule that earlier reports were published with."""
+    if "fell_short" in plan:
+        return plan["fell_short"]
     if (headline := plan.get("headline")) and (headline["is_stale"] or headline["last_known"]):
         return True
     return display_status(plan) == "update_overdue" or (display_status(plan) in LATE and exact_gap(plan) < 0)

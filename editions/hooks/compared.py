@@ -34,7 +34,7 @@ def frozen_figures(years):
 
 
 def correction_numbers():
-    """The year's paper corrections, as a subquery. A report lists them among its decisions and does not mark them."""
+    """The year's paper corrections, as a subquery. Before schema 8, a report lists them among its decisions."""
     rows = Decision.objects.filter(agenda_item__meeting__year=OuterRef("year")).order_by()
     rows = rows.exclude(pk__in=Decision.objects.without_corrections())
     listed = rows.values("agenda_item__meeting__year").annotate(numbers=JSONList("number"))

@@ -67,6 +67,7 @@ RULES: dict[str, Rule] = {
         "number",
         "decisions.number",
         "decisions.supersedes",
+        "paper_corrections.number",
         "plans.baselines.decision",
         "plans.stopped_by",
         "money.lines.decision",

@@ -197,7 +197,8 @@ class EditionFile(models.Model):
 class EditionNote(models.Model):
     """A word that freezing asks for, written while the edition is in preparation; it becomes part of the document.
 
-    ``subject`` is a natural key: of a report that nobody verified, or of a plan more than ten points behind.
+    ``subject`` is a natural key: of a plan more than ten points behind, of a report that nobody verified, or of the
+    year, for all such reports.
     """
 
     class Kind(models.TextChoices):

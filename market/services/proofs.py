@@ -7,6 +7,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import pgettext
 
 from actionplans.domain.indicators.indicator_results import target_is_met, with_verified
+from actionplans.domain.supervision import unverified_label
 from actionplans.models import Evidence, Indicator, IndicatorReading, ProgressEntry, Verification
 from core.governance import gettext as _
 from market.models import Finding, FindingPlan
@@ -32,7 +33,7 @@ class Candidate(NamedTuple):
 def candidates_of(finding):
     """The newest reports of its plans, at most ``MOST_OFFERED`` of each sort; what can close it stands first.
 
-    Two queries.
+    Two queries, and up to four more if a report has no verdict.
     """
     plans = finding.links.values("plan")
     newest = ProgressEntry.objects.filter(activity__plan__in=plans).order_by("-as_of", "-pk").values("pk")
@@ -42,7 +43,8 @@ def candidates_of(finding):
         *readings.select_related("indicator__plan__year").order_by("-as_of", "-pk")[:MOST_OFFERED],
         *entries.select_related("activity__plan__year").order_by("-as_of", "-pk"),
     ]
-    candidates = [Candidate(report, lacks(finding, report)) for report in found]
+    unverified = cache(unverified_label)
+    candidates = [Candidate(report, lacks(finding, report, unverified=unverified)) for report in found]
     return sorted(candidates, key=lambda candidate: bool(candidate.lacks))
 
 
@@ -52,9 +54,9 @@ def with_evidence(model, name):
     return model.objects.with_verdict().annotate(is_proved=Exists(evidence))
 
 
-def lacks(finding, report):
+def lacks(finding, report, *, unverified=unverified_label):
     if report.verdict is None:
-        return _("awaiting the supervisor")
+        return unverified()
     if report.verdict != VERIFIED:
         return _("returned by the supervisor")
     if report.as_of < finding.identified_on:

@@ -1,5 +1,7 @@
 """Downloads of the live figures. What must not change is downloaded from a frozen edition instead."""
 
+from actionplans.domain.progress.facts import Unrated
+from actionplans.domain.progress.headline import activity_headline, headline_of
 from members.models import Firm
 from persian.jalali import format_day
 from persian.numbers import rounded_percent
@@ -44,53 +46,44 @@ def year_csv_response(progress):
     ]
     words, shown = Words(), [row for row in progress.plans if row.figures is not None]
     lines = [(row.plan.is_sample, line) for row in shown for line in plan_lines(row, words)]
-    added = [_("Expected percent"), _("Verified up to"), _("Update overdue"), _("Activities left out")]
+    added = [_("Expected percent"), _("Verified up to"), _("Update overdue"), _("Activities left out"), _("Progress")]
     name = f"progress-{progress.year.year}-{format_day(progress.day, 'iso')}"
     return with_marks(name, [*head, *added], lines, place=len(head))
 
 
 def plan_lines(row, words):
-    """The plan's own line, its activities below it."""
+    """The plan's own line and its activities, without a status or planned figure that the page withholds."""
     figures, number = row.figures, row.plan.number
-    day = iso_day(row.day, words)
-    title = words.plain(row.plan.title, row.plan.title_en)
-    reported = figures.reported if figures.has_report else None
-    verified = figures.verified if figures.has_verification else None
-    status = export_label(STATUS_WORDS[figures.status])
-    added = [expected(figures), iso_day(figures.verified_up_to, words), yes_or_no(figures.update_overdue)]
+    day, headline = iso_day(row.day, words), headline_of(figures)
+    planned, expected = planned_and_expected(figures, headline)
     yield [
         number,
         "",
-        title,
+        words.plain(row.plan.title, row.plan.title_en),
         figures.weight,
-        *map(plain, (figures.planned, reported, verified)),
-        status,
+        planned,
+        plain(figures.reported if figures.has_report else None),
+        plain(headline.done),
+        export_label(STATUS_WORDS[figures.status]) if headline.is_rated else "",
         day,
-        *added,
+        expected,
+        iso_day(figures.verified_up_to, words),
+        yes_or_no(headline.is_stale or headline.status == Unrated.UPDATE_OVERDUE),
         figures.left_out,
+        headline.sentence,
     ]
     for activity in figures.activities:
         facts = activity.facts
         title = words.plain(facts.title, facts.title_en)
-        shares = map(plain, (activity.planned, activity.reported, activity.verified))
+        planned, expected = planned_and_expected(activity, activity_headline(activity))
+        shares = [planned, plain(activity.reported), plain(activity.verified)]
         verified_on = iso_day(activity.verified_entry and activity.verified_entry.as_of, words)
-        yield [
-            number,
-            facts.number,
-            title,
-            facts.weight,
-            *shares,
-            "",
-            day,
-            expected(activity),
-            verified_on,
-            "",
-            "",
-        ]
+        yield [number, facts.number, title, facts.weight, *shares, "", day, expected, verified_on, "", "", ""]
 
 
-def expected(figures):
-    return plain(figures.expected if figures.has_schedule else None)
+def planned_and_expected(figures, headline):
+    is_shown = headline.allows_planned(has_schedule=figures.has_schedule)
+    return (plain(figures.planned), plain(figures.expected)) if is_shown else ("", "")
 
 
 def iso_day(day, words):

@@ -55,7 +55,7 @@ def decision_plans(decision, user):
 
 
 def plans_heading(decision, act, count, words):
-    if decision.corrected_number or decision.is_revoked:
+    if decision.paper or decision.is_revoked:  # a paper entry can be corrected, so its count may be out of date
         return _("Action plans")
     texts = {
         PlanProposal.Act.APPROVE: ngettext("%(count)s action plan approved", "%(count)s action plans approved", count),
@@ -193,5 +193,6 @@ def institution_money(institution, user):
         "day": words.day(today()),
         "is_sample": any(line.funding.plan.is_sample for line in lines),
     }
-    paid = paid_of_budget(Sums.of(lines), words)
+    paid = paid_of_budget(Sums.of(lines), words) | {"is_sample": context["is_sample"]}
+    paid["notes"].append(_("all years together"))
     return {"template": "reports/institution_money.html", "context": context, "key_figure": paid}

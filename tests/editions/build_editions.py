@@ -1,5 +1,7 @@
 """Editions for tests: a small year that is ready to be frozen, and frozen or published ones."""
 
+from django.utils.timezone import now
+
 from actionplans.models import Verification
 from council.models import ProgramYear
 from editions.documents.outputs.making import Made, expected_files
@@ -59,7 +61,7 @@ def adopt(proposal):
     decisions = type(proposal).objects
     number = f"1403/09-{decisions.filter(number__startswith='1403/09-').count() + 1:02d}"
     decisions.filter(pk=proposal.pk).update(
-        state="adopted", number=number, snapshot={"electors": []}, adopted_on=build.APPROVAL_DAY
+        state="adopted", number=number, snapshot={"electors": []}, adopted_on=build.APPROVAL_DAY, recorded_at=now()
     )
     proposal.refresh_from_db()
 

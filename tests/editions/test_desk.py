@@ -37,7 +37,7 @@ def test_a_facilitator_is_told_what_is_missing_completes_it_and_freezes(client, 
     assert (refused.status_code, len(refused.context["refused_words"])) == (422, 4)
     for number in (1, 2):
         assert client.post(PREPARE, posted_note("behind", f"1403/{number}", **REASON)).status_code == 302
-    client.post(PREPARE, posted_note("unverified", build_here.UNSEEN, reason="ناظر در سفر است."))
+    client.post(PREPARE, posted_note("unverified", "1403", reason="ناظر در سفر است."))
     assert client.post(PREPARE, {"act": "freeze"}).status_code == 302
 
     waiting = client.get(PREPARE)
@@ -80,27 +80,27 @@ def test_one_button_keeps_the_words_on_all_subjects(client, begun):
     sent = (
         posted_note("behind", "1403/1", **REASON)
         | posted_note("behind", "1403/2", **REASON)
-        | posted_note("unverified", build_here.UNSEEN, reason="ناظر در سفر است.")
+        | posted_note("unverified", "1403", reason="ناظر در سفر است.")
     )
     assert client.get(PREPARE).text.count('<form method="post" id="notes"') == 1
 
     assert client.post(PREPARE, sent).status_code == 302
 
     words = (REASON["reason"], REASON["corrective_action"])
-    assert notes() == {"1403/1": words, "1403/2": words, build_here.UNSEEN: ("ناظر در سفر است.", "")}
+    assert notes() == {"1403/1": words, "1403/2": words, "1403": ("ناظر در سفر است.", "")}
 
 
 @pytest.mark.parametrize("act", ["note", "freeze"])
 def test_a_fault_in_one_word_loses_nothing_of_the_others(client, begun, act):
     sent = posted_note("behind", "1403/1", act, **REASON) | posted_note("behind", "1403/2", act, reason="دیر")
-    sent |= {f"unverified:{build_here.UNSEEN}-reason": ""}
+    sent |= {"unverified:1403-reason": ""}
 
     page = client.post(PREPARE, sent)
 
     assert page.status_code == 422
     forms = {task.subject: form for task, form in page.context["open_rows"] if form}
     assert {subject: form["reason"].value() for subject, form in forms.items()} == {
-        "1403/1": REASON["reason"], "1403/2": "دیر", build_here.UNSEEN: "",
+        "1403/1": REASON["reason"], "1403/2": "دیر", "1403": "",
     }  # fmt: skip
     assert {subject: dict(form.errors) for subject, form in forms.items() if form.errors} == {
         "1403/2": {"corrective_action": ["«اقدام اصلاحی» را وارد کنید."]}

@@ -1,19 +1,27 @@
 """Pages, staff screens, badges, pictures, the API and documents give one verdict and the same figures.
 
-The year has one plan with one activity over all its 366 days, so half of it is planned by day 183, 18 September 2024.
+The year has one plan. Of an activity over all its 366 days, half is planned by day 183, 18 September 2024.
 """
 
+import csv
 import datetime as dt
 import re
 from decimal import Decimal
 from html import unescape
+from typing import NamedTuple
 
 import pytest
 from django.urls import reverse
 from django.utils.html import strip_tags
+from lxml import html
 
+from actionplans.domain.progress.figures import default_day
+from actionplans.domain.progress.status_legend import legend
 from actionplans.models import ActionPlan
 from council.models import Meeting, ProgramYear
+from editions.documents.interim.reading import state_document
+from editions.documents.interim.words import sentences
+from editions.documents.outputs.reader import Reader
 from editions.domain.todo import tasks_of
 from editions.services import begin_edition, freeze_edition, write_note
 from reports.documents.pictures import picture_data
@@ -51,12 +59,15 @@ def missing(phrases, surfaces):
 
 
 def publish_report(by):
+    """Return the kinds of note that it asked for."""
     edition = begin_edition(year=ProgramYear.objects.get(), by=by)
-    for task in tasks_of(edition):
+    tasks = tasks_of(edition)
+    for task in tasks:
         write_note(
             edition=edition, kind=task.kind, subject=task.subject, reason="Rain", corrective_action="Wait", by=by
         )
     publish(freeze_edition(edition=edition, by=by))
+    return [task.kind for task in tasks]
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -89,3 +100,113 @@ def test_every_surface_gives_one_headline(client, facilitator, time_machine, nam
     assert missing(of_plan or of_year, plans) == []
     assert api["status"] == api_status
     assert Decimal(api["verified"] or 0) == (verified or 0)
+
+
+class State(NamedTuple):
+    """The first activity is due on 21 June, and the second runs from then to 18 September, unless they are undated."""
+
+    reports: tuple  # of each activity: its date, the reported and the verified figure
+    while_open: str
+    once_closed: str
+    fell_short: bool = False
+    is_dated: bool = True
+
+
+JUNE, JULY, WINTER = dt.date(2024, 6, 21), dt.date(2024, 7, 21), dt.date(2025, 1, 15)
+NO_FINAL = "No verified final report"
+STATES = {
+    "undated": State(((WINTER, 9, 9), (WINTER, 9, 9)), "In progress", NO_FINAL, is_dated=False),
+    "unverified": State(((JUNE, 100, None), (HALF, 100, None)), "not verified", "not verified"),
+    "unverified and short": State(
+        ((JUNE, 100, None), (HALF, 40, None)), "not verified", "not verified", fell_short=True
+    ),
+    "partly verified": State(((JUNE, 100, 100), (HALF, 100, None)), "Awaiting verification", NO_FINAL),
+    "abandoned": State(((JUNE, 100, 100), (JULY, 20, 20)), "Update overdue", NO_FINAL, fell_short=True),
+    "stopped": State(((JUNE, 100, 100), (JULY, 20, 20)), "Stopped", "Stopped", fell_short=True),
+}
+TODAY = {"running": "2025-01-20T09:00Z", "ended": "2025-04-10T09:00Z", "closed": "2025-04-10T09:00Z"}
+VERDICTS = "[Oo]n track|[Aa]t risk|Behind plan|[Nn]ot started"
+OVERDUE = r"Overdue by|days overdue|Update overdue|(is|are) overdue|past (its|their) deadline"
+DELAYS = "What fell behind|Delays, causes|Delays and their causes|Plan 1, “"
+EVEN_PACE = r"83\.[89]"  # 307 of 366 days, on 20 January
+
+
+def build_state(name, stage):
+    state, plan = STATES[name], build.plan()
+    spans = [{"finish": JUNE}, {"start": JUNE + dt.timedelta(days=1), "finish": HALF}] if state.is_dated else [{}, {}]
+    for span, (day, reported, verified) in zip(spans, state.reports, strict=True):
+        activity = build.activity(plan, Decimal(50), **span)
+        build.entry(activity, 0, build.APPROVAL_DAY, obstacle="Snow", corrective_action="Dig", verified=verified and 0)
+        build.entry(activity, reported, day, verified=verified)
+    decision = build.adopted_decision(build.agenda_item(build.meeting(state="published", source=build.source())))
+    build.approve(plan, decision)
+    for model in (ProgramYear, ActionPlan):
+        model.objects.update(state="closed" if stage == "closed" else "running")
+    if name == "stopped":
+        ActionPlan.objects.update(state="stopped", stopped_by=decision, stopped_on=dt.date(2024, 8, 1))
+    return plan
+
+
+def without_method(text):
+    """The method names every verdict."""
+    squeezed = re.sub(r"\s", "", str(text))
+    for term, meaning in legend(2, is_final=False) + legend(2, is_final=True):
+        squeezed = squeezed.replace(re.sub(r"\s", "", f"{term}:{meaning}"), "")
+    return squeezed.rpartition("Howthesefiguresarecalculated")[0] or squeezed
+
+
+def saying(pattern, texts):
+    return [name for name, text in texts.items() if re.search(pattern.replace(" ", ""), text)]
+
+
+def read_outputs(client, facilitator, plan):
+    """Every text that speaks of progress, and the plan's and its activities' rows in every download."""
+    year, reports = ProgramYear.objects.get(), ("state", "editions/1/report")
+    pages = ["", "plans/", "plans/1/", "plans/1/history/", "badge.svg", "plans/1/badge.svg", "editions/1/", "feed.atom"]
+    files = [f"{report}.{kind}" for report in reports for kind in ("pdf", "docx")]
+    texts = {path: text_at(client, f"/en/progress/1403/{path}") for path in pages + files}
+    texts |= {url: text_at(client, url) for url in ("/en/", "/en/progress/", "/en/progress/compare/")}
+    texts |= {"year picture": picture_data(year_glance(1403)), "plan picture": picture_data(plan_glance(1403, 1))}
+    texts["minutes"] = sentences(Reader(state_document(year, default_day(year)), "en"))
+    rows = {}
+    for path in ("report.csv", "editions/1/report.csv"):
+        content = client.get(f"/en/progress/1403/{path}").getvalue().decode("utf-8-sig")
+        texts[path], rows[path] = content.partition("\n")[2], list(csv.DictReader(content.splitlines()))[-3:]
+    for path in (f"{report}.xlsx" for report in reports):
+        book = book_of(client.get(f"/en/progress/1403/{path}").getvalue())
+        sheets = [list(book[name].values) for name in ("Action plans", "Activities")]
+        texts[path] = str([list(sheet.values)[1:] for sheet in book])
+        rows[path] = [dict(zip(head, row, strict=True)) for head, *lines in sheets for row in lines]
+    client.force_login(facilitator)
+    texts |= {kind: text_at(client, f"/en/progress/closing-report.{kind}") for kind in ("pdf", "docx")}
+    texts["admin"] = text_at(client, reverse("admin:actionplans_actionplan_change", args=[plan.pk]))
+    texts["dashboard"] = text_at(client, reverse("admin:index"))
+    listing = html.fromstring(client.get(reverse("admin:actionplans_actionplan_changelist")).text)
+    texts["admin list"] = listing.get_element_by_id("result_list").text_content()
+    return {name: without_method(text) for name, text in texts.items()}, rows
+
+
+@pytest.mark.parametrize("stage", TODAY)
+@pytest.mark.parametrize("name", STATES)
+def test_no_output_says_more_than_the_headline(client, facilitator, time_machine, name, stage):
+    time_machine.move_to(TODAY[stage])
+    state, plan = STATES[name], build_state(name, stage)
+    label = state.once_closed if stage == "closed" else state.while_open
+    fell_short = state.fell_short or (stage == "closed" and not state.is_dated)
+    notes = publish_report(facilitator)
+
+    texts, downloads = read_outputs(client, facilitator, plan)
+
+    reports = [f"{report}.{kind}" for report in ("state", "editions/1/report") for kind in ("pdf", "docx")]
+    assert set(saying(label, texts)) >= {"", "plans/1/", "plans/1/badge.svg", "editions/1/", "admin", *reports}
+    assert saying(VERDICTS, texts) == []
+    assert name == "stopped" or saying("[Bb]ehind schedule", texts) == []  # a stopped plan's year is
+    assert state.is_dated or saying(EVEN_PACE, texts) == []
+    assert state.fell_short or saying(OVERDUE, texts) == []
+    assert ("behind" in notes) == fell_short
+    assert set(saying(DELAYS, texts)) == ({"plans/", "editions/1/", "minutes", *reports} if fell_short else set())
+    for path, (row, *activities) in downloads.items():
+        assert label in row["Progress"], path
+        assert (row["Status"] or "") == ("Stopped" if name == "stopped" else ""), path
+        assert bool(row.get("Variance in points")) == (name == "stopped" and path != "report.csv"), path
+        assert [bool(one["Planned percent"]) for one in (row, *activities)] == [state.is_dated] * 3, path

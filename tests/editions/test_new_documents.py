@@ -1,8 +1,7 @@
-"""What documents of schema 7 say of indicators, withheld texts and purchases, and what they leave out."""
+"""What documents since schema 7 say of indicators, withheld texts and purchases, and what they leave out."""
 
 import json
 import re
-from pathlib import Path
 
 import pytest
 from jsonschema import validate
@@ -14,9 +13,9 @@ from editions.documents.interim.reading import state_document
 from editions.documents.outputs.pdf import report_data
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.tables import tables_of
-from editions.domain import document as schemas
 from editions.domain.closing.document import closing_document
 from editions.domain.differences import differences
+from editions.domain.document.schemas import schema_8
 from editions.domain.todo import tasks_of
 from editions.models import ClosingReport
 from editions.services import begin_edition, freeze_edition
@@ -32,7 +31,7 @@ from tests.reports.build_year import day, evidence, small_year
 from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
-SCHEMA = json.loads(Path(schemas.__file__).with_name("schema-7.json").read_text(encoding="utf-8"))
+SCHEMA = schema_8()
 PAGE = "/en/progress/1403/editions/1/"
 
 

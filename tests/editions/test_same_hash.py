@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "81f92e944d61ab73e4d8f865107e51bc92a57effc0fe74d162bad9ef1f9e3241"
+PINNED = "3a5739db0fb94a192cd2e5d7db6e49c3dac744a13b897948b0b7287521a44af9"
 
 
 def full_year(*, backwards=False):

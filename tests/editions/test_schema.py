@@ -2,7 +2,6 @@
 
 import copy
 import json
-from pathlib import Path
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -13,9 +12,9 @@ from actionplans.services import close_year
 from actionplans.services.earlier_approval import record_earlier_approval
 from council.models import Meeting
 from council.services.paper_decisions import Paper
-from editions.domain import document as document_package
 from editions.domain import told
-from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
+from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8
+from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
 from editions.services.verifying import faults
 from reports.domain.wording.words import Words
@@ -26,11 +25,10 @@ from tests.support.world import PDF
 
 
 def validator(number):
-    path = Path(document_package.__file__).with_name(f"schema-{number}.json")
-    return Draft202012Validator(json.loads(path.read_text(encoding="utf-8")))
+    return Draft202012Validator(json.loads(schema_text(number)))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST = map(validator, (1, 2, 3, 4, 5, 6, 7))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, LATEST = map(validator, range(1, 9))
 
 
 def objects(part):
@@ -54,7 +52,8 @@ def objects(part):
         (FOURTH, SCHEMA_4),
         (FIFTH, SCHEMA_5),
         (SIXTH, SCHEMA_6),
-        (LATEST, SCHEMA_7),
+        (SEVENTH, SCHEMA_7),
+        (LATEST, SCHEMA_8),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -64,7 +63,7 @@ def test_it_is_a_schema_and_names_itself(found, name):
 
 
 def test_every_field_is_described_and_asked_for_and_no_other_is_allowed():
-    parts = [part for one in (VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST) for part in objects(one.schema)]
+    parts = [part for number in range(1, 9) for part in objects(validator(number).schema)]
 
     assert parts
     for part in parts:
@@ -116,7 +115,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-7.json" in page
+    assert "/progress/editions/schema-8.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -130,7 +129,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-7.json" in page
+    assert "/progress/editions/schema-8.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

@@ -250,7 +250,6 @@ def test_unknown_is_not_zero(client):
             "40.0% reported by the secretariat, not verified Last report 21 September 2024 "
             "1 plan has no verified final report."
         ),
-        "— target met 1 with no data",
     ]
     assert "Last verified" not in section(response, "figures").text
 

@@ -30,15 +30,15 @@ def headline(client, address):
 
 
 def test_the_shown_difference_is_that_of_the_shown_figures(client):
-    """100 − 93.55 is 6.45, which by itself would be shown as 6.5."""
+    """100 − 83.55 is 16.45, which by itself would be shown as 16.5."""
     build.year(state="closed")
-    even_year(["100"], ["93.55"])
-    build.entry(Activity.objects.get(), 94, build.LAST_DAY_1403, verified=Decimal("93.55"))
+    even_year(["100"], ["83.55"])
+    build.entry(Activity.objects.get(), 84, build.LAST_DAY_1403, verified=Decimal("83.55"))
 
-    assert headline(client, PLAN) == "93.6% done"
+    assert headline(client, PLAN) == "83.6% done"
     slipped = shown(client.get(PLANS)).one("section", id="slipped")
-    assert "−6.4" in slipped.text
-    assert "−6.5" not in slipped.text
+    assert "−16.4" in slipped.text
+    assert "−16.5" not in slipped.text
 
 
 def test_what_is_not_complete_is_nowhere_a_hundred_nor_as_planned(client):

@@ -235,5 +235,5 @@ def test_correction_is_not_the_latest_decision(client, staff, staff_client):
     plan = drafts(year, 60, 40)[1]
     approve_on_paper(year, staff)
     submit_form(staff_client, editing.url(plan, "paper_plan"), {"paper_reason": "Misread"})
-    assert "are approved" in client.get("/en/").context["current"]["decision"]["text"]
+    assert "are approved" in client.get("/en/").context["decision"]["text"]
     assert "2. Plan 2: Corrected by the office" in text(client, YEAR)

@@ -4,7 +4,6 @@ import datetime as dt
 import json
 import re
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 import time_machine
@@ -20,7 +19,7 @@ from editions.documents.interim.reading import state_document
 from editions.documents.outputs.pdf import report_data
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.tables.plans import plans as plans_sheet
-from editions.domain import document as schemas
+from editions.domain.document.schemas import schema_8
 from editions.services import begin_edition, freeze_edition
 from reports.registries.comparing import read_comparison
 from tests.actionplans import build_desk, build_plans, editing
@@ -108,7 +107,7 @@ def test_reported_figures_are_bars(client):
 def test_document_gives_no_verdict(year):
     report()
     document = state_document(year, MONTH_ENDS[1])
-    schema = json.loads(Path(schemas.__file__).with_name("schema-7.json").read_text(encoding="utf-8"))
+    schema = schema_8()
     for part in ("progress", "plans"):
         validate(document[part], schema["properties"][part] | {"$defs": schema["$defs"]})
     printed = str(report_data(Reader(document, "en"), "0" * 64, ""))
@@ -171,7 +170,7 @@ def test_correction_is_not_counted(year, staff, cheap_files):
     with time_machine.travel("2025-05-01T09:00Z"):
         edition = freeze_edition(edition=begin_edition(year=ProgramYear.objects.get(), by=staff), by=staff)
         build_editions.publish(edition)
-        assert len(json.loads(edition.document)["decisions"]) == 2
+        assert len(json.loads(edition.document)["decisions"]) == 1
         assert read_comparison(staff)[0].decisions == 1
 
 

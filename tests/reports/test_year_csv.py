@@ -27,7 +27,7 @@ def test_every_plan_and_activity_has_a_row_in_persian(client):
     assert [row[:9] for row in rows(response)] == [
         ["برنامه عمل", "فعالیت", "عنوان", "وزن", "درصد برنامه‌ای", "درصد گزارش‌شده", "درصد تأییدشده", "وضعیت",
          "در تاریخ"],
-        ["1", "", "برنامه یکم", "60.00", "100.00", "40.00", "15.00", "طبق برنامه", "1403-06-31"],
+        ["1", "", "برنامه یکم", "60.00", "100.00", "40.00", "15.00", "", "1403-06-31"],
         ["1", "1", "کار پیوسته", "50.00", "100.00", "80.00", "30.00", "", "1403-06-31"],
         ["1", "2", "نقطه پایان", "50.00", "100.00", "", "", "", "1403-06-31"],
         ["2", "", "برنامه دوم", "40.00", "0.00", "", "", "شروع‌نشده", "1403-06-31"],
@@ -44,9 +44,9 @@ def test_the_english_file_has_english_heads_titles_and_days(client):
 
     assert found[:2] == [
         ["Action plan", "Activity", "Title", "Weight", "Planned percent", "Reported percent", "Verified percent",
-         "Status", "As of", "Expected percent", "Verified up to", "Update overdue", "Activities left out"],
-        ["1", "", "Plan one", "60.00", "100.00", "40.00", "15.00", "On track", "2024-09-21",
-         "50.00", "2024-05-25", "yes", "0"],
+         "Status", "As of", "Expected percent", "Verified up to", "Update overdue", "Activities left out", "Progress"],
+        ["1", "", "Plan one", "60.00", "100.00", "40.00", "15.00", "", "2024-09-21",
+         "50.00", "2024-05-25", "no", "0", "Awaiting verification: 15.0% done"],
     ]  # fmt: skip
     assert [row[2] for row in found[2:]] == ["کار پیوسته", "The end", "برنامه دوم", "فعالیت آزمایشی 1"]
 

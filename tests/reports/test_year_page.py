@@ -188,7 +188,7 @@ def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
 
     assert sections(response) == ["plans", "decisions"]
     assert section(response, "plans").all("p")[0].text == (
-        "برنامه کلی سال هنوز تصویب نشده است؛ بنابراین برنامه‌ها جداگانه و بدون جمع کل نمایش داده می‌شوند."
+        "شورا ۲ برنامه را تصویب کرده است. پیشرفت کل سال هنوز نمایش داده نمی‌شود."
     )
     assert sections(client.get(PLANS)) == ["gantt", "slipped", "plans"]
 

@@ -1,5 +1,7 @@
 """One activity's whole story: what was agreed, what was reported, and what the supervisor said to it."""
 
+from functools import cache
+
 from django.contrib.auth.decorators import permission_required
 from django.db.models import Prefetch
 from django.shortcuts import get_object_or_404, render
@@ -7,6 +9,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
 from actionplans.admin.desks.queue import with_size
+from actionplans.domain.supervision import unverified_label
 from actionplans.models import Activity, Evidence, ProgressEntry, Verification
 from actionplans.services.returns import returnable
 from core.admin.pages import frame
@@ -30,5 +33,6 @@ def activity_history(request, pk):
     baselines = activity.baseline_rows.select_related("baseline__decision").order_by("-baseline__version")
     done_when = in_language(activity.done_when, activity.done_when_en)
     context = frame(request, title=TITLE, activity=activity, done_when=done_when, page=page, baselines=baselines)
+    context["unverified_label"] = cache(unverified_label)
     context["can_return"] = returnable(ProgressEntry, request.user).filter(activity=activity).exists()
     return render(request, "actionplans/activity_history.html", context)

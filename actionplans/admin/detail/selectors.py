@@ -58,8 +58,8 @@ def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
     days = (due.facts.finish - today()).days
     if days >= 0:
         when = ngettext("in %(count)s day", "in %(count)s days", days) if days else _("today")
-    elif due.reported == 100 and due.reported_entry != due.verified_entry:
-        when = _("awaiting verification")
+    elif not due.has_schedule:  # its deadline was only the year's end
+        return None
     else:
         when = ngettext("%(count)s day overdue", "%(count)s days overdue", -days)
     return {

@@ -11,6 +11,7 @@ from accounts.models import User
 from actionplans.domain.amendments.snapshots import ACTIVITIES, BUDGET, REDUCTIONS, Row
 from actionplans.domain.budget.budget_lines import line_key
 from actionplans.domain.dependents import TERMS, parts_changed
+from actionplans.domain.supervision import ever_had_supervisor
 from actionplans.models import (
     ActionPlan,
     Baseline,
@@ -23,10 +24,9 @@ from actionplans.models import (
 )
 from actionplans.models.undecided import undecided
 from core.governance import gettext as _
-from council.models import Decision, ProgramYear, Seat
+from council.models import Decision, ProgramYear
 from council.services.paper_decisions import PERMISSION, reached_council
 from filing.frozen import reports_naming
-from filing.models import StateChange
 from persian.direction import reference
 
 TRIAL = dt.timedelta(days=7)  # an import that is undone this soon was a trial
@@ -79,17 +79,6 @@ def revocation_needs_confirmation(year: ProgramYear) -> bool:
         if rows.exclude(pk__in=trials.values(field)).exists():
             return ever_had_supervisor()
     return False
-
-
-def ever_had_supervisor() -> bool:
-    """Taking the role away, or closing the account, must not lift the check."""
-    traces = (
-        User.objects.filter(groups__name=roles.SUPERVISOR),
-        StateChange.objects.filter(Q(new=roles.SUPERVISOR) | Q(old=roles.SUPERVISOR), model=User._meta.label_lower),
-        Seat.history.filter(role=Seat.Role.SUPERVISOR, is_sample=False),
-        Verification.objects.filter(is_undo=False, by__is_sample=False, by__is_superuser=False),
-    )
-    return any(rows.exists() for rows in traces)
 
 
 def confirmable_by(user: User) -> QuerySet[PaperCorrection]:

@@ -7,7 +7,6 @@ Gregorian dates; the caller says where the Jalali months end.
 
 from bisect import bisect_left, bisect_right
 from dataclasses import replace
-from decimal import Decimal
 from fractions import Fraction
 from functools import wraps
 from operator import attrgetter
@@ -35,9 +34,8 @@ from persian.jalali import to_jalali
 
 __all__ = [
     "ActivityFacts", "ActivityFigures", "BaselineFacts", "EntryFacts", "LaterKnown", "PlanFacts", "PlanFigures",
-    "Point", "Status", "YearFacts", "YearFigures", "activity_figures", "baseline_in_force", "days_off_balance",
-    "known_later", "later_known", "next_due", "plan_figures", "plan_series", "planned_share", "series", "status_of",
-    "weights_in_force", "year_figures",
+    "Point", "Status", "YearFacts", "YearFigures", "activity_figures", "baseline_in_force", "known_later",
+    "later_known", "next_due", "plan_figures", "plan_series", "planned_share", "series", "status_of", "year_figures",
 ]  # fmt: skip
 
 FULL = 100
@@ -189,6 +187,7 @@ def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
         is_final=is_final,
         is_stopped=done != FULL and has_ended(day, plan.stopped_on, end_included=False),
         has_schedule=not plan.is_undated(row.activity, day),
+        is_reported_complete=reported != verified and reported.percent == FULL,
     )
     return ActivityFigures(
         facts=row,
@@ -239,10 +238,12 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         is_final=timing.is_final(day),
         is_stopped=has_ended(day, plan.stopped_on, end_included=False),
         has_schedule=status_rules.has_schedule([(FULL, rows)]),
+        is_reported_complete=all(row.is_complete for row in rows if row.is_overdue),
     )
     shown, is_stale = status_rules.display_status(work), reported != FULL and not work.has_current_report
     then = expected_percent(plan, baseline, day, latest - timing.allowance) if latest and is_silent else work.expected
-    first = plan.versions[0]
+    first, is_waiting = plan.versions[0], any(row.reported_entry != row.verified_entry for row in rows)
+    is_unconfirmed = is_waiting and shown in status_rules.LACKS_VERIFICATION
     return PlanFigures(
         number=plan.number,
         baseline=baseline,
@@ -259,6 +260,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         is_amended=any(one.terms != first.terms for one in plan.versions[1:] if one.version <= baseline.version),
         first_approved=by_first_version(plan, baseline, day, verified),
         has_schedule=work.has_schedule,
+        as_reported=plan_figures(plan.as_reported, day, approved_on, timing) if is_unconfirmed else None,
     )
 
 
@@ -292,6 +294,7 @@ def year_figures(facts, day):
         expected=roll_up((plan.weight, plan.expected) for plan in plans),
         is_final=facts.timing.is_final(day),
         has_schedule=status_rules.has_schedule((plan.weight, plan.activities) for plan in plans),
+        has_ended=day >= facts.end and facts.timing.today > facts.end,
     )
     status = status_rules.year_status(year)
     return replace(year, display_status=status, update_overdue=status_rules.is_year_overdue(year, status))
@@ -376,22 +379,8 @@ def later_known(facts, day):
 
 
 def next_due(figures):
-    """The activity that is due first among those not verified as complete; None when all are, or the plan stopped."""
+    """The activity that is due first among those that are not complete; None when all are, or the plan stopped."""
     if figures.status == Status.STOPPED:
         return None
-    open_rows = [row for row in figures.activities if row.verified != FULL]
+    open_rows = [row for row in figures.activities if not row.is_complete]
     return min(open_rows, key=lambda row: (row.facts.finish, row.facts.number), default=None)
-
-
-def weights_in_force(facts, day):
-    """The sum of the plan weights in force on a day, in percent; a stopped plan keeps its weight."""
-    in_force = [baseline_in_force(plan.versions, day, facts.approved_on) for plan in facts.plans]
-    return sum((baseline.weight for baseline in in_force if baseline is not None), Decimal(0))
-
-
-def days_off_balance(facts, since):
-    """(day, sum) for ``since`` and each later day on which weights change and do not sum to 100.00, oldest first."""
-    changes = {baseline.in_force_on for plan in facts.plans for baseline in plan.versions}
-    days = sorted({since} | {day for day in changes if since <= day <= facts.end})
-    sums = ((day, weights_in_force(facts, day)) for day in days)
-    return tuple((day, total) for day, total in sums if total != FULL)

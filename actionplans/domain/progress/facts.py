@@ -6,7 +6,7 @@ Weights and shares are in percent, days are Gregorian dates.
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Hashable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 from fractions import Fraction
@@ -189,6 +189,15 @@ class PlanFacts:
         """Per activity the entries whose newest verdict is «verified», oldest first."""
         return timelines(entry for entry in self.entries if entry.verdict == VERIFIED)
 
+    @cached_property
+    def as_reported(self) -> "PlanFacts":
+        """The plan as if every waiting report were verified as it stands."""
+        entries = (
+            entry if entry.verdict else replace(entry, verdict=VERIFIED, verified_percent=entry.percent)
+            for entry in self.entries
+        )
+        return replace(self, entries=tuple(entries))
+
 
 @dataclass(frozen=True)
 class YearFacts:
@@ -224,9 +233,14 @@ class ActivityFigures:
     has_schedule: bool = True  # False for undated work
 
     @property
+    def is_complete(self) -> bool:
+        """Verified as complete, or reported so by a newest report that awaits verification."""
+        return self.verified == 100 or (self.reported == 100 and self.reported_entry != self.verified_entry)
+
+    @property
     def missed_deadline(self) -> bool:
         """Unfinished on a comparison date by which it was due. Work that only awaits its next report is not."""
-        return self.expected == 100 and self.verified != 100
+        return self.expected == 100 and not self.is_complete
 
 
 class ReportDates:
@@ -264,6 +278,7 @@ class PlanFigures(ReportDates):
     is_amended: bool = False  # in its weight, its activities, their weights or their dates
     first_approved: Fraction | None = None  # verified progress by the first version, where that is clearly lower
     has_schedule: bool = True  # undated activities hold at most a quarter of its weight
+    as_reported: "PlanFigures | None" = None  # where it lacks verification: the figures by its newest reports
 
     @property
     def lacks_final_report(self) -> bool:
@@ -308,6 +323,7 @@ class YearFigures(ReportDates):
     display_status: DisplayStatus = Status.NOT_STARTED
     update_overdue: bool = False
     has_schedule: bool = True  # undated activities hold at most a quarter of its weight
+    has_ended: bool = False  # ``day`` is the year's last, and has passed
 
     @property
     def activities(self):

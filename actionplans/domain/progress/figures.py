@@ -48,7 +48,7 @@ class PlanProgress:
 
     @property
     def next_due(self) -> ActivityFigures | None:
-        """The first activity that is not verified as complete; its ``facts.finish`` may lie before the day: overdue."""
+        """The first activity that is not complete; its ``facts.finish`` may lie before the day: overdue."""
         return arithmetic.next_due(self.figures) if self.figures else None
 
     @cached_property

@@ -21,6 +21,8 @@ from actionplans.domain.progress.facts import (
     Unrated,
     YearFigures,
 )
+from actionplans.domain.progress.status_rules import LACKS_VERIFICATION
+from core import governance
 from core.charts.bars import meter
 from persian import jalali
 from persian.numbers import number, percent, rounded_percent, with_percent_sign
@@ -55,7 +57,6 @@ LOOKS: dict[DisplayStatus, Look] = {
     Status.STOPPED: Look(gettext_lazy("Stopped"), "stop", "stop", "stop"),
 }
 LATE = (Status.BEHIND, Status.AT_RISK)
-WITH_REPORTED = (Unrated.UNVERIFIED, Unrated.AWAITING, Unrated.NO_FINAL_REPORT)
 
 
 def shown_percent(value: Percent | None) -> str:
@@ -102,6 +103,15 @@ class Headline:
         return self.status == Unrated.UNVERIFIED and self.done is None
 
     @property
+    def is_rated(self) -> bool:
+        """Whether the API's status is one that the headline gives. Only then may a download give it."""
+        return isinstance(self.status, Status) or self.last_known is not None
+
+    def allows_planned(self, *, has_schedule: bool) -> bool:
+        """Whether a download may give planned and expected figures."""
+        return has_schedule or self.expected is not None
+
+    @property
     def leads_with_figure(self) -> bool:
         has_no_verdict = self.is_final or self.status == Unrated.IN_PROGRESS
         return self.is_reported_only or (self.is_year and has_no_verdict and self.done is not None)
@@ -146,6 +156,11 @@ class Headline:
     @property
     def figures(self) -> str:
         return self.done_text + self.expected_text
+
+    @property
+    def row_figures(self) -> str:
+        """For a row that shows the verdict's label and not the title."""
+        return self.reported_text if self.is_reported_only else self.figures
 
     @property
     def sentence(self) -> str:
@@ -231,11 +246,12 @@ def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) 
     """The headline of a plan, or of an approved year."""
     status, is_verified = figures.display_status, figures.has_verification
     is_waiting = any(row.reported_entry != row.verified_entry for row in figures.activities)
+    shown = _year_status(figures) if isinstance(figures, YearFigures) else status
     return Headline(
-        status=Unrated.AWAITING if status == Unrated.UNVERIFIED and is_verified else status,  # a partly verified year
+        status=shown,
         done=figures.verified if is_verified else None,
-        expected=figures.expected if is_verified and _is_compared(figures) else None,
-        reported=figures.reported if is_waiting and (status in WITH_REPORTED or not is_verified) else None,
+        expected=figures.expected if is_verified and _is_compared(figures, shown) else None,
+        reported=figures.reported if is_waiting and (status in LACKS_VERIFICATION or not is_verified) else None,
         day=figures.verified_up_to or figures.reported_up_to,
         is_stale=status == Unrated.UNVERIFIED and figures.update_overdue,
         is_final=figures.is_final,
@@ -244,9 +260,15 @@ def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) 
     )
 
 
-def _is_compared(figures: ActivityFigures | PlanFigures | YearFigures) -> bool:
+def _year_status(year: YearFigures) -> DisplayStatus:
+    """A partly verified year is never “Not verified”, and one that has ended is no longer on any track."""
+    if year.display_status == Unrated.UNVERIFIED and year.has_verification:
+        return Unrated.AWAITING
+    return Unrated.IN_PROGRESS if year.display_status == Status.ON_TRACK and year.has_ended else year.display_status
+
+
+def _is_compared(figures: ActivityFigures | PlanFigures | YearFigures, status: DisplayStatus) -> bool:
     """Whether the status comes with an expected figure. A late one always does."""
-    status = figures.display_status
     return status in LATE or (figures.has_schedule and status in (Status.ON_TRACK, Status.NOT_STARTED))
 
 
@@ -284,10 +306,20 @@ def activity_headline(row: ActivityFigures) -> Headline:
     return Headline(
         status=status,
         done=row.verified,
-        expected=row.expected if row.verified_entry and _is_compared(row) else None,
-        reported=row.reported if is_waiting and (status in WITH_REPORTED or not row.verified_entry) else None,
+        expected=row.expected if row.verified_entry and _is_compared(row, status) else None,
+        reported=row.reported if is_waiting and (status in LACKS_VERIFICATION or not row.verified_entry) else None,
         day=entry.as_of if entry else None,
     )
+
+
+def no_total_text(count: int) -> str:
+    """What a year says in place of a headline between the vote on its plans and its own approval."""
+    text = governance.ngettext(
+        "The council has approved %(count)s plan. The year’s total is not shown yet.",
+        "The council has approved %(count)s plans. The year’s total is not shown yet.",
+        count,
+    )
+    return str(text % {"count": number(count)}) if count else ""
 
 
 def status_counts(statuses: Iterable[DisplayStatus]) -> list[tuple[DisplayStatus, int]]:

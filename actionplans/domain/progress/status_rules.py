@@ -10,6 +10,7 @@ from actionplans.domain.progress.facts import (
     ActivityFigures,
     DisplayStatus,
     Outcome,
+    PlanFigures,
     Status,
     Unrated,
     YearFigures,
@@ -20,6 +21,7 @@ FULL = 100
 ON_TRACK_POINTS, AT_RISK_POINTS = 10, 20
 # Where a year's plans have no current verified figure. At equal weight the first names the year.
 UNKNOWN = (Unrated.UPDATE_OVERDUE, Unrated.AWAITING, Unrated.UNVERIFIED)
+LACKS_VERIFICATION = (Unrated.UNVERIFIED, Unrated.AWAITING, Unrated.NO_FINAL_REPORT)
 
 
 def by_points(expected: Fraction, verified: Fraction) -> Status:
@@ -68,6 +70,7 @@ class Work:
     is_final: bool
     is_stopped: bool
     has_schedule: bool = True
+    is_reported_complete: bool = False  # all of the overdue work is, so only its verification is missing
 
     @property
     def has_current_report(self) -> bool:
@@ -83,7 +86,7 @@ def display_status(work: Work) -> DisplayStatus:
     if work.is_final:
         return outcome(work.verified) if reaches_month(work.verified_on, work.finish) else Unrated.NO_FINAL_REPORT
     if work.is_overdue:
-        return Unrated.AWAITING if work.has_current_report else Unrated.UPDATE_OVERDUE
+        return Unrated.AWAITING if work.has_current_report or work.is_reported_complete else Unrated.UPDATE_OVERDUE
     if not work.reported_on:
         return Unrated.NO_REPORT if work.planned else Status.NOT_STARTED
     return as_shown(rating(work.expected, work.verified), has_schedule=work.has_schedule)
@@ -99,6 +102,24 @@ def api_status(work: Work, last_expected: Fraction) -> Status:
     if work.is_final:
         return by_points(Fraction(FULL), work.verified)
     return rating(last_expected, work.verified) if work.verified_on else Status.NOT_STARTED
+
+
+def shortfall(plan: PlanFigures) -> Fraction:
+    """Points short of expected. Unverified is not late: where verification is lacking, the newest reports decide."""
+    return -(plan.as_reported or plan).gap
+
+
+def is_far_behind(plan: PlanFigures) -> bool:
+    """Whether an annual report must give a reason and a corrective action."""
+    return shortfall(plan) > ON_TRACK_POINTS
+
+
+def fell_short(plan: PlanFigures) -> bool:
+    """Whether a plan is listed among the delays. Within ten points it is only for one of these further reasons."""
+    measured = plan.as_reported or plan
+    is_flagged = measured.display_status in (Status.AT_RISK, Status.STOPPED, Unrated.UPDATE_OVERDUE)
+    missed_deadline = plan.update_overdue and any(row.missed_deadline for row in measured.activities)
+    return is_far_behind(plan) or (shortfall(plan) > 0 and (is_flagged or missed_deadline))
 
 
 def year_status(year: YearFigures) -> DisplayStatus:

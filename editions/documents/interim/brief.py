@@ -14,7 +14,7 @@ from editions.documents.interim.reading import Document
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report.parts import heading, plan_name, table, words
 from editions.documents.outputs.report.plans import headline_table
-from editions.domain.progress import expected, note
+from editions.domain.progress import note
 from editions.domain.told import Said, date_of, explained_delays
 from persian.jalali import format_day
 
@@ -84,8 +84,7 @@ def overdue_activities(document: Document) -> Iterator[Document]:
     day = document["edition"]["as_of"]
     for plan in document["plans"]:
         if not plan["stopped_by"]:
-            due = (row for row in plan["activities"] if row["finish"] < day and float(expected(row)) == 100)
-            yield from (row for row in due if float(row["verified"] or 0) < 100)
+            yield from (row for row in plan["activities"] if row["missed_deadline"] and row["finish"] < day)
 
 
 def money(reader: Reader) -> Iterator[Block]:

@@ -21,6 +21,7 @@ from editions.documents.outputs.report.pruning import pruned
 from editions.documents.outputs.tables import tables_of
 from editions.documents.outputs.word import write_blocks, write_tiles
 from editions.documents.outputs.workbook import written
+from editions.domain.downloads import with_blanks
 from editions.domain.told import date_of
 from persian.jalali import format_day
 from persian.wording import gettext as _
@@ -59,7 +60,7 @@ def state_word(document: Document) -> bytes:
 @released()
 def state_workbook(document: Document) -> bytes:
     """Every table of the year as a final report would hold it; the last sheet says that nothing of it is final."""
-    data, reader = state_data(document), Reader(document, get_language())
+    data, reader = state_data(document), Reader(with_blanks(document), get_language())
     day, year = reader.document["edition"]["as_of"], document["edition"]["year"]
     page = absolute("reports:year_detail", year) + f"?as_of={format_day(date_of(day), 'iso')}"
     about = [[data["draft"], data["note"]], [_("View online"), page]]

@@ -5,7 +5,7 @@ from itertools import chain
 from typing import Any
 
 from actionplans.models import ProgressEntry
-from council.models import Decision, ProgramYear
+from council.models import ProgramYear
 from editions.domain.document import edition_document
 from editions.domain.told import english_notices
 from editions.models import YearEdition
@@ -16,13 +16,9 @@ Document = dict[str, Any]
 def state_document(year: ProgramYear, day: dt.date) -> Document:
     """Some forty queries, whatever the size of the year.
 
-    Nothing is written. ``in_english``: translations that final reports lack. The office's corrections are left out
-    of the decisions.
+    Nothing is written. ``in_english``: translations that final reports lack.
     """
     document = edition_document(YearEdition(year=year, number=0, as_of=day), no_chain)
-    of_year = Decision.objects.filter(agenda_item__meeting__year=year)
-    by_council = set(of_year.without_corrections().values_list("number", flat=True))
-    document["decisions"] = [row for row in document["decisions"] if row["number"] in by_council]
     document["in_english"] = reasons_in_english(year) | english_notices(document)
     return document
 

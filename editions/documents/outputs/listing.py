@@ -5,6 +5,9 @@ from io import StringIO
 
 from editions.documents.outputs.reader import Reader, jalali
 from editions.documents.outputs.tables.columns import yes_or_no
+from editions.domain.downloads import with_blanks
+from editions.domain.headlines import plan_headline, year_headline
+from editions.domain.labels import is_before_schema_8
 from persian.wording import gettext as _
 from persian.wording import released
 from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe
@@ -13,15 +16,16 @@ from spreadsheets.export.spreadsheets import BYTE_ORDER_MARK, formula_safe
 @released()
 def listing(document, sha256, language):
     """The bytes; its language is active. The first row is the year's own, so that the mark stands in every file."""
-    reader = Reader(document, language)
+    reader = Reader(with_blanks(document), language)
     out = StringIO()
     out.write(BYTE_ORDER_MARK)
     writer = csv.writer(out)
-    writer.writerow(header())
+    sentences = {} if is_before_schema_8(document) else headline_sentences(document)
+    writer.writerow([*header(), *([_("Progress")] if sentences else [])])
     edition = document["edition"]
     ends = [yes_or_no(edition["is_sample"]), jalali(edition["as_of"]), edition["as_of"], edition["key"], sha256]
     for line in [year_line(reader), *plan_lines(reader)]:
-        writer.writerow([*line, *ends])
+        writer.writerow([*line, *ends, *([sentences.get(line[0], "")] if sentences else [])])
     return out.getvalue().encode()
 
 
@@ -48,6 +52,13 @@ def header():
         "edition",
         "sha256",
     ]
+
+
+def headline_sentences(document):
+    """The last column since schema 8, by the key of the year or the plan."""
+    headline = year_headline(document)
+    plans = {plan["key"]: plan_headline(plan).sentence for plan in document["plans"]}
+    return {document["year"]["year"]: headline.sentence if headline else ""} | plans
 
 
 def year_line(reader):

@@ -16,6 +16,7 @@ from editions.documents.outputs.mark import mark_of
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.tables import tables_of
 from editions.documents.outputs.tables.columns import AMOUNT, ANY, DAY, SHARE, TEXT, WHOLE, YEAR
+from editions.domain.downloads import with_blanks
 from editions.domain.told import date_of
 from persian.wording import gettext as _
 from persian.wording import released
@@ -30,7 +31,7 @@ WIDEST_WRAPPED = 40
 @released()
 def workbook(document, sha256, seal, language):
     """The bytes of the workbook; its language is active. The same document gives the same bytes."""
-    reader = Reader(document, language)
+    reader = Reader(with_blanks(document), language)
     marks = {"keywords": mark_of(document, sha256), "identifier": document["edition"]["key"]}
     return written(reader, tables_of(reader, check_lines(reader, sha256, seal)), title=title_of(reader), **marks)
 

@@ -8,5 +8,6 @@ from editions.domain.document.building import (
     SCHEMA_5,
     SCHEMA_6,
     SCHEMA_7,
+    SCHEMA_8,
     edition_document,
 )

@@ -11,7 +11,7 @@ from django.contrib.auth.models import AnonymousUser
 
 from core import cluster_settings, governance
 from council.domain.minutes.canonical import in_nfc
-from council.models import Cluster
+from council.models import Cluster, Decision
 from editions.domain.document.corrections import correction_rows
 from editions.domain.document.handover import sign_off_for
 from editions.domain.document.plans import (
@@ -25,6 +25,7 @@ from editions.domain.document.plans import (
 )
 from editions.domain.document.records import Records, institution_rows
 from editions.domain.document.results import purchase_facts, result_facts, year_rows
+from editions.domain.document.schemas import schema_id
 from editions.domain.document.values import day, share, texts
 from editions.domain.document.year import (
     decision_rows,
@@ -40,9 +41,7 @@ from editions.domain.withheld import masked_note
 from editions.models import EditionNote
 from reports.domain.reading.reading import read_year, read_years
 
-SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7 = (
-    f"https://schema.cluster-portal.org/edition/{number}" for number in range(1, 8)
-)
+SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8 = map(schema_id, range(1, 9))
 FACTS, SAMPLE = "facts", "sample"
 
 
@@ -61,7 +60,7 @@ def edition_document(edition, tail_of):
     with cluster_settings.read_from(lambda: cluster):
         names, is_network = governance.names_on(edition.as_of), year.is_network_year
     document = {
-        "schema": SCHEMA_7,
+        "schema": SCHEMA_8,
         "cluster": cluster_facts(cluster),
         "governance": asdict(names),
         "year": year_facts(year) | {"is_network": is_network},
@@ -69,7 +68,8 @@ def edition_document(edition, tail_of):
         "plans": plan_rows(rows.progress, records, targets),
         "entries": records.entry_rows(),
         "readings": records.reading_rows(),
-        "decisions": decision_rows(year, edition.as_of),
+        "unverified_reports": len(records.unverified()),
+        **decisions_and_corrections(year, edition.as_of),
         "meetings": meeting_rows(year, edition.as_of),
         "money": money_facts(year, edition.as_of, user),
         "trainings": training_facts(year),
@@ -93,6 +93,16 @@ def edition_document(edition, tail_of):
     previous, place = tail_of(sample)
     document["chain"] = {"kind": SAMPLE if sample else FACTS, "place": place + 1, "previous": previous or None}
     return in_nfc(document)
+
+
+def decisions_and_corrections(year, upto):
+    """The office's corrections of paper entries are stored as decisions, but the council did not adopt them."""
+    of_year = Decision.objects.filter(agenda_item__meeting__year=year)
+    by_council, rows = set(of_year.without_corrections().values_list("number", flat=True)), decision_rows(year, upto)
+    return {
+        "decisions": [row for row in rows if row["number"] in by_council],
+        "paper_corrections": [row for row in rows if row["number"] not in by_council],
+    }
 
 
 def cluster_facts(cluster):
@@ -123,6 +133,7 @@ def progress_facts(progress):
         "reported": share(figures.reported),
         "verified": share(figures.verified),
         "expected": share(figures.expected) if figures.has_schedule else None,
+        "has_schedule": figures.has_schedule,
         "verified_up_to": day(figures.verified_up_to),
         "headline": headline_facts(figures) if figures.has_roll_up and figures.plans else None,
         "update_overdue": figures.update_overdue,
@@ -148,7 +159,8 @@ def still_true(notes, progress, records):
     """The notes whose matter is still open in this view of the data: what was verified since needs no excuse."""
     kinds = EditionNote.Kind
     behind = {(kinds.BEHIND, row.plan.key) for row in far_behind(progress)}
-    subjects = behind | {(kinds.UNVERIFIED, key) for key, _row in records.unverified()}
+    unverified = {(kinds.UNVERIFIED, key) for key, _row in records.unverified()}
+    subjects = behind | unverified | ({(kinds.UNVERIFIED, str(progress.year.year))} if unverified else set())
     return [note for note in notes if (note["about"], note["subject"]) in subjects]
 
 

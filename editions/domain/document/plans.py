@@ -3,22 +3,16 @@
 from actionplans.domain.indicators.indicator_results import with_verified
 from actionplans.domain.progress.arithmetic import Status
 from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.status_rules import fell_short, is_far_behind, shortfall
 from actionplans.models import ActionPlan, Baseline, BaselineTarget, Indicator
 from actionplans.registries.measures import response_of
 from editions.domain.document.values import amount, day, difference, share, texts
 from editions.domain.headlines import SHARES, stored_status
 
-MOST_BEHIND = 10  # points: above it an edition needs a reason and a corrective action
-
-
-def is_far_behind(figures):
-    """Whether more than ten points less are verified than expected, unrounded."""
-    return figures is not None and -figures.gap > MOST_BEHIND
-
 
 def far_behind(progress):
     """The plans of a year of which an edition must say why they are behind."""
-    return [row for row in progress.plans if is_far_behind(row.figures)]
+    return [row for row in progress.plans if row.figures and is_far_behind(row.figures)]
 
 
 def approved_targets(progress):
@@ -112,6 +106,9 @@ def plan_row(row, plan, versions, records):
         "headline": headline_facts(figures),
         "lacks_final_report": figures.is_final and figures.lacks_final_report,
         "activities_left_out": figures.left_out,
+        "has_schedule": figures.has_schedule,
+        "shortfall": share(shortfall(figures)),
+        "fell_short": fell_short(figures),
         "approved_by": plan.approved_by.number if plan.approved_by_id else None,
         "stopped_by": plan.stopped_by.number if plan.is_stopped_on(row.day) else None,
         "stopped_on": day(plan.stopped_on) if plan.is_stopped_on(row.day) else None,
@@ -133,6 +130,8 @@ def activity_row(row, plan, records):
         "start": day(facts.start),
         "finish": day(facts.finish),
         "is_milestone": facts.is_milestone,
+        "has_schedule": row.has_schedule,
+        "missed_deadline": row.missed_deadline,
         "planned": share(row.planned),
         "expected": share(row.expected),
         "reported": share(row.reported),

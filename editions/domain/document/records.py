@@ -137,6 +137,7 @@ class Records:
     def verdict_row(self, row):
         return {
             "verdict": row.verdict,
+            "withdrawn": row.is_undo,
             "percent": share(row.percent),
             "value": amount(row.value),
             "on": day(timezone.localdate(row.at)),

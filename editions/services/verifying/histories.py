@@ -142,7 +142,8 @@ def history_faults(edition):
         for row in document[name]:
             yield from report_faults(row, there.get(row["key"]))
     yield from author_faults(edition.year, records)
-    yield from decision_faults(document["decisions"], in_nfc(decision_rows(edition.year, edition.as_of)))
+    decisions = [*document["decisions"], *document.get("paper_corrections", [])]
+    yield from decision_faults(decisions, in_nfc(decision_rows(edition.year, edition.as_of)))
     yield from meeting_faults(document["meetings"], meeting_rows(edition.year, edition.as_of))
     yield from baseline_faults(document["plans"], edition.year)
 
@@ -163,7 +164,10 @@ def without_undone(document, since):
     prefixes = tuple(f"{plan['key']}/" for plan in plans)
     return document | {
         "plans": plans,
-        "decisions": [row for row in document["decisions"] if row["number"] not in revoked],
+        **{
+            name: [row for row in document.get(name, []) if row["number"] not in revoked]
+            for name in ("decisions", "paper_corrections")
+        },
         **{
             name: [row for row in document[name] if row["key"].startswith(prefixes)] for name in ("entries", "readings")
         },

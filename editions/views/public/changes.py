@@ -12,7 +12,7 @@ from editions.domain.differences import differences
 from editions.domain.headlines import has_headlines
 from editions.domain.labels import label, status_label
 from editions.domain.progress import display_status, gap
-from editions.domain.told import institution_names, name_of, plan_words, report_words, votes
+from editions.domain.told import institution_names, name_of, note_subject, plan_words, report_words, verdict_key, votes
 from editions.views.public.labels import BY_VALUE, FIELDS, SECTIONS, SUMMARY, UNITS, Unit
 from editions.views.public.records import who
 from editions.views.public.values import date, name
@@ -208,6 +208,7 @@ class Titles:
             "earlier_years": lambda path: self.words.year_name(int(path[0])),
             "notes": self.of_note,
             "decisions": self.of_decision,
+            "paper_corrections": lambda path: self.words.code(path[0]),
             "meetings": self.of_meeting,
         }.get(change.section)
         return of_section(rows) if of_section and rows else self.of_row(change)
@@ -217,7 +218,7 @@ class Titles:
 
     def of_note(self, rows):
         subject = rows[0].partition("/")[2]
-        return report_words(subject, self.words) if "@" in subject else self.of_plan_key(subject)
+        return self.of_plan_key(subject) if subject in self.plans else note_subject(subject, self.words)
 
     def of_decision(self, rows):
         return format_html(_("Decision {number}"), number=self.words.code(rows[0]))
@@ -267,7 +268,7 @@ class Titles:
                 return self.value(row[field], field, UNITS.get(field))
         if list_name == "verifications":
             figure = row["percent"] if row["percent"] is not None else row["value"]
-            word = label("verdict", row["verdict"])
+            word = label("verdict", verdict_key(row))
             return format_html("{} {}", word, self.words.figure(Decimal(figure)) if figure is not None else "")
         return ""
 

@@ -15,7 +15,7 @@ from editions.domain.result_lines import (
     verdict_lines,
     withdrawal_notices,
 )
-from editions.domain.told import correction_words, report_words, votes
+from editions.domain.told import correction_words, note_subject, unverified_text, votes
 from editions.views.public.values import date, decision, exact, name, percent, plan_number
 from members.domain.surveys.withdrawn import SALES
 from persian.numbers import rial, rial_in_words
@@ -40,6 +40,8 @@ def facts(document, words):
         "handover": handover(document["handover"], words),
         "handed_over": handover_sentence(document, words),
         "notes": [note_row(row, words) for row in document["notes"] if row["about"] == "unverified"],
+        "unverified": unverified_text(document),
+        "paper_corrections": [decision_row(row, words) for row in document.get("paper_corrections", [])],
         "corrections": [correction_row(row, words) for row in document.get("corrections", [])],
     }
 
@@ -226,4 +228,4 @@ def correction_row(row, words):
 
 def note_row(row, words):
     """Why a report stands unverified."""
-    return {"report": report_words(row["subject"], words), "reason": words.persian(row["reason"])}
+    return {"report": note_subject(row["subject"], words), "reason": words.persian(row["reason"])}

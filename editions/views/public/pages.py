@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7
+from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8
 from editions.domain.document.results import report_results
 from editions.domain.labels import is_before_schema_5
 from editions.domain.sums import sha256_of
@@ -34,6 +34,7 @@ SCHEMA_PAGES = {
     SCHEMA_5: "editions:schema_5",
     SCHEMA_6: "editions:schema_6",
     SCHEMA_7: "editions:schema_7",
+    SCHEMA_8: "editions:schema_8",
 }
 
 

@@ -3,7 +3,6 @@
 import hashlib
 from contextlib import nullcontext
 from dataclasses import dataclass
-from pathlib import Path
 from uuid import UUID
 
 from django.http import Http404, HttpResponse
@@ -13,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from core.cache.caching import public_page
 from council.models.cluster import in_language
-from editions.domain import document
+from editions.domain.document.schemas import schema_text
 from editions.domain.labels import names_of
 from editions.models import YearEdition
 from editions.views.public.changes import change_rows, grouped
@@ -47,9 +46,6 @@ def freeze_frame(request, document, edition=None):
     hosted_by = in_language(host["name"]["fa"], host["name"]["en"]) if host else ""
     look = (edition.site_modules, edition.site_accent, edition.site_logo_id) if edition else ()
     request.frozen_cluster = FrozenCluster(name["fa"], name["en"], hosted_by, *look)
-
-
-SCHEMAS = Path(document.__file__).parent
 
 
 @require_safe
@@ -112,7 +108,7 @@ def edition_changes(request, year, number):
 @public_page
 def schema(request, number=1):
     """A JSON Schema of the documents. No query."""
-    content = (SCHEMAS / f"schema-{number}.json").read_bytes()
+    content = schema_text(number)
     return HttpResponse(content, content_type="application/schema+json", headers={"X-Content-Type-Options": "nosniff"})
 
 

@@ -8,7 +8,8 @@ from django.utils import timezone
 from accounts.domain.current_user import AnyUser
 from actionplans.domain.budget.money import year_money
 from actionplans.domain.progress.figures import YearProgress, year_progress
-from council.models import Cluster, Institution, Meeting, ProgramYear, Seat, Section
+from council.models import Cluster, Decision, Institution, Meeting, ProgramYear, Seat, Section
+from council.models.decision import is_open_on
 from market.domain.cases.counts import PurchaseCounts
 from market.models import Need
 from members.models import Firm
@@ -34,6 +35,7 @@ class HomeRows:
     reach: Reach | None
     members: dict[str, int]
     sections: list[Section]
+    decision: Decision | None
     meeting: Meeting | None
     partners: list[Institution]
     needs: Part
@@ -52,6 +54,7 @@ def read_home(*, user: AnyUser) -> HomeRows:
         reach=KEPT.of([progress.year])[0] if progress else None,
         members=Firm.objects.active().aggregate(all=Count("pk"), samples=Count("pk", filter=Q(is_sample=True))),
         sections=list(Section.objects.all()),
+        decision=latest_decision(user),
         meeting=next_meeting(user),
         partners=read_partners(),
         needs=first_of(Need.objects.open_at(timezone.now()).order_by("deadline", "pk")),
@@ -75,7 +78,16 @@ def leading_progress(years: list[ProgramYear], user: AnyUser) -> YearProgress:
 def read_current_year(progress: YearProgress, years: list[ProgramYear], user: AnyUser) -> YearRows:
     year = progress.year
     money = year_money(year, user=user, day=progress.day)
-    return YearRows(progress, years, read_decisions(year, user), read_reasons(progress), money)
+    decisions = [] if progress.plans else read_decisions(year, user)  # a year without plans names its source
+    return YearRows(progress, years, decisions, read_reasons(progress), money)
+
+
+def latest_decision(user: AnyUser) -> Decision | None:
+    """The newest of any year whose text everybody may read."""
+    rows = Decision.objects.visible_to(user).adopted().without_corrections().filter(is_open_on(today()))
+    rows = rows.select_related("agenda_item__meeting", "source").order_by("-adopted_on", "-number")
+    found: Decision | None = rows.first()
+    return found
 
 
 def next_meeting(user: AnyUser) -> Meeting | None:

@@ -12,6 +12,7 @@ from actionplans.domain.paper.history import struck_plans
 from actionplans.domain.progress.arithmetic import Status
 from actionplans.domain.progress.figures import YearProgress, default_day, year_progress
 from actionplans.domain.progress.headline import LATE
+from actionplans.domain.progress.status_rules import fell_short
 from actionplans.models import Activity, ProgressEntry
 from core.cache.view_cache import shared_between_pages
 from core.db.pagination import how_many
@@ -148,18 +149,14 @@ def read_year_page(year, years, *, user, day=None):
 
 def needs_reason(figures):
     """Whether a plan is or last was late, was stopped, or ended its year unfinished."""
-    if figures is None or (figures.verified if figures.has_verification else figures.reported) == 100:
+    if figures is None or (figures.as_reported or figures).verified == 100:
         return False
     return figures.is_final or figures.status in (*LATE, Status.STOPPED)
 
 
 def is_late(figures):
-    """Whether a plan is listed under “What fell behind and why”. A missing final report alone is no delay."""
-    if figures is None or (figures.is_final and figures.lacks_final_report):
-        return False
-    if figures.gap < 0:
-        return figures.update_overdue or needs_reason(figures)
-    return figures.update_overdue and figures.has_schedule
+    """Whether a plan is listed under “What fell behind and why”. A draft has no figures."""
+    return figures is not None and fell_short(figures)
 
 
 def read_reasons(progress):

@@ -3,7 +3,7 @@
 from django.utils.translation import pgettext
 
 from actionplans.domain.progress.facts import Outcome, Status
-from actionplans.domain.progress.headline import LOOKS, shown_percent
+from actionplans.domain.progress.headline import LOOKS, no_total_text, shown_percent
 from core.governance import gettext as _
 from members.domain.surveys.withdrawn import JOBS, notice, withdrawn_of
 from persian.jalali import month_ends, today
@@ -211,7 +211,7 @@ def no_curve(row):
     if row.year.reported_plan_count and not row.statuses:
         return _("A source reports that plans were approved, but their progress is not recorded.")
     if row.plans:
-        return _("The year has not been approved yet, so there is no overall figure for its plans.")
+        return no_total_text(row.plans)
     return _("No action plans have been published for this year yet.")
 
 

@@ -10,7 +10,7 @@ from reports.registries.year_notices import notices_of
 from reports.views.pages import home_blocks
 from reports.views.pages.plan.plan_list import MOST_ROWS, columns, plan_rows, tally
 from reports.views.pages.year.status import year_state
-from reports.views.pages.year.year import decisions, plans_title, year_frame
+from reports.views.pages.year.year import decision_line, plans_title, year_frame
 
 
 def home_context(rows):
@@ -21,6 +21,7 @@ def home_context(rows):
     samples = [
         current and current["sample"],
         rows.purchases and rows.purchases.is_sample,
+        rows.decision and rows.decision.is_sample,
         rows.meeting and rows.meeting.is_sample,
         *(fact["sample"] for fact in facts),
         *(row["is_sample"] for listing in listings for row in listing["rows"]),
@@ -33,6 +34,7 @@ def home_context(rows):
         "current": current,
         "purchases": rows.purchases,
         "listings": listings,
+        "decision": rows.decision and decision_line(rows.decision, words),
         "meeting": rows.meeting,
         "partners": home_blocks.partners(rows.partners, words),
         "sections": sections(rows, words),
@@ -41,16 +43,14 @@ def home_context(rows):
 
 
 def current_year(rows, words):
-    """What the home page shows of the year: its headline, its plans or their count, its latest decision."""
+    """What the home page shows of the year: its headline, and its plans or their count."""
     frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
-    decision = next(iter(decisions(rows, words)), None)
     plans = plan_rows(rows, addresses, words) if len(rows.progress.plans) <= MOST_ROWS else []
     new = next((year for year in rows.years if year.year > rows.year.year and year.approved_on), None)
     return frame | {
-        "sample": frame["sample_plans"] or rows.year.is_sample or (decision and decision["is_sample"]),
+        "sample": frame["sample_plans"] or rows.year.is_sample,
         "url": addresses.progress(),
         "new_year": new and {"name": words.year_name(new.year), "url": Addresses(new, None).path},
-        "decision": decision,
         "plans": plans,
         "columns": columns(plans),
         "plans_title": plans_title(rows.progress.approved_count, words),

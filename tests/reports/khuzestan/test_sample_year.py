@@ -12,8 +12,8 @@ from django.db.models import F
 
 from accounts.models import User
 from actionplans.domain.budget import money
-from actionplans.domain.progress.arithmetic import weights_in_force
 from actionplans.domain.progress.figures import facts_of, year_progress
+from actionplans.domain.progress.weight_totals import weights_in_force
 from actionplans.models import (
     ActionPlan,
     Activity,

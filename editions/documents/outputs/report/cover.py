@@ -2,6 +2,7 @@
 
 from decimal import Decimal
 
+from actionplans.domain.progress.headline import no_total_text
 from actionplans.domain.progress.status_legend import legend
 from core.governance import gettext as _
 from editions.documents.outputs.checking import check_address, check_lines
@@ -17,7 +18,7 @@ from editions.domain.headlines import (
     plans_sentence,
     year_headline,
 )
-from editions.domain.labels import covers_whole_year, is_before_schema_5, says_one_course
+from editions.domain.labels import covers_whole_year, is_before_schema_5, is_before_schema_8, says_one_course
 from editions.domain.progress import expected, planned_by, status_counts, verified_up_to
 from editions.domain.released import words as released
 from editions.domain.released.legend import as_released
@@ -65,6 +66,8 @@ def summary(reader):
     """One sentence of progress and one of the plans, made from the figures of the document."""
     document, shown = reader.document, reader.words
     progress, plans = document["progress"], document["plans"]
+    if progress["planned"] is None and plans and not is_before_schema_8(document):
+        return no_total_text(len(plans))
     if progress["planned"] is None or not plans:
         return _("There is no total for the year because its plans were not approved as a whole.")
     if headline := year_headline(document):
@@ -205,9 +208,8 @@ def method(reader):
         return
     interval = reader.document["year"]["verification_interval"]
     terms = legend(interval, is_final=covers_whole_year(reader.document))
-    if has_schedule(reader.document) and not any(
-        is_undated(plan, reader.document) for plan in reader.document["plans"]
-    ):
+    has_undated = any(is_undated(plan, reader.document) for plan in reader.document["plans"])
+    if is_before_schema_8(reader.document) and has_schedule(reader.document) and not has_undated:
         terms = as_released(terms, interval)
     for name, text in terms:
         yield {"kind": "rule", "name": name, "text": text}

@@ -9,7 +9,7 @@ from editions.domain.headlines import plan_headline
 from editions.domain.labels import awaits_survey, is_before_schema_5, no_reason
 from editions.domain.progress import gap, note
 from editions.domain.result_lines import withdrawal_notices, withdrawn_measures
-from editions.domain.told import correction_words, explained_delays, plan_words
+from editions.domain.told import correction_words, explained_delays, note_subject, unverified_text
 from persian.numbers import rial_in_words
 from persian.wording import pgettext
 from reports.domain.wording.firms import PEOPLE, reported_amount
@@ -316,16 +316,19 @@ def criterion_row(row, reader):
 
 
 def notes(reader):
-    rows = reader.document["notes"]
+    rows, unverified = reader.document["notes"], unverified_text(reader.document)
+    if rows or unverified:
+        yield heading(_("Notes to this report"))
+    if unverified:
+        yield words(unverified)
     if not rows:
         return
-    yield heading(_("Notes to this report"))
     yield table(
         [_("Subject"), _("Reason"), _("Corrective action")],
         [2, 3, 3],
         [
             [
-                stacked(reader.label("note", row["about"]), quiet(subject_words(row, reader))),
+                stacked(reader.label("note", row["about"]), quiet(note_subject(row["subject"], reader.words))),
                 reader.persian(row["reason"]),
                 reader.persian(row["corrective_action"]) or "—",
             ]
@@ -335,17 +338,14 @@ def notes(reader):
 
 
 def corrections(reader):
-    rows = reader.document.get("corrections")
-    if not rows:
-        return
-    yield heading(_("Corrections"))
-    yield table(
-        [_("Date"), pgettext("editions", "Item"), _("Reason")],
-        [1, 4, 3],
-        [[reader.day(row["on"]), correction_words(row), reader.persian(row["reason"])] for row in rows],
-    )
-
-
-def subject_words(row, reader):
-    """A note is about a report or about a plan."""
-    return reader.report(row["subject"]) if "@" in row["subject"] else plan_words(row["subject"], reader.words)
+    rows, on_paper = reader.document.get("corrections"), reader.document.get("paper_corrections", [])
+    if rows or on_paper:
+        yield heading(_("Corrections"))
+    for row in on_paper:
+        yield words(beside(reader.number(row["number"]), reader.said(row["text"])))
+    if rows:
+        yield table(
+            [_("Date"), pgettext("editions", "Item"), _("Reason")],
+            [1, 4, 3],
+            [[reader.day(row["on"]), correction_words(row), reader.persian(row["reason"])] for row in rows],
+        )

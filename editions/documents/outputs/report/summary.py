@@ -87,7 +87,7 @@ def _headline_cells(plan: Document, reader: Reader) -> list[Cell]:
     headline = plan_headline(plan)
     status = stacked(
         reader.status_cell(plan),
-        quiet(headline.reported_text if headline.is_reported_only else headline.figures),
+        quiet(headline.row_figures),
         quiet(headline.first_approved_text),
     )
     return [parts.plan_name(shortened(plan), reader), status]

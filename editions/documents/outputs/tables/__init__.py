@@ -1,7 +1,7 @@
 """The document as tables, in the language that is active: what the workbook holds, a sheet for each."""
 
 from editions.documents.outputs.tables.columns import HASH_WIDTH, Column, Table
-from editions.documents.outputs.tables.council import corrections, decisions, meetings, money, notes
+from editions.documents.outputs.tables.council import corrections, decisions, meetings, money, notes, paper_corrections
 from editions.documents.outputs.tables.plans import activities, baselines, curve, indicators, plans
 from editions.documents.outputs.tables.reach import courses, criteria, firms, gaps
 from editions.documents.outputs.tables.reports import entries, evidence, readings, verdicts
@@ -34,6 +34,7 @@ MAKERS = [
     notes,
     corrections,
     results_by_year,
+    paper_corrections,
 ]
 
 

@@ -68,6 +68,12 @@ def corrections(reader):
     return table(_("Corrections"), found, columns) if found else None
 
 
+def paper_corrections(reader):
+    found = reader.document.get("paper_corrections")
+    columns = [Column(_("Number"), "number"), Column(_("Text"), reader.decision_text, width=LONG)]
+    return table(_("Corrections of paper entries"), found, columns) if found else None
+
+
 def notes(reader):
     columns = [
         Column(_("About"), lambda row: reader.export_label("note", row["about"]), width=30),

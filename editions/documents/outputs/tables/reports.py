@@ -13,7 +13,7 @@ from editions.documents.outputs.tables.columns import (
     table,
     yes_or_no,
 )
-from editions.domain.told import last_verdict
+from editions.domain.told import last_verdict, verdict_key
 from persian.wording import gettext as _
 
 
@@ -33,7 +33,7 @@ def judged(rows):
     """With the supervisor's last word and its day."""
     for row in rows:
         last = last_verdict(row) or {"verdict": None, "on": None}
-        yield row | {"last": last["verdict"], "last_on": last["on"]}
+        yield row | {"last": verdict_key(last), "last_on": last["on"]}
 
 
 def entries(reader):
@@ -73,7 +73,7 @@ def verdicts(reader):
     columns = [
         key_column(_("Report"), "report"),
         Column(_("Number"), "place", WHOLE),
-        Column(_("Verdict"), lambda row: reader.export_label("verdict", row["verdict"])),
+        Column(_("Verdict"), lambda row: reader.export_label("verdict", verdict_key(row))),
         Column(_("Percent"), "percent", SHARE),
         Column(_("Value"), "value", AMOUNT),
         Column(_("Reason"), "reason", width=LONG),

@@ -1,10 +1,12 @@
 """The history of one plan: its chart, every report, its decisions and visits, payments and other years."""
 
+from functools import cache
 from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from actionplans.domain.supervision import unverified_label
 from persian.ordering import by_name
 from reports.domain.people import People
 from reports.domain.reading.plan_reading import PlanRows
@@ -26,7 +28,7 @@ Block = dict[str, Any]
 
 
 def history_context(rows: PlanRows) -> Block:
-    """The context of ``reports/plan_history.html``. No query."""
+    """The context of ``reports/plan_history.html``. No query, unless a report has no verdict."""
     words, plan, progress = Words(year=rows.plan.year.year), rows.plan, rows.progress
     addresses = Addresses(plan.year, rows.day)
     people = People(rows.seats, rows.groups, words, rows.past_names)
@@ -37,6 +39,7 @@ def history_context(rows: PlanRows) -> Block:
         ),
         "activities": activity_histories(rows, entries, words),
         **across_years(rows, indicator_rows(rows, people, words), words),
+        "unverified_label": cache(unverified_label),
         "left_out": left_out(rows, words),
         "all_url": addresses.history(plan.number, f"{'&' if addresses.query else '?'}reports=all#reports"),
         "has_private_files": any(not file["url"] for entry in entries for file in entry["evidence"]),

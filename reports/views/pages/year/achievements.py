@@ -50,9 +50,9 @@ def one_per_plan(results: Sequence[YearResult]) -> list[YearResult]:
 
 
 def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
-    """The count for the top of the page. An indicator without data is in the total, as neither met nor missed."""
+    """The count for the top of the page, once any is verified. One without data is neither met nor missed."""
     counted = [row for row in results if not row.is_retired]
-    if not counted:
+    if all(row.value is None for row in counted):
         return None
     met, missed = sum(row.is_met for row in counted), sum(row.is_missed for row in counted)
     unknown = len(counted) - met - missed
@@ -64,7 +64,7 @@ def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
     ]
     count_met = _("%(share)s of %(weight)s") % {"share": words.figure(met), "weight": words.figure(len(counted))}
     return {
-        "figure": count_met if met or missed or unfinished else "—",
+        "figure": count_met,
         "title": npgettext("key figure", "target met", "targets met", len(counted)),
         "bar": segments([("fill", met), ("missed", missed), ("track", unknown)]),
         "notes": [text % {"count": words.figure(count)} for text, count in notes if count],

@@ -5,7 +5,7 @@ from django.utils.translation import ngettext
 
 from actionplans.domain.progress.facts import Status
 from actionplans.domain.progress.figures import default_day
-from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.headline import headline_of, no_total_text
 from actionplans.domain.progress.status_legend import legend
 from core.governance import gettext as _
 from reports.domain.reading.reading import DECISIONS_SHOWN
@@ -32,7 +32,9 @@ def year_frame(rows, words):
     }
     if progress.figures.has_roll_up and progress.figures.plans:
         context["headline"] = headline_of(progress.figures)
-    elif not progress.plans:
+    elif progress.plans:
+        context["no_total"] = no_total_text(progress.approved_count)
+    else:
         context["nothing"] = nothing_yet(rows, words)
     return context
 
@@ -99,21 +101,22 @@ def known_note(progress, words):
 
 
 def decisions(rows, words):
-    """The latest decisions. One that a source reported bears the source's label, and needs no other."""
-    return [
-        {
-            "number": words.code(decision.number),
-            "url": decision_url(decision.number),
-            "text": words.decision(decision),
-            "day": words.short_day(decision.adopted_on),
-            "iso": decision.adopted_on.isoformat(),
-            "source": decision.source,
-            "paper_note": decision.paper_note,
-            "source_url": source_url(rows.year.year, decision),
-            "is_sample": decision.is_sample or (None if decision.source_id else False),
-        }
-        for decision in rows.decisions[:DECISIONS_SHOWN]
-    ]
+    return [decision_line(decision, words) for decision in rows.decisions[:DECISIONS_SHOWN]]
+
+
+def decision_line(decision, words):
+    """One that a source reported bears the source's label, and needs no other."""
+    return {
+        "number": words.code(decision.number),
+        "url": decision_url(decision.number),
+        "text": words.decision(decision),
+        "day": words.short_day(decision.adopted_on),
+        "iso": decision.adopted_on.isoformat(),
+        "source": decision.source,
+        "paper_note": decision.paper_note,
+        "source_url": source_url(decision.number.partition("/")[0], decision),
+        "is_sample": decision.is_sample or (None if decision.source_id else False),
+    }
 
 
 def downloads(rows, addresses, words):

@@ -140,9 +140,6 @@ def training_facts(year: Any, words: Words) -> Iterator[Block]:
             year.certified,
         ) % {"courses": courses % {"count": words.figure(year.courses)}, "count": words.figure(year.certified)}
         yield fact("trainings", words.figure(year.trained), title, note, url, sample=sample)
-    elif year.counted_is_sample is not None:
-        note = _("No completed courses are recorded for this year.")
-        yield fact("trainings", "—", title, note, url, sample=sample or None)
 
 
 def remedied_facts(remedied: Block) -> list[Block]:

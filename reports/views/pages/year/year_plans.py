@@ -6,9 +6,10 @@ from typing import Any
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
-from actionplans.domain.progress.arithmetic import Status
+from actionplans.domain.progress.facts import Status, Unrated
 from actionplans.domain.progress.figures import YearProgress
 from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.status_rules import shortfall
 from reports.domain.reading.reading import YearRows, is_late
 from reports.domain.reading.sections import SectionPlans
 from reports.domain.wording import charts
@@ -97,19 +98,21 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
 
 
 def slipped(rows: YearRows, addresses: Addresses, words: Words) -> list[dict[str, Any]]:
-    """Plans with less verified than expected, worst first, with the newest obstacle and remedy that was reported."""
+    """Plans that fell short, worst first, with the newest obstacle and remedy that was reported."""
     late: list[Any] = [row for row in rows.progress.plans if is_late(row.figures)]
-    late.sort(key=lambda row: row.figures.gap)
+    late.sort(key=lambda row: -shortfall(row.figures))
     return [slipped_row(row, rows.obstacles.get(row.plan.pk), addresses, words) for row in late]
 
 
 def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: Words) -> dict[str, Any]:
+    headline = headline_of(row.figures)
+    is_compared = headline.done is not None and not isinstance(headline.status, Unrated)
     return reasons(row, told, addresses, words) | {
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
         "url": addresses.plan(row.plan.number),
-        "headline": headline_of(row.figures),
-        "variance": words.variance(row.figures.verified, row.figures.expected) if row.figures.has_verification else "—",
+        "headline": headline,
+        "variance": words.variance(row.figures.verified, row.figures.expected) if is_compared else "",
     }
 
 

@@ -1,0 +1,56 @@
+"""The JSON Schemas of annual reports. Those up to 7 are files; 8 only adds fields to 7."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+Schema = dict[str, Any]
+
+
+def schema_id(number: int) -> str:
+    return f"https://schema.cluster-portal.org/edition/{number}"
+
+
+def schema_text(number: int) -> bytes:
+    if number == 8:
+        return json.dumps(schema_8(), ensure_ascii=False, indent=1).encode()
+    return Path(__file__).with_name(f"schema-{number}.json").read_bytes()
+
+
+def schema_8() -> Schema:
+    schema: Schema = json.loads(schema_text(7))
+    top, parts = schema["properties"], schema["$defs"]
+    schema["$id"] = top["schema"]["const"] = schema_id(8)
+    top["notes"]["items"]["properties"]["subject"]["description"] += " The year, for all unverified reports."
+    has_schedule = flag("False for undated work, whose planned figures only spread it evenly over the year.")
+    add_fields(
+        schema,
+        paper_corrections=top["decisions"] | {"description": "The office's corrections of paper entries."},
+        unverified_reports={"type": "integer", "minimum": 0, "description": "Reports and readings with no verdict."},
+    )
+    add_fields(top["progress"], has_schedule=has_schedule)
+    add_fields(
+        parts["plan"],
+        has_schedule=has_schedule,
+        shortfall={
+            "$ref": "#/$defs/share",
+            "description": "Points short of expected; by the newest reports where the plan lacks verification.",
+        },
+        fell_short=flag("Whether the plan is listed among the delays."),
+    )
+    add_fields(
+        parts["activity"],
+        has_schedule=has_schedule,
+        missed_deadline=flag("Whether all of it was expected, and it is neither verified nor reported as complete."),
+    )
+    add_fields(parts["verdict"], withdrawn=flag("Whether the office withdrew the report. The verdict is “returned”."))
+    return schema
+
+
+def flag(description: str) -> Schema:
+    return {"type": "boolean", "description": description}
+
+
+def add_fields(record: Schema, **fields: Schema) -> None:
+    record["properties"] |= fields
+    record["required"] = sorted([*record["required"], *fields])

@@ -1,0 +1,27 @@
+"""What an annual or status report's workbook and CSV file leave blank, because the pages withhold it."""
+
+from editions.domain.headlines import Row, plan_headline, year_headline
+from editions.domain.labels import is_before_schema_8
+
+
+def with_blanks(document: Row) -> Row:
+    """A copy without the statuses, variances and planned figures that its headlines do not give."""
+    if is_before_schema_8(document):
+        return document
+    progress, headline = dict(document["progress"]), year_headline(document)
+    if not progress["has_schedule"]:
+        progress["series"] = [point | {"planned": None} for point in progress["series"]]
+    if headline and not headline.allows_planned(has_schedule=progress["has_schedule"]):
+        progress["planned"] = None
+    return document | {"progress": progress, "plans": [plan_with_blanks(plan) for plan in document["plans"]]}
+
+
+def plan_with_blanks(plan: Row) -> Row:
+    headline = plan_headline(plan)
+    activities = [row if row["has_schedule"] else row | {"planned": None} for row in plan["activities"]]
+    shown = plan | {"activities": activities}
+    if not headline.is_rated:
+        shown |= {"status": "", "variance": None}
+    if not headline.allows_planned(has_schedule=plan["has_schedule"]):
+        shown |= {"planned": None, "variance": None}
+    return shown
