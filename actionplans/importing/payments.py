@@ -109,7 +109,7 @@ class Commitments:
             plans = self.plans.find(number, title or (said if names_plan else ""), year, day)
             fitting = [funding for plan in plans for funding in self.by_plan[plan.pk]]
         if payer:
-            key = self.institutions.words.get(head_key(payer))
+            key = self.institutions.words_for(payer).get(head_key(payer))
             fitting = [funding for funding in fitting if funding.institution.key == key]
         if len(fitting) == 1:
             return fitting[0]

@@ -1,6 +1,7 @@
 """Institutions, the seats of the council with their history, and appointments to them."""
 
 from copy import copy
+from typing import Any
 
 from django import forms
 from django.contrib import admin
@@ -12,6 +13,7 @@ from core.governance import gettext_lazy as _
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin, UploadingAdmin
 from council.admin.seat_access import missing_access
+from council.domain.institution_names import NAME_FIELDS, match_institution
 from council.domain.proposal_links import asked_proposal, back_to_proposal
 from council.domain.vacancies import vacant_seats
 from council.forms import SeatElectionForm
@@ -31,6 +33,16 @@ class InstitutionForm(PictureForm):
     pictures = {"logo": LOGO_PIXELS}
     logo_upload = image_field(_("logo"), _("A PNG or JPEG, shown beside the name on public pages."))
     remove_logo = forms.BooleanField(label=_("Remove the logo"), required=False)
+
+    def clean(self) -> dict[str, Any]:
+        """Only new and changed names are checked, so that an older duplicate can still be edited."""
+        cleaned = super().clean()
+        others = Institution.objects.exclude(pk=self.instance.pk)
+        for field in NAME_FIELDS:
+            if field in self.changed_data and (other := match_institution(cleaned.get(field, ""), others)):
+                text = _("“%(name)s” already has this name. Use that institution, or enter a different name.")
+                self.add_error(field, text % {"name": other})
+        return cleaned
 
 
 @admin.register(Institution)

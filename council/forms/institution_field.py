@@ -17,9 +17,9 @@ from django.utils.translation import gettext as _
 
 from core.db.numbering import insert_with_unique
 from core.db.slugs import free_slug
+from council.domain.institution_names import match_institution
 from council.models import Institution
 from persian.forms import NormalisedCharField
-from persian.text import search_key
 
 NAME_LENGTH = 200
 _added: ContextVar[list[Institution]] = ContextVar("institutions added by the current view")
@@ -71,13 +71,7 @@ class InstitutionField(forms.ModelChoiceField):
         if not isinstance(value, TypedName):
             return super().to_python(value)
         name = NormalisedCharField(max_length=NAME_LENGTH).clean(value.text)
-        return find_institution(name) or add_institution(name)
-
-
-def find_institution(name: str) -> Institution | None:
-    key = search_key(name)
-    rows = Institution.objects.all()
-    return next((row for row in rows if key and key in map(search_key, (row.name, row.name_en, row.short_name))), None)
+        return match_institution(name, Institution.objects.all()) or add_institution(name)
 
 
 def add_institution(name: str) -> Institution:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 from typing import Any
 
+from council.domain.institution_names import all_names
 from council.models import Institution
 from spreadsheets.importing.rows import Line
 from spreadsheets.reading.columns import head_key
@@ -22,13 +23,19 @@ class Institutions:
 
     @cached_property
     def words(self) -> dict[str, str]:
-        return names_of(self.by_key.values(), lambda one: (one.key, one.name, one.name_en, one.short_name))
+        return names_of(self.by_key.values(), lambda one: (one.key, *all_names(one)))
+
+    def words_for(self, text: str) -> dict[str, str]:
+        """``words``, plus each ambiguous name that ``text`` spells exactly as one institution does."""
+        exact = [(key, name) for key, one in self.by_key.items() for name in all_names(one) if name in text]
+        return names_of(exact, tuple) | self.words
 
     def one(self, line: Line, name: str, **asked: Any) -> Institution | None:
-        return self.by_key.get(line.choice(name, self.words, self.choices, **asked))
+        return self.by_key.get(line.choice(name, self.words_for(line.quiet().text(name)), self.choices, **asked))
 
     def several(self, line: Line, name: str) -> list[Institution]:
-        return [self.by_key[key] for key in line.several(name, self.words, self.choices) if key in self.by_key]
+        words = self.words_for(line.quiet().text(name))
+        return [self.by_key[key] for key in line.several(name, words, self.choices) if key in self.by_key]
 
 
 def names_of(rows: Iterable[Any], names: Callable[[Any], tuple[str, ...]]) -> dict[str, str]:

@@ -27,7 +27,7 @@ def test_no_add_form_has_a_slug_field(client):
 
 def test_keys_come_from_the_english_name_or_the_persian_one_and_never_repeat(client, staff):
     client.force_login(staff)
-    names = [("دانشگاه", "Chamran University"), ("استانداری خوزستان", ""), ("استانداری خوزستان", ""), ("؟", "")]
+    names = [("دانشگاه", "Chamran University"), ("استانداری خوزستان", ""), ("استانداری (خوزستان)", ""), ("؟", "")]
 
     for name, english in [*names, ("ب" * 200, "")]:
         client.post(reverse("admin:council_institution_add"), {"name": name, "name_en": english, "kind": "other"})
