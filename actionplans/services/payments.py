@@ -10,24 +10,34 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from actionplans.domain.budget.budget_lines import SAME_LINE, line_key
 from actionplans.models import Funding, Payment, PaymentReversal
-from actionplans.services.funding import RECORDED, REVERSED, held_all
+from actionplans.services.funding import RECORDED, REVERSED, held, held_all
 from filing.same_payment import Entry, Ledger, ask_if_separate
 from filing.services import record_changes
 from persian import clock
 
 
 def ledgers_of(fundings: Collection[Funding]) -> dict[Funding, Ledger]:
-    """One query."""
-    entries, rows = defaultdict(list), Payment.objects.counting().filter(funding__in=fundings).order_by("pk")
+    """The given rows of one budget line share a ledger, in which a spread payment counts as its sum. One query."""
+    keys, entries = {funding.pk: line_key(funding) for funding in fundings}, defaultdict(list)
+    rows = Payment.objects.counting().filter(funding__in=fundings).order_by("pk")
     for funding, amount, day in rows.values_list("funding", "amount", "paid_on"):
-        entries[funding].append(Entry(amount, day))
-    return {funding: Ledger(entries[funding.pk]) for funding in fundings}
+        entries[keys[funding]].append(Entry(amount, day, debt=funding))
+    ledgers = {key: Ledger(entries[key]) for key in set(keys.values())}
+    return {funding: ledgers[keys[funding.pk]] for funding in fundings}
+
+
+def lock_line(funding: Funding) -> list[Any]:
+    """Lock the approved rows of this row's line and return them, oldest decision first. A pledge is returned alone."""
+    same = {name: getattr(funding, name) for name in SAME_LINE}
+    rows = held_all(plan=funding.plan_id, approved__isnull=False, **same)
+    return sorted(rows, key=lambda row: row.decision.adopted_on) if funding in rows else [held(funding)]
 
 
 def ask_about_similar(funding: Funding, *, amount: int, paid_on: dt.date) -> None:
     """Call it in the transaction that records a typed payment. Raises ValidationError if it may be a duplicate."""
-    ask_if_separate(ledgers_of(held_all(pk=funding.pk))[funding].find(Entry(amount, paid_on)))
+    ask_if_separate(ledgers_of(lock_line(funding))[funding].find(Entry(amount, paid_on)))
 
 
 def check_without_balance(payment: Payment) -> None:

@@ -5,6 +5,7 @@ from django.db.models import Sum
 from django.urls import reverse
 
 from actionplans.models import Payment
+from actionplans.services.line_payments import pay_line
 from tests.actionplans import build_money
 from tests.concurrency.parallel import post_at_once
 from tests.support import build
@@ -44,6 +45,41 @@ def test_the_same_payment_many_times_at_once_is_paid_once(portal, facilitator):
 
     assert {answer.status for answer in answers} == {302}
     assert paid() == 100
+
+
+def raised_line():
+    first = build_money.approved_funding(100)
+    return [first, build_money.approved_funding(900, plan=first.plan, institution=first.institution, raised_from=100)]
+
+
+def test_simultaneous_payments_fit_a_raised_line(portal, facilitator):
+    form = {"amount": "300", "paid_on": "1403/04/31", "note": "", "is_separate": "on"}
+    rows = raised_line() * (AT_ONCE // 2)
+    posts = [(portal.session(facilitator), page(row), form | {"key": f"k{n}"}) for n, row in enumerate(rows)]
+
+    answers = post_at_once(posts)
+
+    assert sorted(answer.status for answer in answers) == [200] * 5 + [302] * 3
+    assert [row.left() for row in rows[:2]] == [0, 100]
+
+
+def test_simultaneous_duplicates_on_two_rows_pay_once(portal, facilitator):
+    form = {"amount": "300", "paid_on": "1403/04/31", "note": ""}
+    rows = raised_line() * (AT_ONCE // 2)
+
+    post_at_once([(portal.session(facilitator), page(row), form | {"key": f"k{n}"}) for n, row in enumerate(rows)])
+
+    assert paid() == 300
+
+
+def test_parts_are_reversed_once(portal, facilitator):
+    parts = pay_line(funding=raised_line()[0], amount=300, paid_on=build_money.DAY, by=facilitator)
+    paths = [reverse("admin:actionplans_payment_reverse", args=[part.pk]) for part in parts] * (AT_ONCE // 2)
+
+    answers = post_at_once([(portal.session(facilitator), path, {"reason": "اشتباه"}) for path in paths])
+
+    assert sorted(answer.status for answer in answers) == [302] + [422] * (AT_ONCE - 1)
+    assert paid() is None
 
 
 def test_a_reversal_many_times_at_once_reverses_once(portal, facilitator):

@@ -8,7 +8,8 @@ from django.utils.translation import gettext_lazy
 
 from actionplans.admin.budget.rows import PlanBudget
 from actionplans.admin.desks.money_forms import PaymentForm
-from actionplans.domain.budget.budget_lines import line_name
+from actionplans.domain.budget.budget_lines import BudgetLine, line_name
+from actionplans.models import Funding
 from persian.digits import localised
 from persian.numbers import rial
 
@@ -24,17 +25,17 @@ class LinePaymentForm(PaymentForm):
     def __init__(self, *, plans: list[PlanBudget], **kwargs: Any) -> None:
         super().__init__(**kwargs)
         self.fields["amount"].label = _("Amount (rials, not millions)")
-        self.lines: dict[int, Any] = {}
+        self.lines: dict[int, Funding] = {}
         choices: list[tuple[str, Any]] = [("", _("Choose"))]
         for row in plans:
-            if offered := [line for line in row.lines if line.outstanding or str(line.pk) == self["line"].data]:
-                self.lines |= {line.pk: line for line in offered}
-                choices.append((str(row.plan), [(line.pk, line_label(row, line)) for line in offered]))
+            if offered := [line for line in row.lines if line.outstanding or str(line.funding.pk) == self["line"].data]:
+                self.lines |= {line.funding.pk: line.funding for line in offered}
+                choices.append((str(row.plan), [(line.funding.pk, line_label(row, line)) for line in offered]))
         field: Any = self.fields["line"]
         field.choices = choices
 
 
-def line_label(row: PlanBudget, line: Any) -> str:
+def line_label(row: PlanBudget, line: BudgetLine) -> str:
     plan = _("Plan %(number)s") % {"number": localised(row.plan.number)}
     left = _("%(amount)s left") % {"amount": rial(line.outstanding)}
-    return " · ".join([plan, line_name(line), line.get_kind_display(), left])
+    return " · ".join([plan, line_name(line.funding), line.funding.get_kind_display(), left])

@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
 
 from accounts.models import User
 from actionplans.admin.detail.selectors import budget_lines, counted_lines
+from actionplans.domain.budget.budget_lines import BudgetLine
 from actionplans.domain.budget.money import grouped
 from actionplans.models import ActionPlan
 from council.models import ProgramYear
@@ -28,8 +28,8 @@ class Totals:
     left: Decimal | None
 
     @classmethod
-    def of(cls, lines: list[Any]) -> "Totals":
-        approved = [line for line in lines if not line.is_open]
+    def of(cls, lines: list[BudgetLine]) -> "Totals":
+        approved = [line for line in lines if not line.funding.is_open]
         return cls(
             pledged=millions([line.amount for line in lines]),
             approved=millions([line.amount for line in approved]),
@@ -45,7 +45,7 @@ class Totals:
 @dataclass(frozen=True)
 class PlanBudget:
     plan: ActionPlan
-    lines: list[Any]
+    lines: list[BudgetLine]
 
     @property
     def title(self) -> str:
@@ -58,11 +58,11 @@ class PlanBudget:
     @property
     def is_stopped(self) -> bool:
         """Whether stopped payments explain why paid and left do not add up to the approved amount."""
-        return any(line.ended_on and line.paid < line.amount for line in self.lines)
+        return any(unpaid for line in self.lines for _row, unpaid in line.stopped)
 
 
 def year_budget(year: ProgramYear, user: User) -> list[PlanBudget]:
     """Two queries."""
-    lines = dict(grouped(budget_lines(user, plan__year=year), lambda line: line.plan_id))
+    lines = dict(grouped(budget_lines(user, plan__year=year), lambda line: line.funding.plan_id))
     plans = year.plans.visible_to(user).order_by("number")
     return [PlanBudget(plan, counted_lines(plan, lines.get(plan.pk, []))) for plan in plans]

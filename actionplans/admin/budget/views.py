@@ -49,9 +49,13 @@ def budget(request: HttpRequest) -> HttpResponse:
 def record_payment(request: HttpRequest) -> HttpResponse:
     year, user = chosen_year(request), signed_in_user(request)
     plans = year_budget(year, user) if year else []
+    payable = [line for row in plans for line in row.lines if line.outstanding]
+    hints = [LinePaymentForm.hint]
+    if any(len(line.rows) > 1 for line in payable):
+        hints.append(LinePaymentForm.spread_hint)
 
     def check() -> None:  # a submitted line gets its own refusal
-        if request.method != "POST" and not any(line.outstanding for row in plans for line in row.lines):
+        if request.method != "POST" and not payable:
             raise ValidationError(_("No approved budget line has anything left to pay."))
 
     return confirm_step(
@@ -59,7 +63,7 @@ def record_payment(request: HttpRequest) -> HttpResponse:
         model=Funding,
         title=_("Record a payment"),
         subject=year and _("Year %(year)s") % {"year": year},
-        consequences=[LinePaymentForm.hint],
+        consequences=hints,
         check=check,
         form_class=partial(LinePaymentForm, plans=plans, by=user),
         button=_("Record the payment"),

@@ -13,10 +13,12 @@ from django.views.decorators.http import require_POST
 
 from actionplans import services
 from actionplans.admin.desks.money_forms import PaymentForm
+from actionplans.domain.budget.budget_lines import BudgetLine, approved_rows, payment_parts
 from actionplans.domain.budget.money import running_payments
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
 from actionplans.forms.desks.forms import TEXT_LENGTH
 from actionplans.models import ActionPlan, Funding, Payment
+from actionplans.services.line_payments import end_line, pay_line, resume_line, reverse_line_payment
 from actionplans.services.payments import ask_about_similar
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may, framed
@@ -103,7 +105,7 @@ def funding_withdraw(request, pk):
 
 @for_who_may("actionplans.view_payment")
 def funding_payments(request, pk):
-    """What was paid of a commitment, with the running sum; POST records a payment. The same post twice pays once."""
+    """The payments of a row's budget line, with the running sum. POST records one, once if it is repeated."""
     funding = find_funding(request.user, pk)
     may_pay = request.user.has_perm("actionplans.add_payment")
     if request.method == "POST" and not may_pay:
@@ -113,15 +115,16 @@ def funding_payments(request, pk):
         with refusal_in(form, at_fields=True):
             pay(request, funding, form)
             return redirect(PAYMENTS, funding.pk)
-    rows = funding.payments.select_related("file", "recorded_by", "reversal__by")
+    approved = approved_rows(funding).select_related("decision").with_paid().order_by("decision__adopted_on", "pk")
+    line = BudgetLine([funding] if funding.is_open else list(approved), [])
+    rows = Payment.objects.filter(funding__in=line.rows).select_related("file", "recorded_by", "reversal__by")
     context = frame(
         request,
         title=_("Payments"),
         funding=funding,
         payments=running_payments(rows),
-        left=funding.left(),
-        may_pay=may_pay and funding.approved is not None and funding.ended_on is None,
-        may_end=may_pay and funding.approved is not None and (funding.ended_on or funding.left() > 0),
+        line=line,
+        may_pay=may_pay,
         may_reverse=request.user.has_perm("actionplans.reverse_payment"),
         form=form,
     )
@@ -137,17 +140,24 @@ def pay(request, funding, form):
     data = {name: form.cleaned_data[name] for name in ("amount", "paid_on", "note")}
     if not form.cleaned_data["is_separate"]:
         ask_about_similar(funding, amount=data["amount"], paid_on=data["paid_on"])
-    services.record_payment(funding=funding, by=request.user, file=form.kept_file, **data)
-    messages.success(request, _("A payment of %(amount)s was recorded.") % {"amount": rial(data["amount"])})
+    parts = pay_line(funding=funding, by=request.user, file=form.kept_file, **data)
+    text = _("A payment of %(amount)s was recorded.")
+    if len(parts) > 1:
+        text = _("A payment of %(amount)s was recorded in parts, oldest approval first: %(parts)s.")
+    messages.success(request, text % {"amount": rial(data["amount"]), "parts": parts_text(parts)})
+
+
+def parts_text(parts: list[Payment]) -> str:
+    return " + ".join(rial(part.amount) for part in parts)
 
 
 @require_POST
 @permission_required("actionplans.add_payment", raise_exception=True)
 def funding_end(request, pk):
-    """Say that no more is paid of a commitment, or take that back; both with the reason."""
+    """Say that no more is paid of a budget line, or take that back; both with the reason."""
     funding = find_funding(request.user, pk)
     asked = request.GET.get("step") or ("resume" if funding.ended_on else "stop")  # the page may be out of date
-    act = services.resume_funding if asked == "resume" else services.end_funding
+    act = resume_line if asked == "resume" else end_line
     with refusal_told(request):
         act(funding=funding, reason=request.POST.get("why", ""), by=request.user)
         messages.success(request, _("Saved."))
@@ -159,22 +169,23 @@ def payment_reverse(request, pk):
     """Take a mistaken payment out of every sum, with the reason, which is public."""
     payments = Payment.objects.visible_to(request.user).select_related("funding__plan__year", "funding__institution")
     payment = get_object_or_404(payments, pk=pk)
-    funding = payment.funding
-    facts = [rial(payment.amount), format_day(payment.paid_on), funding.institution, funding.plan, payment.note]
+    funding, parts = payment.funding, payment_parts(payment)
+    amount = rial(sum(part.amount for part in parts))
+    facts = [amount, format_day(payment.paid_on), funding.institution, funding.plan, payment.note]
+    consequences = [
+        _("The payment will stay in the list with this reason, which is public, but will be excluded from all totals.")
+    ]
+    if len(parts) > 1:
+        consequences.append(_("All its parts will be reversed: %(parts)s.") % {"parts": parts_text(parts)})
     return confirm_step(
         request,
         model=Funding,
         title=_("Reverse a payment"),
         subject=" · ".join(str(fact) for fact in facts if fact),
-        consequences=[
-            _(
-                "The payment will stay in the list with this reason, which is public, but will be excluded from all "
-                "totals."
-            )
-        ],
+        consequences=consequences,
         form_class=reason_form(_("Reason for reversal"), name="reason", max_length=TEXT_LENGTH),
         button=_("Reverse the payment"),
-        perform=partial(services.reverse_payment, payment=payment, by=request.user),
+        perform=partial(reverse_line_payment, payment=payment, by=request.user),
         back=reverse(PAYMENTS, args=[funding.pk]),
         done=_("The payment was reversed. Record the correct details as a new payment."),
     )

@@ -61,6 +61,7 @@ class PaymentForm(SeparatePaymentForm, UploadForm):
         "The amount, date and note are public. The file is visible only to people who can view payments. A payment "
         "cannot be edited; if it is wrong, reverse it."
     )
+    spread_hint = _("If a budget line was raised, a payment is spread over its approved amounts, oldest first.")
 
     def fingerprint(self, funding):
         """What makes this payment of this page one of a kind: only the same post again repeats it."""

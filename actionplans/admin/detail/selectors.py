@@ -11,6 +11,7 @@ from django.utils.translation import ngettext
 
 from accounts.models import User
 from actionplans.domain.amendments.change_lines import share
+from actionplans.domain.budget.budget_lines import BudgetLine, group_lines
 from actionplans.domain.indicators.indicator_results import share_of_target, with_verified
 from actionplans.domain.progress.arithmetic import PlanFigures
 from actionplans.domain.progress.facts import DisplayStatus
@@ -152,19 +153,15 @@ def last_verifier(plan: ActionPlan) -> Any:
     return verdict.by if verdict else None
 
 
-def budget_lines(user: User, **filters: Any) -> list[Any]:
-    """Each with ``amount``, ``paid`` and ``outstanding``, which is zero once payments are stopped. One query."""
+def budget_lines(user: User, **filters: Any) -> list[BudgetLine]:
+    """One query."""
     rows = Funding.objects.visible_to(user).without_lapsed().filter(**filters).with_paid().select_related("institution")
-    lines = list(rows.order_by("pk"))
-    for line in lines:
-        line.amount = line.pledged if line.is_open else line.approved
-        line.outstanding = line.amount - line.paid if line.approved and not line.ended_on else 0
-    return lines
+    return group_lines(rows.order_by("pk"))
 
 
-def counted_lines(plan: ActionPlan, lines: list[Any]) -> list[Any]:
+def counted_lines(plan: ActionPlan, lines: list[BudgetLine]) -> list[BudgetLine]:
     """Pledges count only while the plan is a draft."""
-    return [line for line in lines if not line.is_open or plan.is_draft]
+    return [line for line in lines if not line.funding.is_open or plan.is_draft]
 
 
 def budget(plan: ActionPlan, user: User) -> dict[str, Any]:
@@ -175,7 +172,7 @@ def budget(plan: ActionPlan, user: User) -> dict[str, Any]:
     unit = next((unit for unit in (BILLION, MILLION) if totals["amount"] >= unit), 1)
     return totals | {
         "lines": lines,
-        "is_approved": any(not line.is_open for line in lines),
+        "is_approved": any(not line.funding.is_open for line in lines),
         "paid_in_unit": number(round(Decimal(totals["paid"]) / unit, 2)),
         "amount_in_words": rial_in_words(totals["amount"]),
         "outstanding_in_words": rial_in_words(totals["outstanding"]),

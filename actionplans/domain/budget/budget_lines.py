@@ -5,8 +5,9 @@ It is stored as one ``Funding`` row for each decision that added to it. People e
 
 import datetime as dt
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -14,7 +15,8 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from actionplans.domain.amendments.snapshots import REDUCTIONS, Row
-from actionplans.models import Funding, PlanProposal
+from actionplans.domain.budget.money import grouped
+from actionplans.models import Funding, Payment, PlanProposal
 from council.models import Decision
 from filing.audit import dry_run
 from persian.direction import reference
@@ -31,6 +33,44 @@ def line_key(funding: Any) -> LineKey:
     return funding.plan_id, funding.institution_id, funding.kind, funding.subject
 
 
+@dataclass(frozen=True)
+class BudgetLine:
+    """The approved rows of a line, or a pledge. ``increases``: the rows that await a decision to raise it."""
+
+    rows: list[Any]  # annotated by ``with_paid()``
+    increases: list[Funding]
+
+    @property
+    def funding(self) -> Any:
+        """The first row, which names the line and identifies it in URLs and forms."""
+        return self.rows[0]
+
+    @property
+    def amount(self) -> int:
+        return sum(row.pledged if row.is_open else row.approved for row in self.rows)
+
+    @property
+    def paid(self) -> int:
+        return sum(row.paid for row in self.rows)
+
+    @property
+    def outstanding(self) -> int:
+        return sum(row.approved - row.paid for row in self.rows if row.approved and not row.ended_on)
+
+    @property
+    def stopped(self) -> list[tuple[Funding, int]]:
+        """Each row whose payments are stopped, with its unpaid amount."""
+        return [(row, row.approved - row.paid) for row in self.rows if row.ended_on]
+
+
+def group_lines(fundings: Iterable[Funding]) -> list[BudgetLine]:
+    lines = []
+    for _key, rows in grouped(fundings, lambda row: row if row.is_open and row.raised_from is None else line_key(row)):
+        approved, pending = [row for row in rows if not row.is_open], [row for row in rows if row.is_open]
+        lines.append(BudgetLine(approved, pending) if approved else BudgetLine(pending, []))
+    return lines
+
+
 def is_same_line(one: Row, other: Row) -> bool:
     return all(one[name] == other[name] for name in SAME_LINE)
 
@@ -43,6 +83,15 @@ def approved_rows(funding: Funding) -> QuerySet[Funding]:
     same = {name: getattr(funding, name) for name in SAME_LINE}
     rows: QuerySet[Funding] = Funding.objects.approved().filter(plan=funding.plan_id, **same)
     return rows
+
+
+def payment_parts(payment: Payment) -> list[Payment]:
+    """The payment and the other parts of it that still count: those recorded at the same instant on other rows."""
+    same = {name: getattr(payment, name) for name in ("recorded_at", "recorded_by", "paid_on", "note")}
+    others = Payment.objects.counting().filter(funding__in=approved_rows(payment.funding), **same)
+    parts = sorted({payment, *others}, key=lambda part: part.pk)
+    is_spread = len({part.funding_id for part in parts}) == len(parts)  # an import's rows share an instant too
+    return parts if is_spread else [payment]
 
 
 def decisions_on(funding: Funding) -> set[Decision]:

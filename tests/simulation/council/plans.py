@@ -21,6 +21,11 @@ from tests.support import build
 DAY = dt.timedelta(days=1)
 
 
+def line_left(funding):
+    same = {"institution": funding.institution, "kind": funding.kind, "subject": funding.subject}
+    return sum(row.left() for row in funding.plan.fundings.approved().filter(**same))
+
+
 class PlanActions:
     def plan(self, plans):
         plan = self.pick(plans)
@@ -287,13 +292,13 @@ class PlanActions:
     @action(weight=2)
     def pay(self):
         funding = self.pick(Funding.objects.unpaid())
-        count, amount = funding.payments.count(), funding.approved // self.pick([4, 10])
+        before, amount = line_left(funding), funding.approved // self.pick([4, 10])
         self.submit(
             admin_url("actionplans_funding_payments", funding.pk),
             "amount",
             {"amount": amount, "paid_on": self.today, "is_separate": "on"},
         )
-        assert funding.payments.count() == count + 1
+        assert line_left(funding) == before - amount
 
     @action(weight=0.7)
     def reverse_payment(self):

@@ -1,0 +1,82 @@
+"""Paying a whole budget line, which has one ``Funding`` row for each decision that added to it."""
+
+import datetime as dt
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from accounts.models import User
+from actionplans.domain.budget.budget_lines import payment_parts
+from actionplans.models import Funding, Payment
+from actionplans.services.funding import end_funding, resume_funding, reverse_payment
+from actionplans.services.payments import check_without_balance, lock_line, record_payments
+from filing.models import StoredFile
+from persian.jalali import format_day
+from persian.numbers import rial
+
+
+@transaction.atomic
+def pay_line(
+    *, funding: Funding, amount: int, paid_on: dt.date, by: User, note: str = "", file: StoredFile | None = None
+) -> list[Payment]:
+    """Spread a payment, oldest first, over the line's rows that were approved by its date and are not stopped.
+
+    Every part gets the note and the file. Raises ValidationError keyed by field.
+    """
+    rows = lock_line(funding)
+    balances = {row.pk: row.left() for row in rows}
+    unpaid = [row for row in rows if balances[row.pk] > 0]
+    payable = [row for row in unpaid if row.ended_on is None]
+    if not payable:  # the model says why: not approved, stopped or paid in full
+        Payment(funding=(unpaid or rows)[0], amount=amount).clean()
+    oldest = next(row for row in rows if row.ended_on is None)
+    check_without_balance(Payment(funding=oldest, amount=amount, paid_on=paid_on))
+    parts, rest = [], amount
+    for row in payable:
+        if rest and row.decision.adopted_on <= paid_on:
+            share = min(rest, balances[row.pk])
+            parts.append(Payment(funding=row, amount=share, paid_on=paid_on, note=note, file=file))
+            rest -= share
+    if rest:
+        raise shortfall_error(payable, amount=amount, covered=amount - rest, paid_on=paid_on)
+    record_payments(payments=parts, balances=balances, by=by)
+    return parts
+
+
+def shortfall_error(payable: list[Any], *, amount: int, covered: int, paid_on: dt.date) -> ValidationError:
+    """Say whether the amount is too high for the line, or only for its date."""
+    left = sum(row.left() for row in payable)
+    if amount > left:
+        text = _("This exceeds the remaining approved amount. Remaining: %(left)s.")
+        return ValidationError({"amount": text % {"left": rial(left)}})
+    day = next(row.decision.adopted_on for row in payable if row.decision.adopted_on > paid_on)
+    text = _(
+        "Only %(left)s is left of what was approved by this date. More was approved on %(day)s. Check the date. If a "
+        "later payment is already recorded, reverse it and record both in date order."
+    )
+    return ValidationError({"paid_on": text % {"left": rial(covered), "day": format_day(day)}})
+
+
+@transaction.atomic
+def reverse_line_payment(*, payment: Payment, reason: str, by: User) -> None:
+    """Reverse a payment with all its parts."""
+    lock_line(payment.funding)
+    for part in payment_parts(payment):
+        reverse_payment(payment=part, reason=reason, by=by)
+
+
+@transaction.atomic
+def end_line(*, funding: Funding, reason: str, by: User) -> None:
+    """Stop payments on every row that has something left. With none, ``end_funding`` refuses."""
+    rows = [row for row in lock_line(funding) if row.ended_on is None and row.left() > 0]
+    for row in rows or [funding]:
+        end_funding(funding=row, reason=reason, by=by)
+
+
+@transaction.atomic
+def resume_line(*, funding: Funding, reason: str, by: User) -> None:
+    """Resume payments on every stopped row. With none, ``resume_funding`` refuses."""
+    for row in [row for row in lock_line(funding) if row.ended_on] or [funding]:
+        resume_funding(funding=row, reason=reason, by=by)
