@@ -12,6 +12,7 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST
 
+from accounts.models import User
 from actionplans import services
 from actionplans.admin.planning.year_page import LAST_STEP
 from actionplans.forms import WeightsForm, offered_decisions, require_decision
@@ -22,6 +23,7 @@ from core.forms.errors import refusal_told
 from core.governance import gettext as _
 from council.domain.proposal_links import back_to_proposal
 from council.models import ProgramYear
+from persian.jalali import today
 
 ACTS = {
     "approve": ("council.approve_year", services.approve_year, gettext_lazy("The year is approved.")),
@@ -43,9 +45,16 @@ def year_act(request, year, act):
         raise PermissionDenied
     year = get_object_or_404(ProgramYear, year=year)
     with refusal_told(request):
+        if act == "approve" and year.start <= today() and request.user.has_perm("council.start_year"):
+            service, done = approve_and_start, _("The year is approved and has started. You can now record progress.")
         service(year=year, by=request.user)
         messages.success(request, done)
     return redirect("admin:actionplans_year", year.year)
+
+
+@transaction.atomic
+def approve_and_start(*, year: ProgramYear, by: User) -> None:
+    services.start_year(year=services.approve_year(year=year, by=by), by=by)
 
 
 @require_POST

@@ -6,6 +6,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from actionplans import services
 from actionplans.hooks import planning_queues as queues
 from actionplans.models import ActionPlan, PlanProposal
 from council.models import Cluster, Decision, Meeting, ProgramYear
@@ -210,11 +211,16 @@ def test_a_year_whose_plans_are_approved_asks_for_its_next_step(client, facilita
     (plan,) = build_plans.approved(year, "100", by=facilitator)
     page = "/admin/actionplans/actionplan/year/1403/"
 
-    asked = []
-    for _step in range(3):
-        asked.append([(item.title, item.url) for item in queues.next_steps(facilitator)])
-        client.force_login(facilitator)
-        client.post(f"{page}{'start' if len(asked) == 2 else 'approve'}/")
+    client.force_login(facilitator)
+
+    def tasks():
+        return [(item.title, item.url) for item in queues.next_steps(facilitator)]
+
+    asked = [tasks()]
+    services.approve_year(year=year, by=facilitator)
+    asked.append(tasks())
+    client.post(f"{page}start/")
+    asked.append(tasks())
 
     assert asked == [[("تصویب سال ۱۴۰۳", page)], [("شروع سال ۱۴۰۳", page)], []]
     assert queues.next_steps(supervisor) == []

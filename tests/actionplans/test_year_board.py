@@ -30,19 +30,19 @@ def test_the_year_is_refused_at_99_50_and_approved_at_100(desk, facilitator):
 
     year.refresh_from_db()
     assert refused == ["از ۲۶ اردیبهشت ۱۴۰۳ مجموع وزن برنامه‌های مصوب ۹۹٫۵۰ است؛ باید ۱۰۰ باشد."]
-    assert done == ["سال تصویب شد."]
-    assert (year.state, first.number) == (ProgramYear.State.APPROVED, 1)
+    assert done == ["سال تصویب و شروع شد. اکنون می‌توانید پیشرفت را ثبت کنید."]
+    assert (year.state, first.number) == (ProgramYear.State.RUNNING, 1)
 
 
 def test_the_year_starts_and_closes_on_its_page(desk, facilitator):
     year = build_plans.planning_year()
     build_plans.approved(year, "100", by=facilitator)
 
-    said = [act(desk, year, name) for name in ("approve", "start", "close", "close")]
+    said = [act(desk, year, name) for name in ("approve", "close", "close")]
 
     year.refresh_from_db()
     assert year.state == ProgramYear.State.CLOSED
-    assert said[3] == ["وضعیت سال ۱۴۰۳ را نمی‌توان از «پایان‌یافته» به «پایان‌یافته» تغییر داد."]
+    assert said[2] == ["وضعیت سال ۱۴۰۳ را نمی‌توان از «پایان‌یافته» به «پایان‌یافته» تغییر داد."]
 
 
 def test_the_page_shows_plans_sums_and_the_next_step(desk, facilitator, django_assert_num_queries):
@@ -198,7 +198,7 @@ def test_new_weights_are_proposed_and_in_force_once_adopted(desk, facilitator):
         (2, "amend", {"weight": "40"})
     ]
     assert list(second.baselines.values_list("version", "weight")) == [(1, Decimal("39.50")), (2, Decimal("40.00"))]
-    assert act(desk, year, "approve")[-1] == "سال تصویب شد."
+    assert act(desk, year, "approve")[-1] == "سال تصویب و شروع شد. اکنون می‌توانید پیشرفت را ثبت کنید."
 
 
 @pytest.mark.parametrize(

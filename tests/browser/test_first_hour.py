@@ -108,7 +108,6 @@ def hold_the_meeting(facilitator):
 def start_the_year_and_report(facilitator):
     facilitator.way("Hold a meeting")
     facilitator.press("Approve the year")
-    facilitator.press("Start the year")
     facilitator.dashboard("Record progress")
     facilitator.press("Start recording")
     facilitator.write("[name$=-percent] >> nth=0", "40")

@@ -137,7 +137,6 @@ def start_the_next_year(desk):
     desk.page.goto("/admin/")
     desk.press("تصویب سال ۱۴۰۴")
     desk.press("تصویب سال", ".object-tools")
-    desk.press("شروع سال", ".object-tools")
     assert list(ProgramYear.objects.filter(state="running").values_list("year", flat=True)) == [NEW, OLD]
 
 

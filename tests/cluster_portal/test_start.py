@@ -100,8 +100,7 @@ def test_meeting_publishes_plans(owner, year, no_messages):
     follow("Propose the plans", {"held_on": today().isoformat()})
     for button in ("Mark as held", "Mark the rest present", "Mark the rest in favour", "Record as adopted"):
         follow("Run the meeting", button=button)
-    for button in ("Approve the year", "Start the year"):
-        follow(button, button=button)
+    follow("Approve the year", button="Approve the year")
 
     assert "approval" not in open_steps(owner)
     assert "Supervision visit due" not in owner.get("/en/admin/").text

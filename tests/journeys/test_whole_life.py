@@ -73,7 +73,7 @@ def plan_year(staff, year):
     page = press(staff.admin("actionplans_year", year), "Propose to the *")
     press(page, "Propose", {"held_on": today()})
     hold_meeting(staff)
-    press(press(staff.admin("actionplans_year", year), "Approve the year"), "Start the year")
+    press(staff.admin("actionplans_year", year), "Approve the year")
     return ActionPlan.objects.get(year__year=year)
 
 
