@@ -9,6 +9,7 @@ from accounts.models import User
 from actionplans.domain.amendments.amendment_texts import (
     QUOTED_TITLE_LENGTH,
     TEXTS,
+    drafted_texts,
     following_amendments,
     proposal_texts,
 )
@@ -19,10 +20,9 @@ from actionplans.models.undecided import is_undecided
 from actionplans.services.funding import withdraw_funding
 from actionplans.services.proposals import save_proposal, withdraw_proposal
 from core.governance import gettext as _
-from council.models import AgendaItem, Decision, Meeting
-from council.registries import subjects
-from council.services import drop_item, lock, raise_version, settle_decision
-from persian.text import normalise
+from council.models import Decision
+from council.services import lock, raise_version
+from council.services.tabling import withdraw_unedited
 
 __all__ = [
     "QUOTED_TITLE_LENGTH",
@@ -63,23 +63,6 @@ def withdraw_with_budget(*, proposal: PlanProposal, by: User) -> None:
 
 @transaction.atomic
 def drop_empty_proposal(*, decision: Decision, plan: ActionPlan, by: User) -> None:
-    """Withdraw the decision that was drafted for the plan's amendment, once it has nothing left to act on.
-
-    A text that somebody reworded is theirs to withdraw. From an agenda that nobody was sent yet, the item disappears.
-    """
-    meeting, decision = lock(decision)
-    if not (is_undecided(decision) and meeting.is_open) or subjects.snapshot(decision):
-        return
-    plans = plan.year.plans.all()  # the last to leave may be a plan that was only reweighted
-    if not any(decision.text == normalise(proposal_texts(one, act)["text"]) for one in plans for act in TEXTS):
-        return
-    settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by)
-    item = decision.agenda_item
-    if item.decisions.exclude(pk=decision.pk).exists():
-        return
-    is_used = item.thread or any(rows.exists() for rows in (item.comments, item.files, item.action_items, item.remarks))
-    if meeting.state == Meeting.State.DRAFT and not is_used:
-        decision.delete()
-        drop_item(item=item)
-    else:
-        AgendaItem.objects.filter(pk=item.pk).update(state=AgendaItem.State.WITHDRAWN)
+    """Withdraw the unedited decision that was drafted to amend or stop the plan, once it has nothing left to act on."""
+    # The last plan to leave may be one that was only reweighted, so every plan of the year counts.
+    withdraw_unedited(decision=decision, drafted_texts=drafted_texts(plan.year), by=by)

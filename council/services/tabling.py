@@ -1,16 +1,21 @@
-"""Put a proposal on an agenda, creating the meeting if needed."""
+"""Put a proposal on an agenda, creating the meeting if needed, and take it off again."""
 
 import datetime as dt
+from collections.abc import Iterable
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from council.models import AgendaItem, Decision, Meeting, ProgramYear
-from council.services.agendas import next_order
-from council.services.locks import hold_meeting, raise_version, require_open
+from council.registries import subjects
+from council.services.agendas import drop_item, next_order
+from council.services.decisions import settle_decision
+from council.services.locks import hold_meeting, lock, raise_version, require_open
 from persian.jalali import format_day
+from persian.text import normalise
 
 
 @transaction.atomic
@@ -53,3 +58,26 @@ def add_proposal(*, meeting: Meeting, title: str, text: str, title_en: str = "",
     decision.save(force_insert=True)
     raise_version(meeting)
     return decision
+
+
+@transaction.atomic
+def withdraw_unedited(*, decision: Decision, drafted_texts: Iterable[str], by: User) -> None:
+    """Withdraw a proposal that has no linked items left, if its Persian text is one of ``drafted_texts``.
+
+    A text that somebody reworded is theirs to withdraw. From an agenda that nobody was sent yet, the item disappears.
+    """
+    meeting, decision = lock(decision)
+    if decision.state != Decision.State.PROPOSED or not meeting.is_open or subjects.snapshot(decision):
+        return
+    if decision.text not in map(normalise, drafted_texts):
+        return
+    settle_decision(decision=decision, state=Decision.State.WITHDRAWN, by=by)
+    item = decision.agenda_item
+    if item.decisions.exclude(pk=decision.pk).exists():
+        return
+    is_used = item.thread or any(rows.exists() for rows in (item.comments, item.files, item.action_items, item.remarks))
+    if meeting.state == Meeting.State.DRAFT and not is_used:
+        decision.delete()
+        drop_item(item=item)
+    else:
+        AgendaItem.objects.filter(pk=item.pk).update(state=AgendaItem.State.WITHDRAWN)

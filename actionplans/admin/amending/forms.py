@@ -24,12 +24,14 @@ class StopForm(AgendaForm):
         label=_("Stop date"), required=False, help_text=_("Leave blank to use the date of the decision.")
     )
 
-    reason = reason_field(_("Reason for the council"), max_length=2000, required=False)
+    reason = reason_field(_("Reason"), max_length=2000, required=False, help_text=_("Published with the decision."))
 
     def __init__(self, *args, plan, user, decision, **kwargs):
         super().__init__(*args, **kwargs)
         self.plan = plan
         self.add_agenda_fields(user, decision)
+        if decision:
+            self.fields["reason"].help_text = _("Published with a new decision. An existing proposal keeps its text.")
         self.ask_about_deferred([plan])
         others = plan.year.plans.approved().exclude(state=ActionPlan.State.COMPLETED).order_by("number")
         self.plans = list(others)

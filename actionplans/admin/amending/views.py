@@ -16,8 +16,8 @@ from actionplans.admin.amending.forms import StopForm
 from actionplans.admin.detail.proposals import last_proposal
 from actionplans.admin.editing.workspace import MAY_PROPOSE
 from actionplans.admin.planning.asking import weights_asked
+from actionplans.domain.amendments.amendment_texts import stop_texts
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.services.amendments import proposal_texts
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.record_parts import admin_url
@@ -59,7 +59,8 @@ def plan_stop(request, pk):
 
 @transaction.atomic
 def propose_stop(form, by, asked):
-    decision, reason = form.decision(proposal_texts(form.plan, Act.STOP)), form.cleaned_data["reason"]
+    reason = form.cleaned_data["reason"]
+    decision = form.decision(stop_texts(form.plan, reason))
     form.discard_deferred(by)
     services.propose_plans(
         decision=decision, plans=[form.plan], act=Act.STOP, by=by, payload=form.payload, reason=reason

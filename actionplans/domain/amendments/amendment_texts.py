@@ -28,7 +28,7 @@ from actionplans.domain.budget.budget_lines import LOWERED_FROM, RAISED_FROM
 from actionplans.domain.shares import scaled, sum_of
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
-from council.models import Decision
+from council.models import Decision, ProgramYear
 from council.registries.subjects import ShownDifference
 from council.services import lock
 from persian.digits import localised
@@ -61,6 +61,34 @@ def proposal_texts(plan: ActionPlan, act: str) -> dict[str, str]:
             names["title"] = Truncator((suffix and plan.title_en) or plan.title).chars(QUOTED_TITLE_LENGTH)
             texts[f"title{suffix}"], texts[f"text{suffix}"] = (text % names for text in TEXTS[act])
     return texts
+
+
+def stop_texts(plan: ActionPlan, reason: str) -> dict[str, str]:
+    """``proposal_texts`` for a stop, with the plan's title and the reason in the decision text."""
+    return proposal_texts(plan, PlanProposal.Act.STOP) | {
+        "text": stop_text(plan, plan.title, reason, "fa"),
+        "text_en": stop_text(plan, plan.title_en or plan.title, reason, "en"),
+    }
+
+
+def stop_text(plan: ActionPlan, title: str, reason: str, language: str) -> str:
+    with translation.override(language):
+        names = {"number": localised(plan.number), "year": year_name(plan.year.year), "title": title}
+        text = _("Action plan %(number)s of %(year)s, “%(title)s”, is stopped.") % names
+        return " ".join([text, _("Reason: %(reason)s") % {"reason": reason}]) if reason else text
+
+
+def drafted_texts(year: ProgramYear) -> Iterator[str]:
+    """The Persian texts that a drafted decision on the year's plans can have once its plans are removed from it.
+
+    Those of ``TEXTS`` include the wording of stops up to release 0.7.0.
+    """
+    plans = {plan.pk: plan for plan in year.plans.all()}
+    for plan in plans.values():
+        yield from (proposal_texts(plan, act)["text"] for act in TEXTS)
+    for stop in PlanProposal.history.filter(plan_id__in=plans, act=PlanProposal.Act.STOP):
+        if stop.before:
+            yield stop_text(plans[stop.plan_id], stop.before[PLAN]["title"], stop.reason, "fa")
 
 
 def line_in_words(line: ShownDifference) -> str:
