@@ -73,6 +73,7 @@ class ActionplansConfig(AppConfig):
             hold=linked.hold_plans,
             order=10,
             was_linked=linked.was_linked,
+            repeats_changes=linked.repeats_changes,
         )
         subjects.register(
             "accept_fundings",

@@ -8,6 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, prefetch_related_obj
 from django.utils.dateparse import parse_date
 
 from accounts.models import User
+from actionplans.domain.amendments.amendment_texts import amendment_texts
 from actionplans.domain.amendments.proposal_changes import differences
 from actionplans.models import ActionPlan, Activity, Baseline, Funding, Indicator, PlanProposal
 from actionplans.models.undecided import still_held
@@ -144,6 +145,10 @@ def indicator_item(row: Indicator) -> Item:
         subjects.choice("level", _("level"), row.level, Indicator.Level(row.level).label),
     ]
     return Item(f"indicator/{row.pk}", _("Indicator"), (row.title, row.title_en), facts)
+
+
+def repeats_changes(decision: Decision) -> bool:
+    return amendment_texts(decision) == {"text": decision.text, "text_en": decision.text_en}
 
 
 def hold_plans(decision: Decision) -> None:

@@ -56,4 +56,3 @@ def enter_the_meeting(page, keys):
     keys.press("Escape")
     keys.line("پیگیری استانداری ۱ خرداد: ابلاغ برنامه‌ها")
     keys.line("پیگیری نایل ۱۰ خرداد: آگاه کردن بنگاه‌ها")
-    keys.sends("Control+Enter")

@@ -100,7 +100,6 @@ def decide(page, keys, item, text, words, plan, link, fill=None):
     assert page.locator(".proposal .linked:visible").count() == 1
     keys.sends("Alt+a")
     keys.press("Escape")
-    keys.sends("Control+Enter")
 
 
 def test_a_meeting_from_invitation_to_the_public_story(page, year):

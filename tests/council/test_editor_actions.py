@@ -95,13 +95,12 @@ def test_one_filled_button_leads_through_the_meeting(client, meeting):
     decision, pressed = build.decision(meeting.agenda.get(), by_consensus=True), []
     filled = '//main//button[contains(@class, "primary")][not(ancestor::dialog or ancestor::*[@id="newitem"])]/@value'
 
-    for _step in range(5):
+    for _step in range(4):
         [act] = html.fromstring(client.get(board(meeting)).text).xpath(filled)
         post(client, meeting, act)
         pressed.append(act)
 
-    item = decision.agenda_item_id
-    assert pressed == ["present", f"adopt-{decision.pk}", f"done-{item}", "move-confirmed", "move-published"]
+    assert pressed == ["present", f"adopt-{decision.pk}", "move-confirmed", "move-published"]
 
 
 def test_a_proposal_of_a_cancelled_meeting_is_withdrawn_and_restored_with_a_reason(client, meeting):

@@ -11,6 +11,8 @@ from council.admin.editor.kinds import Choice
 from council.domain.calling.proposals import review_of
 from council.domain.electorate import Quorum
 from council.models import ActionItem, AgendaItem, CouncilRule, Decision, Meeting, Seat
+from council.registries import subjects
+from council.templatetags.council import approved_items
 
 State = ActionItem.State
 ENDING = Choice([(State.DONE, State.DONE.label), (State.OPEN, gettext_lazy("ongoing")), State.choices[-1]])
@@ -82,6 +84,16 @@ class DecisionLine:
     def review(self):
         """Its linked items and what changed since the invitation; read only when a page shows them."""
         return review_of(self.decision, self.sent)
+
+    @cached_property
+    def subject(self):
+        """The linked items of a proposal, or what a decision approved."""
+        return self.review.subject if self.is_undecided else approved_items(self.decision)
+
+    @property
+    def shows_text(self):
+        """A drafted amendment is stated by its before-and-after table alone."""
+        return not (any(item.changes for item in self.subject) and subjects.repeats_changes(self.decision))
 
     @property
     def can_take_back(self):
@@ -163,6 +175,19 @@ class ItemLine:
     @property
     def to_decide(self):
         return [one for one in self.decisions if one.decision.state == Decision.State.PROPOSED]
+
+    @property
+    def is_done(self):
+        """Whether the item was marked as dealt with, or the meeting has settled every proposal in it."""
+        if self.item.state != AgendaItem.State.OPEN:
+            return self.item.state == AgendaItem.State.DONE
+        standing = [one for one in self.decisions if not one.decision.is_revoked]
+        is_settled = bool(standing) and not any(one.is_undecided for one in standing)
+        return is_settled and self.item.meeting.state in Meeting.AFTER
+
+    @property
+    def is_waiting(self):
+        return not (self.is_done or self.is_put_off)
 
     @property
     def speaks(self):
@@ -308,7 +333,11 @@ class Board:
 
     @property
     def finished(self):
-        return sum(line.item.state != AgendaItem.State.OPEN for line in self.items)
+        return len(self.items) - self.waiting
+
+    @property
+    def waiting(self):
+        return sum(line.is_waiting for line in self.items)
 
     @property
     def unrecorded(self):

@@ -15,7 +15,6 @@ from council.admin.editor.cells import prints_of
 from council.admin.editor.reading import Reader
 from council.admin.editor.saving import save_form
 from council.admin.editor.views import RECEIPT, context_of, find_meeting, stays_current
-from council.models import AgendaItem, Meeting
 from filing.idempotency import claim
 
 
@@ -43,9 +42,9 @@ def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
             drafts.settle(meeting=meeting, user=user, posted=posted, used={"c-text"})
     except ValidationError as refusal:
         return JsonResponse({"refusals": refusal.messages}, status=REFUSED)
-    current = stays_current("capture", "composer", board, current) or next_open(meeting)
+    fresh = Reader(find_meeting(object_id, user), user).read(stays_current("capture", "composer", board, current))
+    current = next((line.item.pk for line in fresh.items if line.is_current), None)
     only = changed_items(board, {current, number(posted.get("was", ""))})
-    fresh = Reader(find_meeting(object_id, user), user).read(current)
     fresh.fill_loose(drafts.loose(posted))
     changed = [line for line in fresh.items if only is None or line.item.pk in only]
     context = context_of(fresh, user) | {"is_whole": only is None, "changed": changed}
@@ -58,10 +57,3 @@ def changed_items(board: Board, in_work: set[int | None]) -> set[int | None] | N
     """The items to render again: edited ones, and the current and previous one. None means the whole page."""
     written = board.written_items
     return None if written is None or board.added_to is None else written | in_work | {board.added_to}
-
-
-def next_open(meeting: Meeting) -> int | None:
-    """The next item to work on: the first open one, otherwise the last."""
-    items = meeting.agenda.order_by("order", "pk")
-    found = items.filter(state=AgendaItem.State.OPEN).first() or items.last()
-    return found.pk if found else None

@@ -109,7 +109,7 @@ def owner_words(owner):
 
 def mark_current(items, asked):
     """The item in work: the asked one, else the first that is not dealt with, else the last."""
-    waiting = [line for line in items if line.item.state == AgendaItem.State.OPEN]
+    waiting = [line for line in items if line.is_waiting]
     chosen = [line for line in items if line.item.pk == asked] or waiting or items[-1:]
     if chosen:
         chosen[0].is_current = True

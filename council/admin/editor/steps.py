@@ -106,7 +106,7 @@ def lead_of(board: Board) -> str:
         return "agenda"
     if board.meeting.state != State.HELD:
         return "stage"
-    has_work = board.to_decide or board.finished < len(board.items)
+    has_work = board.to_decide or board.waiting
     if board.unrecorded and not board.meeting.source_id and not (board.quorum.is_met and has_work):
         return "attendance"
     if board.to_decide and board.meeting.call == 1 and not board.quorum.is_met:

@@ -146,6 +146,7 @@ def stays_current(act, anchor, board, current):
     """The item in work after an act: the same, unless it is dealt with; then the next open one is found anew."""
     line = board.item(current)
     is_over = line is None or line.item.state in (AgendaItem.State.DONE, AgendaItem.State.WITHDRAWN)
+    is_over = is_over or (line.is_done and board.added_to != current)  # a new item follows a settled one
     return None if anchor == "composer" and (act != "capture" or is_over) else current
 
 

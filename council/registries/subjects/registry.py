@@ -31,6 +31,7 @@ class Subject:
     hold: Callable[[Decision], object] | None
     order: int
     was_linked: WasLinked | None = None
+    repeats_changes: Callable[[Decision], bool] | None = None
 
 
 _subjects: dict[str, Subject] = {}
@@ -45,6 +46,7 @@ def register(
     hold: Callable[[Decision], object] | None = None,
     order: int = 50,
     was_linked: WasLinked | None = None,
+    repeats_changes: Callable[[Decision], bool] | None = None,
 ) -> None:
     """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
 
@@ -52,9 +54,10 @@ def register(
     ``move(old, new, by)`` links them to the proposal that continues it, and ``move_item(old, new, by)`` does so for
     what is linked to its agenda item. An effect that has no linked items of its own passes None. ``hold(decision)``
     locks the rows that ``describe`` reads, so that no edit gets in between comparing them and adopting.
-    ``was_linked(keys)`` says whether any of these proposals ever had such an item.
+    ``was_linked(keys)`` says whether any of these proposals ever had such an item. ``repeats_changes(decision)`` says
+    whether its text is the drafted one, which only repeats the items' before-and-after tables.
     """
-    _subjects[name] = Subject(describe, move, move_item, hold, order, was_linked)
+    _subjects[name] = Subject(describe, move, move_item, hold, order, was_linked, repeats_changes)
 
 
 def registered() -> dict[str, Subject]:
@@ -75,6 +78,10 @@ def hold(decision: Decision) -> None:
     for subject in registered().values():
         if subject.hold:
             subject.hold(decision)
+
+
+def repeats_changes(decision: Decision) -> bool:
+    return any(subject.repeats_changes(decision) for subject in _subjects.values() if subject.repeats_changes)
 
 
 def has_links() -> Q:
