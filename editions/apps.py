@@ -12,7 +12,7 @@ class EditionsConfig(AppConfig):
         from council.registries.panels import decision_panels, proposal_panels
         from editions.hooks import compared, kinds, named_records, year_editions
         from editions.hooks.checks import OUTDATED
-        from editions.hooks.subjects import describe_editions, move_editions
+        from editions.hooks.subjects import describe_editions, move_editions, was_linked
         from editions.models import EditionFile
         from editions.services import freezing_jobs, publishing
         from editions.views import interim as views
@@ -34,7 +34,9 @@ class EditionsConfig(AppConfig):
             undo=publishing.undo_publication,
             guard=year_editions.refuse_named,
         )
-        subjects.register("publish an edition", describe=describe_editions, move=move_editions, order=60)
+        subjects.register(
+            "publish an edition", describe=describe_editions, move=move_editions, order=60, was_linked=was_linked
+        )
         decision_panels.register(60, kinds.decision_editions)
         proposal_panels.register(60, kinds.proposal_editions)
         access.register("files of editions", lambda user: EditionFile.objects.visible_to(user).values("file_id"))

@@ -7,6 +7,7 @@ from django.shortcuts import redirect
 from django.template.defaultfilters import linebreaksbr
 from django.urls import path, reverse
 from django.utils.html import format_html
+from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext
 
@@ -118,7 +119,10 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
         return [GuestInline] if obj else []
 
     def response_post_save_add(self, request, obj):
-        """A new meeting is written on in the editor."""
+        """A new meeting opens in the editor, unless the user came from a page that needs it (``?next=``)."""
+        back = request.GET.get("next", "")
+        if back.startswith("/") and url_has_allowed_host_and_scheme(back, allowed_hosts=None):
+            return redirect(back)
         return redirect("admin:council_meeting_board", obj.pk)
 
     def response_post_save_change(self, request, obj):

@@ -13,6 +13,7 @@ from actionplans.registries.measures import awaiting_totals
 from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may, framed
 from council.models import ProgramYear
+from editions.admin.publication import propose_action, publication_context
 from editions.admin.undoing import UNDO_PAGES, require_draft
 from editions.domain.todo import tasks_of
 from editions.models import EditionJob, EditionNote, YearEdition
@@ -121,10 +122,13 @@ def edition_prepare(request, year):
         return undo_page(request, year)
     page = Page(request, year)
     steps = {"begin": page.begin, "note": page.note, "freeze": page.freeze}
-    actions = Actions(request, [Action(name, "", perform=step) for name, step in steps.items()])
+    preparing = [Action(name, "", perform=step) for name, step in steps.items()]
+    actions = Actions(request, [*preparing, propose_action(request, year)])
     if response := actions.dispatch(request.path):
         return response
     context = page.context() | {"refused_words": actions.refusals}
+    if context["may_take_back"] and not page.draft:
+        context["publication"] = publication_context(request, page.frozen[0])
     return page_of(render(request, "admin/editions/prepare.html", context, status=actions.status), page.job)
 
 
@@ -221,5 +225,4 @@ class Page:
             done_rows=[pair for pair in rows if pair[0].is_done],
             erratum=self.erratum,
             wrong_forms=self.wrong_forms(),
-            may_propose=self.request.user.has_perm("editions.propose_edition"),
         )

@@ -5,7 +5,7 @@ from functools import partial
 from django.contrib import admin
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404, render
-from django.urls import path
+from django.urls import path, reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -38,7 +38,12 @@ def edition_propose(request, pk):
         "withdraw",
         _("Remove from the decision"),
         perform=partial(withdraw, request, decision, tied),
-        done=_("The annual report was removed from the decision."),
+        done=lambda is_withdrawn: (
+            _("The annual report was removed, and the proposal to publish it was withdrawn.")
+            if is_withdrawn
+            else _("The annual report was removed from the decision.")
+        ),
+        success_url=lambda is_withdrawn: reverse("admin:reports_overview") if is_withdrawn else "",
     )
     actions = Actions(request, [propose, remove], default="propose")
     if response := actions.dispatch():
@@ -58,9 +63,11 @@ def edition_propose(request, pk):
 
 
 def withdraw(request, decision, tied):
+    """Return whether the proposal was withdrawn too."""
     if tied is None:
         raise ValidationError(_("No annual report is linked to this decision any more."))
     withdraw_edition(edition=tied, decision=decision, by=request.user)
+    return not Decision.objects.filter(pk=decision.pk, state=decision.state).exists()
 
 
 @admin.register(YearEdition)

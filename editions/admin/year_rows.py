@@ -1,4 +1,4 @@
-"""One year on the Reports screen: the stage of its annual report, and what the user can do next. No queries."""
+"""One year on the Reports screen: the stage of its annual report, and what the user can do next."""
 
 import datetime as dt
 from functools import cached_property
@@ -6,6 +6,7 @@ from functools import cached_property
 from django.urls import reverse
 
 from accounts.models import User
+from actionplans.domain.leftovers import proposed_for
 from actionplans.domain.progress.figures import default_day
 from actionplans.models.undecided import is_undecided
 from core.admin.cells import Link
@@ -14,6 +15,7 @@ from core.governance import gettext as _
 from council.domain.proposal_links import proposal_url_for
 from council.models import ProgramYear
 from editions.admin.desk import FREEZE
+from editions.admin.publication import MAY_PROPOSE
 from editions.models import YearEdition
 from editions.models.edition import MAY_SEE
 from editions.services.preparing import has_figures, require_decided
@@ -72,15 +74,25 @@ class YearRow:
         return reverse("admin:editions_prepare", args=[self.year.year])
 
     @cached_property
+    def offers_closing(self) -> bool:
+        """Whether the year has ended and can be closed before its report is prepared. The row's only query."""
+        is_due = self.stage == "due" and self.year.state == ProgramYear.State.RUNNING
+        return is_due and self.user.has_perm("council.close_year") and not proposed_for(self.year)
+
+    @cached_property
     def next_step(self) -> Link | None:
         """What takes the annual report further, if this user can."""
+        if self.offers_closing:
+            return Link(_("Close the year"), reverse("admin:actionplans_year_close", args=[self.year.year]))
         if self.stage in ("due", "draft") and self.may_prepare:
             return Link(_("Prepare") if self.stage == "due" else _("Continue"), self.prepare_url)
+        if self.stage == "final" and self.user.has_perms([FREEZE, *MAY_PROPOSE]):
+            return Link(_("Propose to the council"), self.prepare_url)
         if not self.user.has_perms(["editions.propose_edition", "council.view_meeting"]):
             return None
         if self.edition and self.edition.decision and self.stage == "proposed":
             return Link(_("Open proposal"), proposal_url_for(self.edition.decision, self.user))
-        return Link(_("Go to meetings"), reverse("admin:council_meeting_changelist")) if self.stage == "final" else None
+        return None
 
     @property
     def offers_status_report(self) -> bool:
@@ -106,6 +118,8 @@ class YearRow:
         return ""
 
     def _preparing(self) -> list[Link]:
+        if self.may_prepare and self.offers_closing:
+            return [Link(_("Prepare"), self.prepare_url)]
         if not self.may_prepare or self.stage in ("due", "draft"):
             return []
         if self.stage == "early":

@@ -6,6 +6,7 @@ from accounts.models import User
 from council.models import Decision
 from council.registries import subjects
 from council.registries.subjects.values import in_both_languages
+from editions.domain.motion import motion_texts
 from editions.models import YearEdition
 from editions.services.publishing import lock_tied
 from filing.services import record_change
@@ -40,3 +41,9 @@ def move_editions(old: Decision, new: Decision, by: User) -> None:
         edition.decision = new
         edition.save(update_fields=["decision"])
         record_change(edition, by=by, old=FROZEN, new=FROZEN, why=f"proposed: {new.key}")
+
+
+def was_linked(decisions: list[int]) -> bool:
+    """Whether one of the proposals was drafted to publish a report, and so must not be adopted without it."""
+    editions = YearEdition.objects.frozen().select_related("year").defer("document")
+    return Decision.objects.filter(pk__in=decisions, text__in=[motion_texts(row)["text"] for row in editions]).exists()

@@ -6,11 +6,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 
+from accounts.models import User
 from actionplans.models.undecided import is_undecided
 from core.governance import gettext as _
 from core.refusals import BlockedError
-from council.models import Decision, ProgramYear
-from council.services import lock, raise_version
+from council.models import Decision, Meeting, ProgramYear
+from council.services import add_proposal, lock, raise_version
+from council.services.tabling import withdraw_unedited
+from editions.domain.motion import motion_texts
 from editions.domain.sums import sha256_of
 from editions.models import TakenBackEdition, YearEdition
 from filing.services import record_change
@@ -18,6 +21,14 @@ from persian import clock
 from persian.text import normalise
 
 State = YearEdition.State
+
+
+@transaction.atomic
+def propose_publication(*, edition: YearEdition, meeting: Meeting, by: User) -> Decision:
+    """Add a drafted proposal to the meeting's agenda and link the report to it. Raises ValidationError."""
+    decision = add_proposal(meeting=meeting, **motion_texts(edition))
+    propose_edition(edition=edition, decision=decision, by=by)
+    return decision
 
 
 @transaction.atomic
@@ -44,6 +55,7 @@ def propose_edition(*, edition, decision, by):
     for other in lock_tied(decision):
         if other.pk != edition.pk:
             take_off(other, decision, by=by)
+            redraft(decision, motion_texts(other), motion_texts(edition))
     edition.decision = decision
     edition.save(update_fields=["decision"])
     raise_version(meeting)
@@ -51,9 +63,21 @@ def propose_edition(*, edition, decision, by):
     return edition
 
 
+def redraft(decision: Decision, old: dict[str, str], new: dict[str, str]) -> None:
+    """Replace the drafted texts that nobody edited, so that they name the report that is linked now."""
+    for row, names in ((decision, ("text", "text_en")), (decision.agenda_item, ("title", "title_en"))):
+        for name in names:
+            if getattr(row, name) == old[name]:
+                setattr(row, name, new[name])
+        row.save(update_fields=names)
+
+
 @transaction.atomic
 def withdraw_edition(*, edition, decision, by):
-    """Take an edition off a decision that was not adopted. Raises ValidationError, also if it is not tied to it."""
+    """Take an edition off a decision that was not adopted. Raises ValidationError, also if it is not tied to it.
+
+    A drafted proposal that nobody edited is withdrawn with it.
+    """
     meeting, decision = lock(decision)
     edition = lock_edition(edition)
     if edition.state != State.FROZEN or decision.state == Decision.State.ADOPTED:
@@ -62,6 +86,7 @@ def withdraw_edition(*, edition, decision, by):
         raise ValidationError(_("The annual report is no longer linked to this decision."))
     take_off(edition, decision, by=by)
     raise_version(meeting)
+    withdraw_unedited(decision=decision, drafted_texts=[motion_texts(edition)["text"]], by=by)
 
 
 @transaction.atomic

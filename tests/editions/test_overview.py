@@ -1,6 +1,7 @@
 """The Reports screen."""
 
 import pytest
+from django.contrib.auth.models import Permission
 from django.urls import reverse
 
 from council.models import Decision, ProgramYear
@@ -92,6 +93,38 @@ def test_ended_year_is_to_be_prepared(desk):
     assert links(row_of(desk, 1402))["Prepare"] == PREPARE.format(1402)
 
 
+def test_closing_comes_before_preparing(desk):
+    build.year(1402)
+    assert filled_buttons(desk.get(PAGE)) == ["Close the year"]
+    assert actions(desk, 1402) == ["Close the year", "Prepare"]
+
+    submit_form(desk, links(row_of(desk, 1402))["Close the year"], button="Close the year").accepted()
+
+    assert filled_buttons(desk.get(PAGE)) == ["Prepare"]
+    assert actions(desk, 1402) == ["Prepare"]
+
+
+def test_unstarted_year_is_not_closed(desk):
+    build.year(1402, state="approved")
+
+    assert actions(desk, 1402) == ["Prepare"]
+
+
+def test_open_proposal_prevents_closing(desk):
+    build.funding(build.plan(year=build.year()), decision=build.decision())
+
+    assert actions(desk) == ["Prepare"]
+
+
+def test_closing_needs_permission(client):
+    build.year(1402)
+    clerk = build.user(is_staff=True)
+    clerk.user_permissions.set(Permission.objects.filter(codename__in=["view_yearedition", "freeze_edition"]))
+    client.force_login(clerk)
+
+    assert actions(client, 1402) == ["Prepare"]
+
+
 def test_draft(desk, staff):
     begin_edition(year=build.year(1402, state="closed"), by=staff)
 
@@ -101,14 +134,14 @@ def test_draft(desk, staff):
 
 def test_final_report_on_its_way_to_the_council(desk, staff):
     edition = build_editions.frozen()
-    assert actions(desk) == ["Final", "Go to meetings", WITHDRAW]
+    assert actions(desk) == ["Final", "Propose to the council", WITHDRAW]
 
     decision = propose(edition, staff)
     assert actions(desk) == ["Final", "Open proposal"]
     assert links(row_of(desk))["Open proposal"].endswith(f"#dec-{decision.pk}")
 
     Decision.objects.filter(pk=decision.pk).update(state="rejected")
-    assert actions(desk) == ["Final", "Go to meetings", CORRECT, WITHDRAW]
+    assert actions(desk) == ["Final", "Propose to the council", CORRECT, WITHDRAW]
 
 
 def test_withdrawn_report_is_prepared_again(desk, staff):
@@ -123,7 +156,7 @@ def test_corrections(desk, staff):
     assert actions(desk) == ["Published", "Download PDF", CORRECT]
 
     second = build_editions.frozen(made, erratum="Count")
-    assert actions(desk) == ["Final", "Go to meetings", "Version 1 (published)", WITHDRAW]
+    assert actions(desk) == ["Final", "Propose to the council", "Version 1 (published)", WITHDRAW]
 
     take_back_edition(edition=second, by=staff, why="Too early")
     assert actions(desk) == ["Published", "Download PDF", CORRECT, "Version 2 (withdrawn)"]
