@@ -56,3 +56,4 @@ def enter_the_meeting(page, keys):
     keys.press("Escape")
     keys.line("پیگیری استانداری ۱ خرداد: ابلاغ برنامه‌ها")
     keys.line("پیگیری نایل ۱۰ خرداد: آگاه کردن بنگاه‌ها")
+    keys.sends("Control+s")  # the decision has finished the last item

@@ -68,7 +68,7 @@ def test_a_real_meeting_takes_at_most_sixty_presses_beyond_its_text(visit, stage
 
     print(f"keyboard interactions beyond the text: {presses}")  # noqa: T201  (the figure that is promised)
     assert presses <= MOST
-    assert list(AgendaItem.objects.order_by("order").values_list("state", flat=True)) == ["done"] * 4
+    assert "۴ بند از ۴ بند" in page.inner_text("#agenda header")
     assert (Remark.objects.count(), ActionItem.objects.count()) == (5, 4)
     assert list(Decision.objects.order_by("number").values_list("number", "state")) == [
         ("1403/01-01", "adopted"),
