@@ -16,6 +16,7 @@ from django.utils.html import format_html, format_html_join
 from accounts.views.guards.closed_forms import closed_form
 from actionplans.admin.desks.indicators import ReadingRowForm, indicator_lines
 from actionplans.admin.desks.progress import carry_over, filled_forms, record, tell
+from actionplans.admin.desks.progress_groups import next_to_report
 from actionplans.admin.desks.sent import AnswerForm, answer, answer_forms, dismissed_for, with_taken
 from actionplans.admin.desks.sheet import Line, Sheet, day_refusal, open_days
 from actionplans.admin.detail.selectors import progress_summary
@@ -115,10 +116,11 @@ def record_plan_progress(request: HttpRequest, object_id: int) -> HttpResponse:
     if dates.errors or not sent.is_empty:
         return show(request, dates, carry_over(sent.activities, sheet), sent)
     ask_for_missing(request, plan, sheet, entered)
-    target = (act == "next" and neighbours(plan, sheet)["next"]) or plan
-    is_valid_there = any(first <= sheet.as_of <= last for first, last in open_spans(target))
-    query = f"?as_of={format_day(sheet.as_of, 'iso')}" if is_valid_there else ""
-    return redirect(reverse(URL, args=[target.pk]) + query)
+    if act == "next" and (following := next_to_report(plan, sheet)):
+        return redirect(following.url)
+    is_open = any(first <= sheet.as_of <= last for first, last in dates.spans)
+    query = f"?as_of={format_day(sheet.as_of, 'iso')}" if is_open else ""
+    return redirect(reverse(URL, args=[plan.pk]) + query)
 
 
 def ask_for_missing(request: HttpRequest, plan: ActionPlan, sheet: Sheet, entered: set[int]) -> None:
@@ -168,7 +170,7 @@ def save(request: HttpRequest, sent: Submission, sheet: Sheet) -> None:
         tell(request, sent.saved, sheet.as_of)
 
 
-def neighbours(plan: ActionPlan, sheet: Sheet, *, keeps_date: bool = False) -> dict[str, Any]:
+def neighbours(plan: ActionPlan, sheet: Sheet, *, keeps_date: bool) -> dict[str, Any]:
     """The year's plans for the plan menu, and the nearest ones on either side that are not stopped."""
     lines = {block.plan: block.lines for block in sheet.blocks if not block.is_stopped}
     plans = sorted({*lines, *sheet.later, plan}, key=lambda one: one.number)
@@ -236,6 +238,7 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
         "failed": failed,
         "key": uuid.uuid4().hex,
         "pager": neighbours(plan, sheet, keeps_date=dates.is_valid()),
+        "following": next_to_report(plan, sheet),
     }
     status = REFUSED if request.POST and (failed or dates.errors) else 200
     return render(request, "actionplans/plan_progress.html", admin.site.each_context(request) | context, status=status)

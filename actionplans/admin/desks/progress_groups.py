@@ -51,6 +51,10 @@ class PlanRow:
         return in_language(self.plan.title, self.plan.title_en)
 
     @property
+    def needs_report(self) -> bool:
+        return self.group in ("returned", "due")
+
+    @property
     def lines(self) -> list[Line]:
         return self.block.lines if self.block and not self.block.is_stopped else []
 
@@ -101,6 +105,12 @@ def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRo
             row.url += f"?as_of={format_day(day, 'iso')}"
     listed = [row for row in rows.values() if not sheet.is_closed or row.returned or row.sent]
     return sorted(listed, key=lambda row: (list(GROUPS).index(row.group), row.plan.number))
+
+
+def next_to_report(plan: ActionPlan, sheet: Sheet) -> PlanRow | None:
+    """The next other plan by number that is due or returned. After the last plan it goes on from the first."""
+    rows = [row for row in plan_rows(sheet, open_days(sheet.year)) if row.needs_report and row.plan != plan]
+    return min(rows, key=lambda row: (row.plan.number < plan.number, row.plan.number), default=None)
 
 
 def count_due(year: ProgramYear, user: User) -> int:

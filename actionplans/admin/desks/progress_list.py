@@ -68,7 +68,7 @@ def progress_list(request: HttpRequest) -> HttpResponse:
     if asked and may_record:
         return redirect(asked.url)
     month = next(one for one in begun if one.number == to_jalali(day)[1])
-    to_record = [row for row in rows if row.group in ("returned", "due")] if may_record and not month.lock else []
+    to_record = [row for row in rows if row.needs_report] if may_record and not month.lock else []
     context |= {
         "sheet": sheet,
         **sample_context(row.plan for row in rows),
