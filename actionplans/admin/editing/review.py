@@ -1,5 +1,6 @@
 """What the review page asks: the reasons, the agenda, and the other plans' weights if this plan's weight changes."""
 
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
@@ -77,14 +78,27 @@ class ReviewForm(AgendaForm, CorrectionForm):
         return cleaned
 
 
-def progress_effect(workspace: Workspace, routes: Routes) -> tuple[Decimal, Decimal] | None:
-    """Verified progress now and once the proposal is adopted; None if it stays the same."""
+@dataclass(frozen=True)
+class ProgressEffect:
+    now: Decimal
+    then: Decimal
+    is_verified: bool
+    adds_activity: bool
+
+
+def progress_effect(workspace: Workspace, routes: Routes) -> ProgressEffect | None:
+    """The plan's public figure now and once the proposal is adopted; None if it stays the same.
+
+    That is verified progress, or reported progress while nothing is verified.
+    """
     figures = plan_progress(workspace.plan).figures if ACTIVITIES in routes.payload else None
     if figures is None:
         return None
-    verified = {row.facts.number: row.verified or 0 for row in figures.activities}
+    is_verified = figures.has_verification
+    done = {row.facts.number: (row.verified if is_verified else row.reported) or 0 for row in figures.activities}
     after = amended(workspace.current, routes.payload)
     keys = [key for key in keys_of(after, ACTIVITIES) if not after[key].get(REMOVED)]
-    then = sum_of(Decimal(after[key]["weight"]) * verified.get(id_of(key) or 0, 0) for key in keys) / FULL
-    shares = rounded_percent(figures.verified), rounded_percent(then)
-    return shares if shares[0] != shares[1] else None
+    now = rounded_percent(figures.verified if is_verified else figures.reported)
+    then = rounded_percent(sum_of(Decimal(after[key]["weight"]) * done.get(id_of(key) or 0, 0) for key in keys) / FULL)
+    adds_activity = any(key not in workspace.current for key in keys)
+    return ProgressEffect(now, then, is_verified, adds_activity) if now != then else None
