@@ -15,19 +15,10 @@
 
   document.getElementById("errors")?.focus();
 
-  /* What was typed is not lost by a wrong click. */
-  const snapshot = () => new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, value.name ?? value])).toString();
-  const before = snapshot();
-  const kept = "unsent" in form.dataset || form.querySelector("[aria-invalid], [name$=kept]") !== null;
-  let sending = false;
-  const leave = event => { if (!sending && (kept || snapshot() !== before)) event.preventDefault(); };
-  window.addEventListener("beforeunload", leave);
   form.addEventListener("submit", () => {
-    sending = true;
     for (const box of form.querySelectorAll("input[type=file]")) box.disabled = box.files.length === 0;
   });
   window.addEventListener("pageshow", () => {
-    sending = false;
     for (const box of form.querySelectorAll("input[type=file]")) box.disabled = false;
   });
 
