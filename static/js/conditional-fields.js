@@ -1,11 +1,13 @@
 /* Shows a field only for the answers that need it, or when it has an error. Without this script every field shows.
    data-switch on a container selects its controlling inputs; data-only on a part lists the values that show it.
-   A part with data-shows-input also stays visible while it holds text or a file. */
+   A part with data-shows-input also stays visible while it holds text or a file.
+   Containers can be nested. An empty data-only means "while nothing is chosen". */
 (() => {
   const update = (container) => {
     const controls = [...container.querySelectorAll(container.dataset.switch)];
-    const value = controls.find((control) => control.checked ?? true)?.value;
+    const value = controls.find((control) => control.checked ?? true)?.value ?? "";
     for (const part of container.querySelectorAll("[data-only]")) {
+      if (part.parentElement.closest("[data-switch]") !== container) continue;
       const hasError = part.querySelector("[aria-invalid=true], .err:not(:empty)");
       const inputs = "showsInput" in part.dataset ? [...part.querySelectorAll("input, textarea")] : [];
       const hasInput = inputs.some((input) => input.value);

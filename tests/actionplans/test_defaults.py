@@ -52,7 +52,6 @@ def test_typed_plans_share_the_rest(year, staff_client):
     for values in ({"title": "A"}, {"title": "B", "weight": "40"}, {"title": "C"}):
         submit_form(staff_client, ADD, values, button="Save and add another")
     assert weights(year.plans) == [30, 40, 30]
-    assert "Equal share: 30%" in staff_client.get(PLANNING).text
 
 
 def test_planning_keeps_and_clears_blanks(year, staff_client):

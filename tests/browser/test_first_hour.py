@@ -87,6 +87,7 @@ def draft_the_plans(facilitator):
     for place, title in enumerate(PLANS, 1):
         facilitator.write("#plan-form [name$=title] >> nth=0", title)
         facilitator.save(is_last=place == len(PLANS))
+    facilitator.save()  # the last plan's editor, which leads back to the year
     facilitator.press("Propose to the council")
     facilitator.write("#id_held_on", today().isoformat())
     facilitator.press("Propose", "main")

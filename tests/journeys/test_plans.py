@@ -49,7 +49,7 @@ def test_a_new_plan_gets_the_next_number_and_the_free_weight_and_saves_its_budge
     response = submit(desk, page, title="برنامه", **rows)
 
     plan = ActionPlan.objects.get(title="برنامه")
-    assert (form_with(page, "seen")["number"], response.url) == (["۲"], url(plan))
+    assert (form_with(page, "seen")["number"], response.url) == (["۲"], url(plan, "edit"))
     assert (plan.number, plan.weight, plan.activities.count(), plan.fundings.get().pledged) == (3, 90, 1, 5000)
 
 

@@ -80,8 +80,16 @@ def plan_add(request: HttpRequest) -> HttpResponse:
         with refusal_in(editor.form):
             key = add_once(request, editor)
             messages.success(request, _("The plan was saved as a draft."))
-            return back_to_planning(request, editor.form.year) or redirect(PLAN_PAGE, key)
+            return after_adding(request, editor.form.year, key)
     return edit_page(request, workspace, editor)
+
+
+def after_adding(request: HttpRequest, year: ProgramYear, key: str) -> HttpResponse:
+    if "_addanother" in request.POST:
+        return redirect(reverse("admin:actionplans_actionplan_add", query={"year": year.pk, "planning": ""}))
+    if not request.user.has_perm("actionplans.change_actionplan"):
+        return back_to_planning(request, year) or redirect(PLAN_PAGE, key)
+    return redirect(reverse("admin:actionplans_edit", args=[key]) + ("?planning" if "planning" in request.GET else ""))
 
 
 @transaction.atomic
@@ -156,7 +164,7 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
     routes = sort_changes(workspace, wanted, changes_meaning=changes_meaning, answers=identity.answers)
     if routes.is_empty:
         messages.info(request, _("Nothing was changed."))
-        return redirect(PLAN_PAGE, plan.pk)
+        return back_to_planning(request, plan.year) or redirect(PLAN_PAGE, plan.pk)
     if workspace.mode != Mode.DRAFT:
         return review(request, workspace, routes, changes_meaning=changes_meaning)
     save_edit(workspace=workspace, routes=routes, by=signed_in_user(request))
@@ -267,8 +275,6 @@ def saved(request: HttpRequest, plan: ActionPlan, routes: Routes, decision: Deci
 
 
 def back_to_planning(request: HttpRequest, year: ProgramYear) -> HttpResponse | None:
-    if "_addanother" in request.POST:
-        return redirect(reverse("admin:actionplans_actionplan_add", query={"year": year.pk, "planning": ""}))
     return redirect("admin:actionplans_year", year.year) if "planning" in request.GET else None
 
 

@@ -91,16 +91,22 @@ class ProposalForm(YearWeightsForm):
         free = Funding.objects.pledged_only().filter(plan__year=self.year)
         budgets = dict(free.order_by().values_list("plan").annotate(Sum("pledged")))
         plans.queryset = self.year.plans.proposable().order_by("number")
-        plans.label_from_instance = lambda plan: plan_with_budget(plan, budgets.get(plan.pk))
+        weights = plan_weights(self.year, self.ticked_plans() or [plan.pk for plan in plans.queryset])
+        plans.label_from_instance = lambda plan: plan_with_budget(
+            plan, weights.get(plan, plan.weight), budgets.get(plan.pk)
+        )
         plans.help_text = _("Each plan is proposed with its budget.")
         plans.required = not self["fundings"].value()
         lines.queryset = free.unproposed().select_related("plan", "institution")
         lines.label_from_instance = funding_label
 
+    def ticked_plans(self) -> list[int]:
+        ticked = set(map(str, self["plans"].value() or ()))
+        return [plan.pk for plan in self.year.plans.proposable() if str(plan.pk) in ticked] if ticked else []
+
     def offer_weights(self, approved: Decimal) -> None:
         """Suggested for the chosen plans when the page opens, when “Rebalance” is pressed, and if none were sent."""
-        ticked = set(map(str, self["plans"].value() or ()))
-        keys = [plan.pk for plan in self.year.plans.proposable() if str(plan.pk) in ticked]
+        keys = self.ticked_plans()
         chosen = {plan.pk: weight for plan, weight in plan_weights(self.year, keys).items() if plan.pk in keys}
         if not chosen or (approved < FULL and approved + sum_of(chosen.values()) <= FULL):
             return
@@ -117,8 +123,10 @@ class ProposalForm(YearWeightsForm):
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
-        is_placed = cleaned.get("decision") or cleaned.get("meeting") or cleaned.get("held_on")
-        if not is_placed and "held_on" in self.fields and "held_on" not in self.errors:
+        if cleaned.get("decision") or cleaned.get("meeting"):
+            cleaned["held_on"] = None  # its box is hidden then
+            self.errors.pop("held_on", None)
+        elif "held_on" in cleaned and not cleaned["held_on"]:
             self.add_error("held_on", _("Choose a proposal or a meeting, or enter a date for a new meeting."))
         if cleaned.get("plans") and cleaned.get("held_on") and cleaned["held_on"] > self.year.end:
             text = _(
@@ -155,8 +163,8 @@ class ProposalForm(YearWeightsForm):
         return decision
 
 
-def plan_with_budget(plan: ActionPlan, rials: int | None) -> str:
-    words = {"plan": plan, "weight": share(plan.weight), "budget": rial(rials or 0)}
+def plan_with_budget(plan: ActionPlan, weight: Decimal, rials: int | None) -> str:
+    words = {"plan": plan, "weight": share(weight), "budget": rial(rials or 0)}
     text = _("%(plan)s (weight %(weight)s, budget %(budget)s)") if rials else _("%(plan)s (weight %(weight)s)")
     return text % words
 

@@ -28,6 +28,7 @@ class PlanRow:
 
     plan: ActionPlan
     form: WeightForm | None
+    adopted_weight: Decimal | None
     headline: Headline | None
     budget: Decimal | None
     activities: int
@@ -55,11 +56,13 @@ def plan_rows(weights: YearWeights, progress: YearProgress | None = None) -> lis
     proposals = PlanProposal.objects.filter(plan__in=plans).order_by().values_list("plan")
     undecided_counts = dict(proposals.annotate(count=Count("pk", filter=undecided())))
     figures = {row.plan.pk: row.figures for row in progress.plans if row.figures} if progress else {}
+    adopted = weights.adopted()
     rows = []
     for plan in plans:
         row = PlanRow(
             plan,
             form=weights.forms.get(plan.pk),
+            adopted_weight=adopted.get(plan),
             headline=headline_of(figures[plan.pk]) if plan.pk in figures else None,
             budget=Decimal(budgets[plan.pk]) / MILLION if plan.pk in budgets else None,
             activities=activities.get(plan.pk, {}).get("count", 0),

@@ -8,8 +8,8 @@ from django.db import transaction
 from django.db.models import F
 from django.utils.translation import gettext as _
 
-from actionplans.domain.defaults import share_weights, typed_weight
-from actionplans.domain.shares import fitted, sum_of
+from actionplans.domain.defaults import plan_weights, share_weights, typed_weight
+from actionplans.domain.shares import FULL, fitted, sum_of
 from actionplans.forms import FigureInput
 from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan
@@ -30,8 +30,7 @@ class WeightForm(VersionedModelForm):
         super().__init__(data, instance=plan, prefix=f"p{plan.pk}")
         self.fields["weight"].label = _("Weight of plan %(number)s") % {"number": localised(plan.number)}
         self.initial["weight"] = typed_weight(plan)
-        widget = self.fields["weight"].widget
-        widget.attrs["placeholder"] = widget.format_value(plan.weight) if plan.is_weight_blank else _("Auto")
+        self.fields["weight"].widget.attrs["placeholder"] = _("Auto")
 
     def clean_weight(self) -> Decimal:
         if not self.instance.is_draft:
@@ -68,6 +67,15 @@ class YearWeights:
     @property
     def fixed(self) -> Decimal:
         return sum_of([plan.weight for plan in self.plans if plan.pk not in self.forms])
+
+    @property
+    def can_total_100(self) -> bool:
+        """False if the other plans already fill the year. Proposing the drafts then makes room for them."""
+        return self.fixed < FULL
+
+    def adopted(self) -> dict[ActionPlan, Decimal]:
+        """Each draft's weight if all are proposed and adopted. Empty while the boxes hold unsaved weights."""
+        return plan_weights(self.year, self.forms.keys()) if self.forms and not self.changed else {}
 
     @property
     def total(self) -> Decimal | None:
