@@ -2,7 +2,7 @@
 
 import datetime as dt
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from django.contrib import admin, messages
 from django.db import models
@@ -15,6 +15,7 @@ from accounts.domain.current_user import signed_in_user
 from actionplans import services
 from actionplans.domain.leftovers import OpenInYear, open_in
 from actionplans.domain.progress.figures import year_progress
+from actionplans.domain.supervision import ever_had_supervisor
 from actionplans.forms import funding_label
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
 from actionplans.notifications.visits import visits_url
@@ -153,6 +154,8 @@ def kinds_of(found: OpenInYear, visits: str) -> list[Kind]:
 
     ``visits``: where this reader records or reads the supervisor's visits.
     """
+    if not ever_had_supervisor():  # nobody's queue holds the reports, and nobody owes a visit
+        found = replace(found, entries=[], readings=[], visits=[])
     return [*proposals_and_reports(found), *money_meetings_and_visits(found, visits)]
 
 

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from actionplans.domain.progress.facts import Status
 from actionplans.domain.progress.figures import year_progress
 from actionplans.domain.supervision import ever_had_supervisor
 from actionplans.models import ProgressEntry
@@ -136,6 +137,8 @@ def delay_text(figures):
     text, measured = _("Plan %(number)s is %(points)s points behind."), figures.as_reported or figures
     if figures.as_reported:
         text = _("By its latest reports, plan %(number)s is %(points)s points behind.")
+    elif figures.status == Status.STOPPED:
+        text = _("Plan %(number)s was stopped before it was finished.")
     elif not figures.has_verification:
         text = _("Plan %(number)s has no verified report.")
     elif figures.is_final and figures.lacks_final_report:

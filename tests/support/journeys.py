@@ -2,6 +2,7 @@
 
 import fnmatch
 import re
+from urllib.parse import urljoin
 
 from django.contrib.auth.models import Group
 from django.urls import reverse
@@ -48,3 +49,25 @@ def press(page, label, values=None):
         assert fnmatch.filter(form.names, pattern), f"{page.url} has no {pattern}, only {sorted(form.names)}"
         typed |= dict.fromkeys(fnmatch.filter(form.names, pattern), value)
     return form.submit(typed).accepted()
+
+
+class Clerk:
+    """Starts at the dashboard, and moves only by the links and buttons of the page that is open."""
+
+    def __init__(self, user):
+        self.page = Person(user).admin("index")
+
+    @property
+    def text(self):
+        return self.page.text
+
+    def follow(self, *labels):
+        """Links, one after the other. The page's own come before the sidebar's; labels may have wildcards."""
+        for label in labels:
+            found = self.page.tree.xpath("//main//a[@href]") + self.page.tree.xpath("//a[@href]")
+            href = next((link.get("href") for link in found if fnmatch.fnmatch(words_of(link), label)), None)
+            assert href, f"{self.page.url} has no link “{label}”, only {[words_of(link) for link in found]}"
+            self.page = self.page.browser.open(urljoin(self.page.url, href))
+
+    def press(self, label, values=None):
+        self.page = press(self.page, label, values)
