@@ -54,6 +54,8 @@ def year_close(request: HttpRequest, year: int) -> HttpResponse:
     with refusal_told(request):
         services.close_year(year=row, by=signed_in_user(request), seen=request.POST.get("seen"), ending=ending)
         messages.success(request, _("The year is closed."))
+        if request.GET.get("from") == "reports":
+            return redirect("admin:reports_overview")
         return redirect("admin:actionplans_year", year)
     return page(request, row, ending)
 

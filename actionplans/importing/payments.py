@@ -153,6 +153,12 @@ class Payments(PaymentRecords):
         year = years[0] if len(years) == 1 else None
         return self.commitments.of(line, line.quiet().day("paid_on"), year, is_from_bank=statement.is_from_bank)
 
+    def transfer_of(self, line: Line) -> Transfer | None:
+        """An equal payment on another row of the budget line raises a question, and is not skipped."""
+        if transfer := super().transfer_of(line):
+            transfer.entry.debt = transfer.payer.pk
+        return transfer
+
     def payer_names(self, transfer: Transfer) -> list[str]:
         institution = transfer.payer.institution
         return [institution.name, institution.short_name, str(institution), transfer.line.text("institution")]

@@ -8,9 +8,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
-from actionplans.domain.budget.budget_lines import payment_parts
 from actionplans.models import Funding, Payment
-from actionplans.services.funding import end_funding, resume_funding, reverse_payment
+from actionplans.services.funding import end_funding, resume_funding
 from actionplans.services.payments import check_without_balance, lock_line, record_payments
 from filing.models import StoredFile
 from persian.jalali import format_day
@@ -57,14 +56,6 @@ def shortfall_error(payable: list[Any], *, amount: int, covered: int, paid_on: d
         "later payment is already recorded, reverse it and record both in date order."
     )
     return ValidationError({"paid_on": text % {"left": rial(covered), "day": format_day(day)}})
-
-
-@transaction.atomic
-def reverse_line_payment(*, payment: Payment, reason: str, by: User) -> None:
-    """Reverse a payment with all its parts."""
-    lock_line(payment.funding)
-    for part in payment_parts(payment):
-        reverse_payment(payment=part, reason=reason, by=by)
 
 
 @transaction.atomic

@@ -23,6 +23,7 @@ from editions.services.preparing import renewed
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from post.tasks.leases import page_of
+from reports.views.pages.year.status import awaits_closing
 
 LONGEST = 2000
 
@@ -216,6 +217,7 @@ class Page:
             year=self.year,
             draft=self.draft,
             awaiting_totals=awaiting_totals(self.year) if self.draft else [],
+            awaits_closing=awaits_closing(self.year),
             frozen=self.frozen,
             may_take_back=bool(self.frozen) and self.year.editions.to_publish().filter(pk=self.frozen[0].pk).exists(),
             job=self.job,

@@ -83,7 +83,8 @@ class YearRow:
     def next_step(self) -> Link | None:
         """What takes the annual report further, if this user can."""
         if self.offers_closing:
-            return Link(_("Close the year"), reverse("admin:actionplans_year_close", args=[self.year.year]))
+            url = reverse("admin:actionplans_year_close", args=[self.year.year], query={"from": "reports"})
+            return Link(_("Close the year"), url)
         if self.stage in ("due", "draft") and self.may_prepare:
             return Link(_("Prepare") if self.stage == "due" else _("Continue"), self.prepare_url)
         if self.stage == "final" and self.user.has_perms([FREEZE, *MAY_PROPOSE]):

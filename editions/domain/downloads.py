@@ -1,4 +1,4 @@
-"""What an annual or status report's workbook and CSV file leave blank, because the pages withhold it."""
+"""What a report's workbook, CSV file and list of changes leave out, because the pages withhold it."""
 
 from editions.domain.headlines import Row, plan_headline, year_headline
 from editions.domain.labels import is_before_schema_8
@@ -18,10 +18,11 @@ def with_blanks(document: Row) -> Row:
 
 def plan_with_blanks(plan: Row) -> Row:
     headline = plan_headline(plan)
-    activities = [row if row["has_schedule"] else row | {"planned": None} for row in plan["activities"]]
+    unplanned = {"planned": None, "expected": None}
+    activities = [row if row["has_schedule"] else row | unplanned for row in plan["activities"]]
     shown = plan | {"activities": activities}
     if not headline.is_rated:
         shown |= {"status": "", "variance": None}
     if not headline.allows_planned(has_schedule=plan["has_schedule"]):
-        shown |= {"planned": None, "variance": None}
+        shown |= unplanned | {"variance": None}
     return shown

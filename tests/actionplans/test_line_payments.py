@@ -1,4 +1,4 @@
-"""A budget line that was raised is shown, paid, reversed and stopped as one."""
+"""A budget line that was raised is shown, paid and stopped as one."""
 
 import datetime as dt
 
@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from actionplans import services
 from actionplans.models import Funding, Payment
-from actionplans.services.payments import record_payments
 from tests.actionplans.build_money import approved_funding
 from tests.spreadsheets.importers import Wizard
 from tests.support import build
@@ -155,20 +154,10 @@ def test_import_skips_a_spread_payment(desk, first, increase):
     assert paid() == [(first.pk, 300), (increase.pk, 200), (increase.pk, 70)]
 
 
-def test_parts_are_reversed_together(desk, first, increase):
-    pay(desk, first, 500)
-    pay(desk, first, 70)
-    address = url("payment_reverse", first.payments.get())
-    assert "All its parts will be reversed: 300 rials + 200 rials" in desk.get(address).text
-    submit_form(desk, address, {"reason": "Wrong amount"}, twice=True)
-    assert paid() == [(increase.pk, 70)]
-
-
-def test_imported_payments_are_reversed_singly(desk, staff, first):
-    rows = [Payment(funding=first, amount=amount, paid_on=RAISED_ON) for amount in (10, 20)]
-    record_payments(payments=rows, balances={first.pk: 300}, by=staff)
-    submit_form(desk, url("payment_reverse", rows[0]), {"reason": "Wrong amount"})
-    assert paid() == [(first.pk, 20)]
+def test_import_asks_about_another_rows_payment(desk, first, increase):
+    pay(desk, first, 300)
+    rows = [["Commitment", "Amount, in rials", "Paid on"], [increase.key, 300, "1403/06/10"]]
+    assert 'value="import"' in Wizard(desk, "payments", rows).page.text  # an answer to “The same payment?”
 
 
 def test_line_is_stopped_and_resumed_whole(desk, first):

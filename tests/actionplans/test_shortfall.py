@@ -89,6 +89,24 @@ def test_complete_report_hides_no_other_delay():
     assert next_due(figures).facts.activity == "b"
 
 
+def test_unverified_plan_between_activities_is_not_overdue():
+    plan = plan_of(waiting(50, 100), activities=[activity("a", 50, 1, 50), activity("b", 50, 300, 350)])
+
+    assert headline_of(on(plan, 299)).caveats == []
+    assert headline_of(on(plan, 300)).caveats == ["Update overdue."]
+
+
+def test_complete_report_leaves_the_years_api_flag():
+    reports = {1: [report(50, 25)], 2: [report(50, 25), waiting(200, 100)], 3: [waiting(360, 50)]}
+    plans = [
+        replace(plan, number=number, baselines=(replace(plan.baselines[0], weight=Decimal(weight)),))
+        for (number, entries), weight in zip(reports.items(), (30, 30, 40), strict=True)
+        for plan in [plan_of(*entries)]
+    ]
+
+    assert year_figures(YearFacts(START, END, START, tuple(plans), timing=Timing(end=END)), day(365)).update_overdue
+
+
 def year_headline(percent, *, today, shown=366):
     plan = plan_of(report(360, percent), activities=[activity(first=2, last=365)])
     facts = YearFacts(START, END, START, (plan,), timing=Timing(end=END, today=day(today)))

@@ -5,7 +5,6 @@ from django.db.models import Sum
 from django.urls import reverse
 
 from actionplans.models import Payment
-from actionplans.services.line_payments import pay_line
 from tests.actionplans import build_money
 from tests.concurrency.parallel import post_at_once
 from tests.support import build
@@ -70,16 +69,6 @@ def test_simultaneous_duplicates_on_two_rows_pay_once(portal, facilitator):
     post_at_once([(portal.session(facilitator), page(row), form | {"key": f"k{n}"}) for n, row in enumerate(rows)])
 
     assert paid() == 300
-
-
-def test_parts_are_reversed_once(portal, facilitator):
-    parts = pay_line(funding=raised_line()[0], amount=300, paid_on=build_money.DAY, by=facilitator)
-    paths = [reverse("admin:actionplans_payment_reverse", args=[part.pk]) for part in parts] * (AT_ONCE // 2)
-
-    answers = post_at_once([(portal.session(facilitator), path, {"reason": "اشتباه"}) for path in paths])
-
-    assert sorted(answer.status for answer in answers) == [302] + [422] * (AT_ONCE - 1)
-    assert paid() is None
 
 
 def test_a_reversal_many_times_at_once_reverses_once(portal, facilitator):

@@ -11,6 +11,7 @@ from actionplans.models import Activity, ProgressEntry
 from actionplans.services.paper import submit_correction
 from actionplans.services.returns import withdraw_report
 from council.models import ProgramYear
+from editions.documents.interim.reading import state_document
 from editions.documents.outputs.listing import listing
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report.cover import method
@@ -25,6 +26,8 @@ from editions.domain.told import late_plans
 from editions.services import begin_edition, freeze_edition, write_note
 from editions.services.verifying import faults
 from editions.services.verifying.histories import history_faults
+from editions.views.public.changes import change_rows
+from reports.domain.wording.words import Words
 from tests.editions.build_editions import publish
 from tests.editions.read_outputs import book_of
 from tests.reports.shown import section
@@ -205,6 +208,26 @@ def test_new_fields_are_no_difference(clerk):
     document = finalise(begin(clerk))
 
     assert differences(as_schema_7(document), document) == []
+
+
+def test_changes_give_no_withheld_figure(clerk):
+    report(clerk, 20, 20, 20)
+    old, new = (state_document(ProgramYear.objects.get(), day) for day in (AUTUMN, WINTER))
+
+    figures = {str(row["figure"]) for row in change_rows(old, new, Words())}
+
+    assert "Reported" in figures
+    assert figures.isdisjoint({"Planned", "Expected", "Variance"})
+
+
+def test_unclosed_year_is_pointed_out(client, clerk, facilitator):
+    client.force_login(facilitator)
+    begin_edition(year=ProgramYear.objects.get(), by=clerk)
+    assert "The year is not closed yet." in client.get("/en/admin/editions/yearedition/prepare/1403/").text
+
+    begin(clerk)
+
+    assert "The year is not closed yet." not in client.get("/en/admin/editions/yearedition/prepare/1403/").text
 
 
 def dated_year(time_machine, today):

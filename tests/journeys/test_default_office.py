@@ -154,7 +154,7 @@ def finalise_report(clerk):
     assert "supervisor’s queue" not in clerk.text
     assert "Supervision visits" not in clerk.text
     clerk.press("Close the year")
-    clerk.follow("Reports", "Prepare*")
+    clerk.follow("Prepare*")
     clerk.press("Start")
     assert "Still to do 2 Plan 1 was stopped before it was finished." in clerk.text
     assert "By its latest reports, plan 4 is 60.0 points behind." in clerk.text

@@ -24,7 +24,12 @@ class StopForm(AgendaForm):
         label=_("Stop date"), required=False, help_text=_("Leave blank to use the date of the decision.")
     )
 
-    reason = reason_field(_("Reason"), max_length=2000, required=False, help_text=_("Published with the decision."))
+    reason = reason_field(
+        _("Reason"),
+        max_length=2000,
+        required=False,
+        help_text=_("Published with the decision. The minutes show it even if the proposal is not adopted."),
+    )
 
     def __init__(self, *args, plan, user, decision, **kwargs):
         super().__init__(*args, **kwargs)

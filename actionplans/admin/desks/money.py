@@ -13,12 +13,12 @@ from django.views.decorators.http import require_POST
 
 from actionplans import services
 from actionplans.admin.desks.money_forms import PaymentForm
-from actionplans.domain.budget.budget_lines import BudgetLine, approved_rows, payment_parts
+from actionplans.domain.budget.budget_lines import BudgetLine, approved_rows
 from actionplans.domain.budget.money import running_payments
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
 from actionplans.forms.desks.forms import TEXT_LENGTH
 from actionplans.models import ActionPlan, Funding, Payment
-from actionplans.services.line_payments import end_line, pay_line, resume_line, reverse_line_payment
+from actionplans.services.line_payments import end_line, pay_line, resume_line
 from actionplans.services.payments import ask_about_similar
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may, framed
@@ -141,14 +141,10 @@ def pay(request, funding, form):
     if not form.cleaned_data["is_separate"]:
         ask_about_similar(funding, amount=data["amount"], paid_on=data["paid_on"])
     parts = pay_line(funding=funding, by=request.user, file=form.kept_file, **data)
-    text = _("A payment of %(amount)s was recorded.")
+    text, amounts = _("A payment of %(amount)s was recorded."), " + ".join(rial(part.amount) for part in parts)
     if len(parts) > 1:
         text = _("A payment of %(amount)s was recorded in parts, oldest approval first: %(parts)s.")
-    messages.success(request, text % {"amount": rial(data["amount"]), "parts": parts_text(parts)})
-
-
-def parts_text(parts: list[Payment]) -> str:
-    return " + ".join(rial(part.amount) for part in parts)
+    messages.success(request, text % {"amount": rial(data["amount"]), "parts": amounts})
 
 
 @require_POST
@@ -169,23 +165,22 @@ def payment_reverse(request, pk):
     """Take a mistaken payment out of every sum, with the reason, which is public."""
     payments = Payment.objects.visible_to(request.user).select_related("funding__plan__year", "funding__institution")
     payment = get_object_or_404(payments, pk=pk)
-    funding, parts = payment.funding, payment_parts(payment)
-    amount = rial(sum(part.amount for part in parts))
-    facts = [amount, format_day(payment.paid_on), funding.institution, funding.plan, payment.note]
-    consequences = [
-        _("The payment will stay in the list with this reason, which is public, but will be excluded from all totals.")
-    ]
-    if len(parts) > 1:
-        consequences.append(_("All its parts will be reversed: %(parts)s.") % {"parts": parts_text(parts)})
+    funding = payment.funding
+    facts = [rial(payment.amount), format_day(payment.paid_on), funding.institution, funding.plan, payment.note]
     return confirm_step(
         request,
         model=Funding,
         title=_("Reverse a payment"),
         subject=" · ".join(str(fact) for fact in facts if fact),
-        consequences=consequences,
+        consequences=[
+            _(
+                "The payment will stay in the list with this reason, which is public, but will be excluded from all "
+                "totals."
+            )
+        ],
         form_class=reason_form(_("Reason for reversal"), name="reason", max_length=TEXT_LENGTH),
         button=_("Reverse the payment"),
-        perform=partial(reverse_line_payment, payment=payment, by=request.user),
+        perform=partial(services.reverse_payment, payment=payment, by=request.user),
         back=reverse(PAYMENTS, args=[funding.pk]),
         done=_("The payment was reversed. Record the correct details as a new payment."),
     )

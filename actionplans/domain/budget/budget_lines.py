@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.domain.amendments.snapshots import REDUCTIONS, Row
 from actionplans.domain.budget.money import grouped
-from actionplans.models import Funding, Payment, PlanProposal
+from actionplans.models import Funding, PlanProposal
 from council.models import Decision
 from filing.audit import dry_run
 from persian.direction import reference
@@ -83,15 +83,6 @@ def approved_rows(funding: Funding) -> QuerySet[Funding]:
     same = {name: getattr(funding, name) for name in SAME_LINE}
     rows: QuerySet[Funding] = Funding.objects.approved().filter(plan=funding.plan_id, **same)
     return rows
-
-
-def payment_parts(payment: Payment) -> list[Payment]:
-    """The payment and the other parts of it that still count: those recorded at the same instant on other rows."""
-    same = {name: getattr(payment, name) for name in ("recorded_at", "recorded_by", "paid_on", "note")}
-    others = Payment.objects.counting().filter(funding__in=approved_rows(payment.funding), **same)
-    parts = sorted({payment, *others}, key=lambda part: part.pk)
-    is_spread = len({part.funding_id for part in parts}) == len(parts)  # an import's rows share an instant too
-    return parts if is_spread else [payment]
 
 
 def decisions_on(funding: Funding) -> set[Decision]:

@@ -260,6 +260,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         is_amended=any(one.terms != first.terms for one in plan.versions[1:] if one.version <= baseline.version),
         first_approved=by_first_version(plan, baseline, day, verified),
         has_schedule=work.has_schedule,
+        has_current_report=work.has_current_report,
         as_reported=plan_figures(plan.as_reported, day, approved_on, timing) if is_unconfirmed else None,
     )
 
@@ -296,8 +297,9 @@ def year_figures(facts, day):
         has_schedule=status_rules.has_schedule((plan.weight, plan.activities) for plan in plans),
         has_ended=day >= facts.end and facts.timing.today > facts.end,
     )
-    status = status_rules.year_status(year)
-    return replace(year, display_status=status, update_overdue=status_rules.is_year_overdue(year, status))
+    return replace(
+        year, display_status=status_rules.year_status(year), update_overdue=status_rules.is_year_overdue(year)
+    )
 
 
 def curve_point(parts, point, day, timing):

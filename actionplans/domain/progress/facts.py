@@ -278,6 +278,7 @@ class PlanFigures(ReportDates):
     is_amended: bool = False  # in its weight, its activities, their weights or their dates
     first_approved: Fraction | None = None  # verified progress by the first version, where that is clearly lower
     has_schedule: bool = True  # undated activities hold at most a quarter of its weight
+    has_current_report: bool = True  # verified or not
     as_reported: "PlanFigures | None" = None  # where it lacks verification: the figures by its newest reports
 
     @property

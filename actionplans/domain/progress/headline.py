@@ -246,6 +246,7 @@ def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) 
     """The headline of a plan, or of an approved year."""
     status, is_verified = figures.display_status, figures.has_verification
     is_waiting = any(row.reported_entry != row.verified_entry for row in figures.activities)
+    has_open_work = any((row.planned or row.reported) and not row.is_complete for row in figures.activities)
     shown = _year_status(figures) if isinstance(figures, YearFigures) else status
     return Headline(
         status=shown,
@@ -253,7 +254,7 @@ def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) 
         expected=figures.expected if is_verified and _is_compared(figures, shown) else None,
         reported=figures.reported if is_waiting and (status in LACKS_VERIFICATION or not is_verified) else None,
         day=figures.verified_up_to or figures.reported_up_to,
-        is_stale=status == Unrated.UNVERIFIED and figures.update_overdue,
+        is_stale=status == Unrated.UNVERIFIED and figures.update_overdue and has_open_work,
         is_final=figures.is_final,
         with_year=with_year,
         **(_of_year(figures) if isinstance(figures, YearFigures) else _of_plan(figures)),

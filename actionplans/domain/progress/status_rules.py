@@ -2,7 +2,7 @@
 
 import datetime as dt
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
@@ -150,8 +150,18 @@ def open_year_status(year: YearFigures) -> DisplayStatus:
     return as_shown(status, has_schedule=year.has_schedule)
 
 
-def is_year_overdue(year: YearFigures, status: DisplayStatus) -> bool:
-    """A year of unverified reports is overdue once none of its unfinished plans has a current one."""
+def is_year_overdue(year: YearFigures) -> bool:
+    """The API's flag. A year of unverified reports is overdue once none of its unfinished plans has a current one.
+
+    Here a plan without a current report counts as overdue even if it is reported as complete.
+    """
+    plans = (
+        replace(plan, display_status=Unrated.UPDATE_OVERDUE)
+        if plan.display_status == Unrated.AWAITING and not plan.has_current_report
+        else plan
+        for plan in year.plans
+    )
+    status = year_status(replace(year, plans=tuple(plans)))
     if status != Unrated.UNVERIFIED:
         return status in UNKNOWN
     unfinished = [plan for plan in year.plans if plan.display_status == status and plan.reported != FULL]

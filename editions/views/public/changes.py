@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from editions.domain.differences import differences
+from editions.domain.downloads import with_blanks
 from editions.domain.headlines import has_headlines
 from editions.domain.labels import label, status_label
 from editions.domain.progress import display_status, gap
@@ -53,7 +54,9 @@ def with_shown_statuses(document):
 
 def change_rows(old, new, words):
     """One dict per difference of two documents, in the order of the page; figures of one row stand together."""
-    titles, found = Titles(old, new, words), differences(with_shown_statuses(old), with_shown_statuses(new))
+    titles, found = Titles(old, new, words), differences(*(with_shown_statuses(with_blanks(one)) for one in (old, new)))
+    blank = {change.path for one in (old, new) for change in differences(one, with_blanks(one))}
+    found = [change for change in found if change.path not in blank]
     if has_headlines(new):  # its pages show ``display_status``, never the API's values
         found = [change for change in found if {"status", "plans_by_status"}.isdisjoint(change.path)]
     places = {}

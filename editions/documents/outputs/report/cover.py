@@ -2,7 +2,6 @@
 
 from decimal import Decimal
 
-from actionplans.domain.progress.headline import no_total_text
 from actionplans.domain.progress.status_legend import legend
 from core.governance import gettext as _
 from editions.documents.outputs.checking import check_address, check_lines
@@ -66,8 +65,6 @@ def summary(reader):
     """One sentence of progress and one of the plans, made from the figures of the document."""
     document, shown = reader.document, reader.words
     progress, plans = document["progress"], document["plans"]
-    if progress["planned"] is None and plans and not is_before_schema_8(document):
-        return no_total_text(len(plans))
     if progress["planned"] is None or not plans:
         return _("There is no total for the year because its plans were not approved as a whole.")
     if headline := year_headline(document):
