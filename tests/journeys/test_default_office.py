@@ -100,6 +100,7 @@ def add_plan(clerk, title):
     clerk.press("Save", {"title": title})
     assert "Edit plan" in clerk.text
     clerk.press("Save")
+    assert "The plan was saved." in clerk.text
 
 
 def change_plans(clerk):

@@ -161,7 +161,7 @@ def test_closing_without_a_verified_report_is_refused_and_keeps_what_was_typed(d
     assert row.state == State.ADDRESSED
 
 
-def test_each_offered_report_says_what_it_lacks(client, facilitator):
+def test_each_offered_report_says_what_it_lacks(client, facilitator, supervisor):
     client.force_login(facilitator)
     row, plan = make.addressed(make.approved_plan(4))
     make.reading(plan, verified=False)

@@ -163,7 +163,8 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
     wanted = with_answers(workspace, wanted, identity.answers)
     routes = sort_changes(workspace, wanted, changes_meaning=changes_meaning, answers=identity.answers)
     if routes.is_empty:
-        messages.info(request, _("Nothing was changed."))
+        is_draft = workspace.mode == Mode.DRAFT  # a new plan with only a title ends here
+        messages.info(request, _("The plan was saved.") if is_draft else _("Nothing was changed."))
         return back_to_planning(request, plan.year) or redirect(PLAN_PAGE, plan.pk)
     if workspace.mode != Mode.DRAFT:
         return review(request, workspace, routes, changes_meaning=changes_meaning)
