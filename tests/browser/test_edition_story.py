@@ -89,9 +89,9 @@ def test_a_year_is_frozen_decided_corrected_and_checked(visit, year, facilitator
     press_first(page, "[name=act][value=freeze]")
     refusal = page.locator("[role=alert]").inner_text()
     assert "هنوز نمی‌توان گزارش سالانه را نهایی کرد" in refusal
-    assert "گزارش مورخ ۳۱ تیر ۱۴۰۳ فعالیت ۱ برنامه ۱" in refusal
+    assert "۱ گزارش تأیید نشده است" in refusal
     complete(page)
-    say(page, f"unverified:{build_here.UNSEEN}", "ناظر در سفر است.")
+    say(page, "unverified:1403", "ناظر در سفر است.")
     freeze(page)
     publish(page, year, 1)
 

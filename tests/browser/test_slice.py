@@ -171,7 +171,6 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     propose_the_right_weight(facilitator)
     adopt(facilitator, "وزن برنامه نهم اصلاح شد.")
     press_on_the_year(facilitator)
-    press_on_the_year(facilitator)
     assert ProgramYear.objects.get().state == "running"
 
     publish_minutes(facilitator)
