@@ -16,7 +16,7 @@ from council.models import Ballot, Decision, ProgramYear, Seat
 from filing import data_checks
 from tests.cluster_portal.test_dashboard_counts import ALARMS, LENGTHS, SINGLE_TASKS
 from tests.simulation.council.records import admin_url, are_close, baseline_on, counting, holds, progress_of, verdict_on
-from tests.simulation.council.status import allowed_statuses, cutoff_on, newest_date, undated_weight
+from tests.simulation.council.status import RATINGS, allowed_statuses, cutoff_on, newest_date, undated_weight
 from tests.simulation.machine import invariant
 
 
@@ -52,7 +52,9 @@ class FigureInvariants:
             in_export = [export[number][name] for name in columns]
             said = f"Plan {number} of {year.year} on {day}: {in_api}, {in_export}, {[float(one) for one in exact]}"
             assert are_close(in_api, exact), said
-            assert are_close(in_export, exact), said
+            shows_planned = api[number]["has_schedule"] or "expected" in export[number]["Progress"]
+            assert bool(in_export[1]) == shows_planned, said
+            assert are_close([in_export[0], in_export[1] or in_api[1], *in_export[2:]], exact), said
             is_stopped = bool(plans[number].stopped_on and plans[number].stopped_on <= day)
             assert (api[number]["status"] == "stopped") == (export[number]["Status"] == "Stopped") == is_stopped
             self.compare_freshness(plans[number], day, api[number])
@@ -63,15 +65,17 @@ class FigureInvariants:
             shown = re.search(r"([\d.]+)%", page.get_element_by_id("headline").text_content())[1]
             assert abs(float(shown) - verified) < 0.1, f"The page says {shown} for {float(verified)}"
         for number in expected:
-            self.compare_status(plans[number], day, api[number], page)
+            self.compare_status(plans[number], day, api[number], page, export[number])
 
-    def compare_status(self, plan, day, row, page):
+    def compare_status(self, plan, day, row, page, exported):
         (line,) = page.xpath("//*[@id='plans']//li[p/span=$number]", number=f"{plan.number}.")
         words = "".join(line.xpath("span/text()")).strip()
         if not words and "reported" in page.get_element_by_id("headline").text_content():
             words = "Not verified"  # the headline says it for all rows
         allowed = allowed_statuses(plan, day, self.today, row)
         assert (words, row["status"]) in allowed, f"Plan {plan.key} on {day} says “{words}”, not {allowed}: {row}"
+        is_rated = words in ("Completed", "Stopped", *RATINGS.values()) or "Last known status" in line.text_content()
+        assert bool(exported["Status"]) == is_rated, f"Plan {plan.key} on {day} says “{words}”, and {exported}"
 
     def compare_freshness(self, plan, day, row):
         year, last = plan.year, min(day, plan.stopped_on or day)

@@ -2,6 +2,7 @@
 
 import datetime as dt
 from fractions import Fraction
+from itertools import product
 
 from persian.jalali import to_jalali
 from tests.simulation.council.records import baseline_on, counting, progress_of
@@ -19,6 +20,18 @@ def newest_date(plan, day, *, verified):
     rows, last = baseline_on(plan, day).activities.all(), min(day, plan.stopped_on or day)
     reports = [counting(row.activity.entries.all(), last, verified=verified)[0] for row in rows]
     return max((report.as_of for report in reports if report), default=None)
+
+
+def is_reported_complete(plan, day, quantifier):
+    """Whether ``all`` or ``any`` of the activities that are not verified as complete have a waiting report of 100%."""
+    found = []
+    for row in baseline_on(plan, day).activities.all():
+        (newest, _verdict), (verified, verdict) = (
+            counting(row.activity.entries.all(), day, verified=kind) for kind in (False, True)
+        )
+        if not verdict or verdict.percent < 100:
+            found.append(newest != verified and newest.percent == 100)
+    return quantifier(found)
 
 
 def undated_weight(plan, day):
@@ -56,8 +69,10 @@ def allowed_statuses(plan, day, today, row):
         return {final_status(plan, verified, verified_on)}
     if row["update_overdue"]:
         waits = reported_on and reported_on >= cutoff_on(plan.year, day, today)
-        last_known = RATINGS if verified_on else ["not_started"]
-        return {("Awaiting verification" if waits else "Update overdue", status) for status in last_known}
+        words = {"Awaiting verification" if waits or is_reported_complete(plan, day, all) else "Update overdue"}
+        if is_reported_complete(plan, day, any):  # the other activities may owe nothing yet
+            words.add("Awaiting verification")
+        return set(product(words, RATINGS if verified_on else ["not_started"]))
     if not reported_on:
         return {("No report yet" if planned else "Not started", "not_started")}
     return rated_statuses(plan, day, today, row, verified, verified_on)
