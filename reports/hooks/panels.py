@@ -193,6 +193,8 @@ def institution_money(institution, user):
         "day": words.day(today()),
         "is_sample": any(line.funding.plan.is_sample for line in lines),
     }
-    paid = paid_of_budget(Sums.of(lines), words) | {"is_sample": context["is_sample"]}
+    paid = paid_of_budget(Sums.of(lines), words)
     paid["notes"].append(_("all years together"))
+    if context["is_sample"]:  # in words: the demo hides the marks, and the institution may be real
+        paid["notes"].append(_("sample data"))
     return {"template": "reports/institution_money.html", "context": context, "key_figure": paid}

@@ -78,7 +78,7 @@ def test_institution_total_names_its_scope(client, is_sample):
     total = section(client.get(f"/en/council/institutions/{funding.institution.key}/"), "paid").text
 
     assert "all years together" in total
-    assert ("Sample" in total) == is_sample
+    assert ("sample data" in total) == is_sample
 
 
 def test_approved_plans_await_their_total(client):
