@@ -237,7 +237,7 @@ def test_the_difference_page_names_every_change_and_no_other(client):
 
     assert set(groups) == {"progress", "plans", "activities", "entries", "decisions", "notes"}
     assert [(str(row["figure"]), row["by"]) for row in groups["plans"]] == [
-        ("Verified", "25 points more"), ("Variance", "25 points more"), ("Verified up to", ""),
+        ("Verified", "25 points more"), ("Verified up to", ""),  # no variance: it has no verified final report
     ]  # fmt: skip
     assert [str(row["kind"]) for row in groups["entries"]] == ["only in the later version"]
     assert [str(row["kind"]) for row in groups["notes"]] == ["only in the earlier version"]
