@@ -72,6 +72,21 @@ def test_any_shortfall_counts_once_all_is_due():
     assert fell_short(on(plan_of(report(200, 95)), 210))
 
 
+def test_any_shortfall_counts_once_overdue():
+    figures = on(plan_of(report(50, 25)), 157)
+
+    assert figures.display_status == Unrated.UPDATE_OVERDUE
+    assert shortfall(figures) == 5
+    assert fell_short(figures)
+
+
+def test_any_shortfall_counts_once_stopped():
+    figures = on(replace(plan_of(report(50, 25)), stopped_on=day(55)), 60)
+
+    assert shortfall(figures) == 5
+    assert fell_short(figures)
+
+
 def test_work_reported_complete_is_never_overdue():
     figures = on(plan_of(report(50, 25), waiting(200, 100)), 366)
 

@@ -10,7 +10,7 @@ from jsonschema import validate
 from actionplans.models import Activity, ProgressEntry
 from actionplans.services.paper import submit_correction
 from actionplans.services.returns import withdraw_report
-from council.models import ProgramYear
+from council.models import Decision, ProgramYear
 from editions.documents.interim.reading import state_document
 from editions.documents.outputs.listing import listing
 from editions.documents.outputs.reader import Reader
@@ -20,9 +20,10 @@ from editions.documents.outputs.workbook import workbook
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_7
 from editions.domain.document.schemas import schema_8, schema_text
-from editions.domain.headlines import year_headline
+from editions.domain.headlines import is_undated, year_headline
 from editions.domain.todo import missing_of, tasks_of
 from editions.domain.told import late_plans
+from editions.hooks.named_records import RULES
 from editions.services import begin_edition, freeze_edition, write_note
 from editions.services.verifying import faults
 from editions.services.verifying.histories import history_faults
@@ -183,6 +184,13 @@ def test_changed_paper_correction_is_a_fault(clerk):
     assert fault.startswith("the decision 1403/00-02 was changed")
 
 
+def test_report_names_its_paper_correction(clerk):
+    correct_paper(clerk)
+    document = finalise(begin(clerk)) | {"plans": []}
+
+    assert RULES["council.decision"](Decision.objects.get(number="1403/00-02"), document)
+
+
 def withdraw_one(clerk):
     withdraw_report(row=ProgressEntry.objects.filter(as_of=AUTUMN).first(), reason="Wrong plan", by=clerk)
 
@@ -239,6 +247,19 @@ def dated_year(time_machine, today):
     )
     ProgramYear.objects.update(state="running")
     return finalise(begin_edition(year=plan.year, by=build.user()))
+
+
+def test_undated_plan_of_a_dated_year_expects_nothing():
+    dated, undated = build.plan(weight=80), build.plan(weight=20)
+    build.activity(dated, reported=40, finish=WINTER)
+    build.activity(undated, reported=40)
+    decision = build.adopted_decision()
+    for plan in (dated, undated):
+        build.approve(plan, decision)
+
+    document = state_document(dated.year, AUTUMN)
+
+    assert [is_undated(plan, document) for plan in document["plans"]] == [False, True]
 
 
 def test_weights_are_not_called_approved(time_machine):

@@ -1,5 +1,6 @@
 """Sentences of the public pages that must hold in an office without a supervisor, and across years."""
 
+import csv
 import datetime as dt
 
 import pytest
@@ -88,3 +89,40 @@ def test_approved_plans_await_their_total(client):
 
     for path in ("", "progress/1403/", "progress/1403/plans/", "progress/compare/"):
         assert "The council has approved 1 plan. The year’s total is not shown yet." in client.get(f"/en/{path}").text
+
+
+def plan_line(client):
+    return next(csv.DictReader(client.get("/en/progress/1403/report.csv").getvalue().decode("utf-8-sig").splitlines()))
+
+
+def test_download_keeps_a_last_known_status(client):
+    plan = build.plan(year=build.year(state="running"))
+    build.activity(plan, verified=5, finish=dt.date(2024, 10, 1))
+    build.approve(plan)
+
+    line = plan_line(client)
+
+    assert line["Progress"] == "Update overdue: 5.0% done"
+    assert line["Status"] == "Behind plan"
+
+
+def test_late_undated_plan_keeps_its_planned_figure(client):
+    plan = build.plan(year=build.year(state="running"))
+    build.activity(plan, verified=50, as_of=plan.year.end)
+    build.approve(plan)
+
+    line = plan_line(client)
+
+    assert line["Progress"] == "Behind schedule: 50.0% done, 100% expected"
+    assert line["Planned percent"] == "100.00"
+
+
+@pytest.mark.parametrize(("percent", "is_shown"), [(60, True), (100, False)])
+def test_finished_plan_drops_its_old_obstacle(client, percent, is_shown):
+    plan = build.plan(year=build.year(state="closed"))
+    activity = build.activity(plan)
+    build.entry(activity, 10, obstacle="برف", obstacle_en="Heavy snow", verified=10)
+    build.entry(activity, percent, plan.year.end)
+    build.approve(plan)
+
+    assert ("Heavy snow" in client.get("/en/progress/1403/").text) == is_shown

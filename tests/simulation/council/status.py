@@ -22,16 +22,21 @@ def newest_date(plan, day, *, verified):
     return max((report.as_of for report in reports if report), default=None)
 
 
-def is_reported_complete(plan, day, quantifier):
-    """Whether ``all`` or ``any`` of the activities that are not verified as complete have a waiting report of 100%."""
-    found = []
-    for row in baseline_on(plan, day).activities.all():
+def overdue_words(plan, day, cutoff, reported_on):
+    """For a plan with no current verified report. It awaits verification if all that is owed is reported complete."""
+    baseline, complete = baseline_on(plan, day), []
+    for row in baseline.activities.all():
         (newest, _verdict), (verified, verdict) = (
             counting(row.activity.entries.all(), day, verified=kind) for kind in (False, True)
         )
-        if not verdict or verdict.percent < 100:
-            found.append(newest != verified and newest.percent == 100)
-    return quantifier(found)
+        has_begun = (row.finish if row.profile == "milestone" else row.start) <= cutoff
+        if has_begun and not (verdict and verdict.percent == 100):
+            complete.append(newest != verified and newest.percent == 100)
+    if (reported_on and reported_on >= cutoff) or all(complete):
+        return {"Awaiting verification"}
+    if any(complete) and baseline.in_force_on > cutoff:  # an earlier schedule may owe nothing of the rest
+        return {"Awaiting verification", "Update overdue"}
+    return {"Update overdue"}
 
 
 def undated_weight(plan, day):
@@ -68,10 +73,7 @@ def allowed_statuses(plan, day, today, row):
     if row["is_final"]:
         return {final_status(plan, verified, verified_on)}
     if row["update_overdue"]:
-        waits = reported_on and reported_on >= cutoff_on(plan.year, day, today)
-        words = {"Awaiting verification" if waits or is_reported_complete(plan, day, all) else "Update overdue"}
-        if is_reported_complete(plan, day, any):  # the other activities may owe nothing yet
-            words.add("Awaiting verification")
+        words = overdue_words(plan, day, cutoff_on(plan.year, day, today), reported_on)
         return set(product(words, RATINGS if verified_on else ["not_started"]))
     if not reported_on:
         return {("No report yet" if planned else "Not started", "not_started")}
