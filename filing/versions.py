@@ -182,8 +182,10 @@ class VersionedInlineFormSet(BaseInlineFormSet):
             replace_data(form, {form.add_prefix(DELETION_FIELD_NAME): ["on"]})
 
     def clean(self):
-        super().clean()
         refuse_repeated(self)
+        if any(self.errors):
+            return
+        super().clean()
         for form in self.deleted_forms:
             if form.has_lost_edits:
                 typed = [readable(one.field, one.data) for one in form.visible_fields() if one.name in form.base_fields]
@@ -197,6 +199,27 @@ class VersionedInlineFormSet(BaseInlineFormSet):
                     )
                     % {"row": form.instance}
                 )
+
+    def temporary_values(self, index):
+        """Override it if the model has a unique constraint: values with which this row collides with no other."""
+        return {}
+
+    def save_existing_objects(self, commit=True):
+        """Rows may take over each other's unique values, so all that change or go give theirs up first."""
+        for index, form in enumerate(self.initial_forms):
+            if commit and form.instance.pk and form.has_changed():
+                form.claim_version()
+                if values := self.temporary_values(index):
+                    self.model.objects.filter(pk=form.instance.pk).update(**values)
+        return super().save_existing_objects(commit)
+
+    def save_existing(self, form, obj, commit=True):
+        """The row's version has been claimed already."""
+        form.save(commit=False)
+        if commit:
+            obj.save()
+            form.save_m2m()
+        return obj
 
 
 class _VersionedFieldsets:

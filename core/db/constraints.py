@@ -3,7 +3,8 @@
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import CheckConstraint, Q, UniqueConstraint, Value
+from django.db.models import CheckConstraint, Model, Q, UniqueConstraint, Value
+from django.forms.formsets import DELETION_FIELD_NAME
 from django.forms.models import BaseInlineFormSet
 
 
@@ -17,25 +18,28 @@ def once(fields: list[str], name: str, words: Any = None, **more: Any) -> Unique
 
 
 def refuse_repeated(rows: BaseInlineFormSet) -> None:
-    """Report duplicates in an inline formset as form errors.
+    """Report duplicates among the rows as they would be after saving, including any that somebody else has added.
 
-    Django skips conditional unique constraints that include the parent's foreign key.
+    Django skips unique constraints that include the parent's foreign key, or compares the submitted rows only.
     """
-    rules = [rule for rule in rows.model._meta.constraints if isinstance(rule, UniqueConstraint) and rule.condition]
-    sent = set()
-    for rule in rules:
-        if rows.fk.name not in rule.fields:
+    shown = {form.instance.pk for form in rows.initial_forms}
+    kept = [form for form in rows.forms if form.is_valid() and not form.cleaned_data.get(DELETION_FIELD_NAME)]
+    unchanged = [form.instance for form in kept if form.instance.pk and not form.has_changed()]
+    unchanged += [row for row in rows.get_queryset() if row.pk not in shown]
+    for rule in rows.model._meta.constraints:
+        if not isinstance(rule, UniqueConstraint) or rows.fk.name not in rule.fields:
             continue
-        for form in rows.forms:
-            if form.errors or not form.has_changed() or form in rows.deleted_forms:
-                continue
-            row = form.instance
-            values = {field.name: Value(getattr(row, field.attname), field) for field in row._meta.concrete_fields}
-            key = (rule.name, *(values[name].value for name in rule.fields))
-            try:
-                rule.validate(rows.model, row)  # type: ignore[attr-defined]  # not in the stubs
-                if key in sent and Q(rule.condition).check(values):
-                    raise ValidationError(rule.get_violation_error_message(), code="unique_together")
-            except ValidationError as error:
-                form.add_error(None, error)
-            sent.add(key)
+        names = [name for name in rule.fields if name != rows.fk.name]
+        taken = {_unique_key(row, names, rule.condition) for row in unchanged}
+        for form in kept:
+            key = _unique_key(form.instance, names, rule.condition) if form.has_changed() else None
+            if key and key in taken:
+                form.add_error(None, ValidationError(rule.get_violation_error_message(), code="unique_together"))
+            taken.add(key)
+
+
+def _unique_key(row: Model, names: list[str], condition: Q | None) -> tuple[Any, ...] | None:
+    """The values that must be unique, or None if the constraint does not apply to the row."""
+    values = {field.name: Value(getattr(row, field.attname), field) for field in row._meta.concrete_fields}
+    key = tuple(values[name].value for name in names)
+    return None if None in key or (condition and not condition.check(values)) else key

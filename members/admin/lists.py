@@ -3,6 +3,7 @@
 from functools import partial
 
 from django.contrib import admin
+from django.db.models import F
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
@@ -14,7 +15,7 @@ from core.admin.cells import Link, badge, short_date
 from core.admin.record_parts import Row, RowList, admin_url, url_for_reader
 from core.admin.tabs import period_tabs
 from council.admin.base import CouncilAdmin, TypedAdmin
-from filing.versions import VersionedAdmin, VersionedInlineMixin
+from filing.versions import VersionedAdmin, VersionedInlineFormSet, VersionedInlineMixin
 from members.forms.first_member import first_member_link
 from members.models import Capability, Firm, JointAction, Network, NetworkMember, ReviewReason
 from members.services import publish_firms
@@ -63,8 +64,14 @@ class ReviewReasonAdmin(CouncilAdmin, admin.ModelAdmin):
     fixed = ["key"]  # reviews name their reasons by key
 
 
+class NetworkMemberFormSet(VersionedInlineFormSet):
+    def temporary_values(self, index):
+        return {"left_on": F("joined_on")}
+
+
 class NetworkMemberInline(VersionedInlineMixin, TypedAdmin, admin.TabularInline):
     model = NetworkMember
+    formset = NetworkMemberFormSet
     fields = ["firm", "joined_on", "left_on"]
     autocomplete_fields = ["firm"]
     extra = 1

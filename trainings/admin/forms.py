@@ -1,5 +1,7 @@
 """The forms of the courses' desk. What may be is decided by models and services; these read and refuse."""
 
+import datetime as dt
+
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import F, Q
@@ -109,6 +111,9 @@ class SessionFormSet(VersionedInlineFormSet):
         if days and course.closes_on and course.closes_on >= min(days):
             text = gettext("Enrolment is open until %(last)s, but the course would start on %(first)s.")
             raise ValidationError(text % {"last": format_day(course.closes_on), "first": format_day(min(days))})
+
+    def temporary_values(self, index):
+        return {"day": dt.date.min + dt.timedelta(days=index)}
 
     def kept_forms(self):
         return [form for form in self.forms if form.cleaned_data and form not in self.deleted_forms]
