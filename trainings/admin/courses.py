@@ -1,6 +1,6 @@
 """Courses as staff write them: one form with the days in it. What happens to a course are pages of their own."""
 
-from django.contrib import admin
+from django.contrib import admin, messages
 from django.db import models
 from django.db.models import OuterRef
 from django.template.loader import render_to_string
@@ -36,7 +36,7 @@ from trainings.forms.fee_change import FeeChangeAdmin
 from trainings.hooks import queues
 from trainings.importing import people as importing
 from trainings.models import Course, CourseSession, Enrolment
-from trainings.services.changes import begin_change, finish_change
+from trainings.services.changes import begin_change, finish_change, postpone_closing_day
 from trainings.services.courses import clashes, refresh_days, slug_for
 from trainings.services.fees import apply_new_fee
 from trainings.services.places import EnrolmentRefused, change_seats
@@ -219,9 +219,12 @@ class CourseAdmin(
 
     def save_related(self, request, form, formsets, change):
         super().save_related(request, form, formsets, change)
+        former_start = form.instance.starts_on
         refresh_days(form.instance)
         if change:
             finish_change(form.instance, form.before)
+            if "closes_on" not in form.changed_data and (day := postpone_closing_day(form.instance, former_start)):
+                messages.info(request, _("Enrolment now closes on %(day)s.") % {"day": format_day(day)})
             remind_to_tell(request, form.instance)
         else:
             made = add_series(course=form.instance, **{name: form.cleaned_data[name] for name in pattern.PATTERN})

@@ -71,6 +71,21 @@ def follow_first_day(course: Course) -> None:
     course.enrolments.filter(offered_until__gt=first_day(course)).update(offered_until=first_day(course))
 
 
+def postpone_closing_day(course: Course, former_start: dt.date | None) -> dt.date | None:
+    """Keep enrolment open until the eve of a postponed start, if it closed on the eve of the former one.
+
+    Returns the new closing day, if there is one.
+    """
+    stored, one_day = lock_course(course), dt.timedelta(days=1)
+    if stored.state not in (Course.State.DRAFT, Course.State.OPEN) or not (former_start and stored.starts_on):
+        return None
+    if stored.starts_on <= former_start or stored.closes_on != former_start - one_day:
+        return None
+    stored.closes_on = stored.starts_on - one_day
+    stored.save(update_fields=["closes_on"])
+    return stored.closes_on
+
+
 def tell_changes(*, course: Course, by: User) -> int:
     """Send the changes and a calendar entry to everybody with outdated details. Idempotent; returns the count."""
     return announce_changes(course=course, by=by).queued

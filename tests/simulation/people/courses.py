@@ -2,8 +2,6 @@
 
 import datetime as dt
 
-from django.db.models import F
-
 from tests.accounts.codes import code_sent_to
 from tests.simulation.browser import RefusedError
 from tests.simulation.machine import action
@@ -136,11 +134,13 @@ class CourseActions:
         course = self.pick(self.current("course") + [one for one in self.overdue("course") if self.is_today(one)])
         day, place = self.day_in(2, 12), self.unique("Hall")
         form = self.as_person(self.facilitator).open(url("admin:trainings_course_change", course.row.pk)).form("place")
-        values = {"place": place, "sessions-0-day": typed(day), "closes_on": typed(day - dt.timedelta(days=1))}
+        values, eve = {"place": place, "sessions-0-day": typed(day)}, day - dt.timedelta(days=1)
+        if day < course.fresh().starts_on:
+            values["closes_on"] = typed(eve)
         self.send(form, values)
         if "closes_on" not in form.names:
             self.reach("a course was postponed on its first day")
-            Course.objects.filter(pk=course.row.pk).update(closes_on=F("starts_on") - dt.timedelta(days=1))
+        assert course.fresh().closes_on == eve
         course.ends = self.start_of(day)
         self.revise(course, place)
 
