@@ -17,7 +17,7 @@ from django.utils.safestring import SafeString
 
 
 class Part(LayoutObject):
-    """A layout object that renders fields inside its own template."""
+    """A layout object that renders fields inside its own template, unless it has none to show."""
 
     template = ""
 
@@ -27,7 +27,10 @@ class Part(LayoutObject):
     def render(self, form: BaseForm, context: Context, template_pack: str = TEMPLATE_PACK, **_named: Any) -> SafeString:
         offered = [one for one in self.fields if not isinstance(one, str) or one in form.fields]
         inside = SafeString("".join(render_field(one, form, context, template_pack=template_pack) for one in offered))
-        has_errors = any(pointer.name in form.errors for pointer in self.get_field_names())
+        bound: list[Any] = [form[one.name] for one in self.get_field_names() if one.name in form.fields]
+        if all(field.is_hidden or field.is_skipped for field in bound):
+            return inside
+        has_errors = any(field.errors for field in bound)
         words = self.words | {"fields": inside, "has_errors": has_errors}
         return render_to_string(self.template % template_pack, words)
 

@@ -128,3 +128,25 @@ def test_empty_optional_choice_is_not_asked(client, db, model, name):
 def test_empty_required_choice_can_be_added(client, db):
     client.force_login(User.objects.create_superuser("owner@example.org", full_name="Sara"))
     assert 'id="add_id_holder"' in client.get(reverse("admin:handover_duty_add")).text
+
+
+@pytest.mark.django_db
+def test_a_group_is_drawn_only_if_it_shows_a_field():
+    class SparseForm(forms.Form):
+        town = forms.CharField()
+        token = forms.CharField(widget=forms.HiddenInput)
+        person = forms.ModelChoiceField(User.objects.none(), required=False)
+        helper = laid_out(
+            Group("town", "person", English("town_en"), title="Place"),
+            Group("sections", title="Removed"),
+            Group("token", title="Hidden"),
+        )
+
+    html = drawn("{% crispy form %}", form=SparseForm())
+    form = SparseForm()
+    form.helper = laid_out(Group("person", title="No options"))
+
+    assert re.findall("<legend>(.*)</legend>", html) == ["Place"]
+    assert "In English" not in html
+    assert html.count('name="token"') == 1
+    assert "No options" not in drawn("{% crispy form %}", form=form)
