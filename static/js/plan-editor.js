@@ -9,7 +9,7 @@
       const total = section.querySelector("[name$=TOTAL_FORMS]");
       template.parentElement.insertAdjacentHTML("beforeend", template.innerHTML.replaceAll("__prefix__", total.value));
       total.value = Number(total.value) + 1;
-      section.querySelector("thead").hidden = false;
+      for (const part of section.querySelectorAll("thead, .weight-sum")) part.hidden = false;
       const row = template.parentElement.lastElementChild;
       row.dispatchEvent(new CustomEvent("formset:added", {bubbles: true}));
       row.querySelector("input, select").focus();

@@ -192,6 +192,7 @@ def test_progress_page_asks_for_started_work(client, facilitator):
     client.force_login(facilitator)
     url = f"/en/admin/actionplans/progress/{plan.pk}/"
     assert client.get(url).text.count("data-needed") == 2
+    assert client.get(url).text.count("or tick “unchanged”") == 1
     page = submit_form(client, url, {f"a{first.pk}-percent": "65"})
     assert "Not yet reported for this month: <bdi>Survey</bdi>." in page.source
     assert page.source.count("data-needed") == 1

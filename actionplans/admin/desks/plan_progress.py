@@ -234,6 +234,7 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
         "progress": block and progress_summary(block.progress),
         "open_lines": [line for line in lines if line not in finished],
         "finished": finished,
+        "due": [] if sheet.is_closed else [line for line in lines if line.needs_value],
         "readings": readings,
         "failed": failed,
         "key": uuid.uuid4().hex,

@@ -135,6 +135,10 @@ class Editor:
                 yield Section(kind, *SECTIONS[kind], BUDGET_HINT if has_approved else hint, headings, rows, blank)
 
     @property
+    def has_stored_rows(self) -> bool:
+        return any(keys_of(self.seen.snapshot, kind) for kind in self.rows)
+
+    @property
     def posted_rows(self) -> list[RowForm]:
         return [form for rows in self.rows.values() for form in rows if form.is_bound]
 
