@@ -164,6 +164,16 @@ def test_a_search_with_arabic_letters_finds_the_persian_name(desk):
     assert list(page.context["cl"].queryset) == [found]
 
 
+def test_guests_are_no_duplicates_for_having_no_seat(desk):
+    meeting = build.meeting(state="draft", place="سالن")
+    Attendance.objects.create(meeting=meeting, person="نام نخست")
+    opened = form_with(desk.get(change_url(meeting)), "place")
+
+    desk.post(change_url(meeting), opened | {"attendances-TOTAL_FORMS": "2", "attendances-1-person": "نام دوم"})
+
+    assert meeting.attendances.count() == 2
+
+
 def test_a_second_saver_sees_both_values_also_of_the_rows_below(desk):
     meeting = build.meeting(state="draft", place="سالن")
     guest = Attendance.objects.create(meeting=meeting, person="نام نخست")

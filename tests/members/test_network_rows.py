@@ -3,7 +3,10 @@
 import datetime as dt
 
 import pytest
+from django.contrib import admin
 
+from filing.versions import RowChanged
+from members.admin.lists import NetworkMemberInline
 from members.models import Network
 from tests.members import build_firms
 from tests.support.forms import submit_form
@@ -61,3 +64,31 @@ def test_a_firm_has_several_past_memberships(save, network):
     save({"members-0-left_on": "2024-05-01", "members-1-firm": first, "members-1-left_on": "2024-07-01"})
 
     assert rows_of(network) == [(first, dt.date(2024, 5, 1)), (first, dt.date(2024, 7, 1))]
+
+
+def checked_rows(network, rf, user):
+    """A valid formset in which the first member leaves, not yet saved."""
+    request = rf.get("/")
+    request.user = user
+    member = network.members.first()
+    data = {"members-TOTAL_FORMS": 1, "members-INITIAL_FORMS": 1, "members-0-id": member.pk}
+    data |= {"members-0-firm": member.firm_id, "members-0-joined_on": "1403/01/13", "members-0-left_on": "1403/05/01"}
+    rows = NetworkMemberInline(Network, admin.site).get_formset(request, network)(data, instance=network)
+    assert rows.is_valid()
+    return rows
+
+
+def test_a_row_changed_between_check_and_write_is_not_overwritten(network, rf, facilitator):
+    rows = checked_rows(network, rf, facilitator)
+    network.members.update(joined_on=dt.date(2024, 4, 2))
+
+    with pytest.raises(RowChanged):
+        rows.save()
+
+
+def test_saving_without_commit_writes_nothing(network, rf, facilitator):
+    before = rows_of(network)
+
+    checked_rows(network, rf, facilitator).save(commit=False)
+
+    assert rows_of(network) == before
