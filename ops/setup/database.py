@@ -29,6 +29,7 @@ class Found:
     version: str
     administrators: int = 0
     cluster: str = ""
+    sample_accounts: int = 0
 
 
 def postgres_url(*, host: str, port: str, name: str, user: str, password: str) -> str:
@@ -103,14 +104,15 @@ def creation(config: dict[str, Any]) -> str:
     return f"createdb {owner}--template=template0 --encoding=UTF8 --locale=C.UTF-8 {config['NAME']}"
 
 
-def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str]:
-    """(administrators, name of the cluster) of a portal whose tables are there already."""
+def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str, int]:
+    """(administrators, name of the cluster, active sample accounts) of a portal whose tables are there already."""
     try:
         administrators = ask("SELECT count(*) FROM accounts_user WHERE is_superuser AND is_active")[0]
         cluster = ask("SELECT name FROM council_cluster")
+        samples = ask("SELECT count(*) FROM accounts_user WHERE is_sample AND is_active")[0]
     except (sqlite3.Error, psycopg.Error):
-        return 0, ""
-    return administrators, cluster[0] if cluster else ""
+        return 0, "", 0
+    return administrators, cluster[0] if cluster else "", samples
 
 
 def why_not_connected(said: str, config: dict[str, Any]) -> str:

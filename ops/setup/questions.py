@@ -115,4 +115,7 @@ QUESTIONS = {
     "cluster_first_year": Question(_("The programme’s first year, such as 1401"), parsers.read_past_year),
     "cluster_file": Question(_("Cluster file"), parsers.read_file),
 }
+KEEP_DEMO = Question(  # not among the others: it has no flag, and its answer is not saved
+    _("Continue with the demo’s data?"), choices={"no": _("stop here"), "yes": _("continue")}
+)
 SECRETS = {question.variable: name for name, question in QUESTIONS.items() if question.variable}

@@ -6,11 +6,14 @@ from pathlib import Path
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
+from core.data_files.toml_text import read_toml
 from ops.loading.own_cluster import empty_cluster_text, template_text, write_new
-from ops.setup import bootstrap, mail, sms
+from ops.setup import WRONG_ANSWER, Stop, bootstrap, mail, sms
 from ops.setup.database import Found, postgres_url, try_database
 from ops.setup.parsers import GATEWAYS, LOCAL, read_password
 from ops.setup.prompts import Talk
+from ops.setup.questions import KEEP_DEMO
+from persian.text import search_key
 
 Settings = dict[str, str]
 DEMO_PORT = "8000"
@@ -41,6 +44,33 @@ def ask_database(talk: Talk) -> tuple[Settings, Found]:
     talk.until_it_works(attempt, parts)
     url, found = tried[0]
     return {"DATABASE_URL": url}, found
+
+
+def confirm_demo_database(talk: Talk, found: Found) -> None:
+    """Setup would keep the demo's cluster and accounts. A script is stopped only if it gave another cluster."""
+    if not found.sample_accounts:
+        return
+    words = _(
+        "This database holds the demo. Setup would keep its sample data and its active sample accounts. For your own "
+        "portal, run setup in a new, empty folder."
+    )
+    talk.say(words)
+    if talk.is_asking:
+        stops = talk.from_person(KEEP_DEMO, "no") == "no"
+    else:
+        stops = search_key(given_cluster(talk)) not in ("", search_key(found.cluster))
+    if stops:
+        talk.draft.throw_away()
+        raise Stop(_("Nothing was changed."), 0 if talk.is_asking else WRONG_ANSWER)
+
+
+def given_cluster(talk: Talk) -> str:
+    """The name of the cluster that the flags give, or '' if they give none."""
+    if "cluster_file" not in talk.given:
+        return talk.given.get("cluster_name", "")
+    file = Path(talk.ask("cluster_file"))
+    cluster = read_toml(file.read_text(encoding="utf-8-sig", errors="replace")).table.get("cluster")
+    return str(cluster.get("name", file) if isinstance(cluster, dict) else file)
 
 
 def database_url(talk: Talk) -> str:

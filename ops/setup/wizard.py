@@ -42,6 +42,7 @@ def take_steps(talk: Talk, path: Path, text: str, known: dict[str, str]) -> None
         values, found = ask_settings(talk)
     else:
         values, found = {}, try_what_is_there(known)
+        steps.confirm_demo_database(talk, found)
     administrator = steps.ask_administrator(talk) if not found.administrators else None
     to_load, to_fill_in = ("", "") if found.cluster else steps.ask_cluster(talk, path.parent)
     if values:
@@ -77,6 +78,7 @@ def wants_change(talk: Talk, path: Path, text: str) -> bool:
 def ask_settings(talk: Talk) -> tuple[dict[str, str], Found]:
     site = steps.ask_site(talk)
     database, found = steps.ask_database(talk)
+    steps.confirm_demo_database(talk, found)
     return site | database | steps.ask_mail(talk, site) | steps.ask_sms(talk, site), found
 
 
