@@ -6,7 +6,15 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.utils.translation import gettext as _
 
 from persian.text import plain
-from spreadsheets.importing.money import FOREIGN, SCALE, currency_of, factors_in, scale_of
+from spreadsheets.importing.money import (
+    FOREIGN,
+    NEW_RIALS,
+    SCALE,
+    currency_of,
+    factors_in,
+    names_new_currency,
+    scale_of,
+)
 from spreadsheets.importing.rows import Line
 from spreadsheets.importing.values import PERCENT, PERCENT_WORDS, unit_key
 from spreadsheets.reading.cells import Figure
@@ -23,6 +31,10 @@ def figure_in(line: Line, name: str, unit: str, *, other_names: tuple[str, ...] 
     """The number of a column in this unit, with two decimals. ``other_names``: what the unit is called too."""
     value, own = line.quantity(name, is_percent=kind_of(unit) == "percent")
     if value is None:
+        return None
+    titles = (text for _number, text in line.sheet.table.titles)
+    if currency_of(unit) and names_new_currency(own, line.text("unit"), line.head(name), *titles):
+        line.refuse(name, NEW_RIALS)
         return None
     cell, around = line.cells.get(name), unit_around(line, name, unit)
     if isinstance(cell, Figure) and cell.scale > 1 and not SCALE.search(own or around):

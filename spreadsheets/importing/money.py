@@ -12,7 +12,7 @@ from django.core.exceptions import ValidationError
 
 from persian.amounts import AND, NOT_RIALS, PRICE_END, read_rials, read_scaled
 from persian.numbers import number, rial
-from persian.text import plain
+from persian.text import plain, search_key
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy
 from spreadsheets.importing.findings import place_of
@@ -44,6 +44,12 @@ UNIT = re.compile(
     re.IGNORECASE,
 )
 FOREIGN = re.compile(r"[$€£]|\b(?:دلار|یورو|درهم|دینار|dollars?|euros?|usd|eur|aed)\b", re.IGNORECASE)
+# After the redenomination, one is 10,000 old ones. «سریال جدید» is no currency.
+NEW_CURRENCY = re.compile(
+    r"(?:\b|\d|هزار|یون|یارد|به)(?:ریال|﷼|تومان|تومن)(?: ?های)?[ (]*(?:جدید|نوین|نو\b)"
+    r"|\bnew (?:iranian )?(?:rials?|irr|tomans?)\b|\b(?:rials?|irr|tomans?) \(new\)"
+)
+NEW_RIALS = gettext_lazy("Amounts in new rials cannot be imported. Enter them in old rials: one new rial is 10,000.")
 UNITS = {
     1: gettext_lazy("rials"),
     10: gettext_lazy("tomans"),
@@ -70,6 +76,10 @@ def factors_in(text: str) -> set[int]:
             is_certain = found["currency"] and not found["vague"]
             factors.add(scale_of(found["scales"]) * currency_of(found["currency"]) if is_certain else UNCLEAR)
     return factors
+
+
+def names_new_currency(*texts: Any) -> bool:
+    return any(NEW_CURRENCY.search(search_key(str(text))) for text in texts)
 
 
 def scale_of(text: str) -> int:
@@ -165,6 +175,15 @@ class AmountColumn:
         self.used: set[int] = set()
         self.amounts: dict[int, int] = {}
         self.refuse_changing_units()
+        self.refuse_new_currency()
+
+    def refuse_new_currency(self) -> None:
+        """The first row is included because it may give the columns' units."""
+        table = self.sheet.table
+        first = [(row, cell) for row, cells in table.rows[:1] for cell in cells[self.place : self.place + 1]]
+        for row, text in ((0, self.sheet.title), (table.head_row, self.head), *table.titles, *table.bands, *first):
+            if names_new_currency(text):
+                self.checked.refuse(self.sheet.name, row, self.head, [NEW_RIALS])
 
     def refuse_changing_units(self) -> None:
         table = self.sheet.table
@@ -179,6 +198,8 @@ class AmountColumn:
     def rials(self, line: Line, cell: Any, unit: str) -> int | None:
         if self.is_foreign or FOREIGN.search(unit):
             raise ValidationError(_("Amounts in a foreign currency cannot be imported. Enter them in rials."))
+        if names_new_currency(cell, unit):
+            raise ValidationError(NEW_RIALS)
         is_grouped = isinstance(cell, str) and self.factor in (1, 10) and not unit and THOUSANDS.fullmatch(plain(cell))
         amount = amount_of(plain(cell).replace(".", "") if is_grouped else cell)
         factor = amount.factor or self.factor_of(cell, unit)

@@ -349,3 +349,8 @@ def test_an_import_whose_money_was_refunded_cannot_be_undone(upload, firm, treas
 
     with pytest.raises(ValidationError, match="کارون: Some of this money has been refunded"):
         undo(treasurer.user)
+
+
+def test_new_rials_are_refused(upload):
+    wizard = upload("نام عضو|تاریخ|مبلغ (هزار ریال جدید)", f"کارون|{DAY}|100")
+    assert "new rials" in wizard.problems[0][2]
