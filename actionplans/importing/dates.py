@@ -27,10 +27,21 @@ SERIAL, SERIAL_EPOCH = re.compile(r"[45]\d{4}"), dt.date(1899, 12, 30)  # a date
 
 
 def row_period(line: Line, year: int) -> Period:
-    """``year``: for cells that name none. An end that the row leaves open is None."""
+    """The earliest start and latest finish of the row and its continuations, None for an open end.
+
+    ``year``: for cells that name none.
+    """
+    starts, finishes = zip(*(own_period(one, year) for one in (line, *line.continuations)), strict=True)
+    return min(filter(None, starts), default=None), max(filter(None, finishes), default=None)
+
+
+def own_period(line: Line, year: int) -> Period:
     marked = marked_months(line, year)
     start, finish = cell_period(line, "start", year)[0], cell_period(line, "finish", year)[1]
-    return with_duration(line, start or marked[0], finish or marked[1])
+    start, finish = with_duration(line, start or marked[0], finish or marked[1])
+    if start and finish and finish < start:
+        line.refuse("finish", _("The finish date must be on or after the start date."))
+    return start, finish
 
 
 def cell_period(line: Line, name: str, year: int) -> Period:

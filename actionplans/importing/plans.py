@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from actionplans.importing.columns import MONTH_COLUMNS, PROJECTS
 from actionplans.importing.dates import DATE_COLUMNS, row_period
@@ -29,6 +30,11 @@ OF_ACTIVITY = ("weight", "start", "finish")
 PLAUSIBLE = 100_000  # rials; a smaller budget was probably meant in a larger unit
 RANGE = re.compile(r"\d[\d,.]*[%٪]? ?[-–—] ?\d[\d,.]* ?[%٪]?")
 ANY_UNIT = "indicator_unit"  # the answer for indicators without a unit
+LONGEST_UNIT = Indicator._meta.get_field("unit").max_length or 0
+CONTINUATION = gettext_lazy(
+    "The activity is merged over several rows. It takes their earliest start, their latest finish and the first "
+    "row’s weight."
+)
 
 
 @dataclass
@@ -104,11 +110,15 @@ class PlansOfFile:
 
     def add(self, row: PlanRow, plan: ReadPlan) -> None:
         line = row.line
+        own = set(filter(line.has, line.cells.keys() - line.merged.keys()))
         self.add_facts(line, plan)
         self.add_weight(line, plan, "weight" if row.is_plan and not line.has("plan_weight") else "plan_weight")
         if line.has("activity") and not row.is_plan:
             plan.activities.append((line, self.activity(line)))
-        elif not row.is_plan and any(line.has(name) and name not in line.merged for name in OF_ACTIVITY):
+        elif row.is_continuation:
+            if own.intersection(("weight", *DATE_COLUMNS, *MONTH_COLUMNS)):
+                line.warn(CONTINUATION)
+        elif not row.is_plan and own.intersection(OF_ACTIVITY):
             line.skip(_("The row has a weight or dates but no activity, so those cells are ignored."))
         if not line.has("activity") or row.is_plan:
             plan.own_lines.append(line)
@@ -204,11 +214,12 @@ class PlansOfFile:
 
 
 def has_numeric_target(line: Line) -> bool:
-    """A mistyped number counts too, so that it is refused and not taken for words. A range does not."""
+    """A mistyped number counts too, so that it is refused and not taken for words. A range or sentence does not."""
     quiet = line.quiet()
-    if RANGE.fullmatch(plain(quiet.text("target"))):
+    value, unit = quiet.quantity("target")
+    if RANGE.fullmatch(plain(quiet.text("target"))) or len(quiet.text("unit") or unit) > LONGEST_UNIT:
         return False
-    return line.has("target") and (quiet.quantity("target")[0] is not None or not LETTER.search(quiet.text("target")))
+    return line.has("target") and (value is not None or not LETTER.search(quiet.text("target")))
 
 
 def add_done_when(row: PlanRow, plan: ReadPlan) -> None:

@@ -1,6 +1,6 @@
 """Which rows of a file of plans count, which plan each belongs to, and which year."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from django.utils.translation import gettext as _
 
@@ -30,6 +30,7 @@ class PlanRow:
     year: int | None = None
     is_plan: bool = False
     steps: list[Line] = field(default_factory=list)  # the rows one level below it
+    is_continuation: bool = False  # its activity is merged with the one above
 
     @property
     def is_summary(self) -> bool:
@@ -40,12 +41,17 @@ def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[P
     """Sheets of plans first, so that the other sheets find them."""
     rows: list[PlanRow] = []
     for sheet in sorted(sheets, key=lambda sheet: ORDER.index(sheet.kind)):
-        outline, above = read_outline(sheet, checked, answers), None
+        outline, above, first = read_outline(sheet, checked, answers), None, None
         by_row: dict[int | None, PlanRow] = {}
         for line in lines_of(sheet, checked, answers):
             if is_total(line) or line.row in outline.totals:
                 line.skip(_("This row is a total or subtotal."))
             elif row := plan_row(line, outline, above):
+                if line.has("activity"):
+                    first = line
+                elif first and "activity" in line.merged and line.merged["activity"].origin == first.cell("activity"):
+                    first.continuations.append(line)
+                    row = replace(row, is_plan=False, is_continuation=True)
                 rows.append(above := row)
                 by_row[line.row] = row
                 parent = by_row.get(outline.parents.get(line.row))

@@ -127,9 +127,7 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from
             line.warn(_("The activity has no start date, so it will start when the plan is approved."))
         activity.start, activity.finish = start, finish
         fill_blanks(activity, year)
-        if activity.finish < activity.start:
-            line.refuse("finish", _("The finish date must be on or after the start date."))
-        elif cut(activity, year):
+        if cut(activity, year):
             text = _("“%(activity)s” extends beyond the year, so it is shortened to run from %(start)s to %(finish)s.")
             days = {"start": format_day(activity.start), "finish": format_day(activity.finish)}
             line.warn(text % {"activity": activity.title, **days})

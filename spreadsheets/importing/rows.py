@@ -34,6 +34,7 @@ class Line:
 
     A cell that is merged with the one above has that one's value, unless its column ``is_per_row``. ``bad``: the
     columns in which something was refused. ``group``: what the row inherits from a band, a title or its sheet.
+    ``continuations``: the rows below that belong to the same record.
     """
 
     def __init__(self, sheet: Sheet, row: int, cells: dict[str, Any], checked: Checked, answers: Answers) -> None:
@@ -41,6 +42,7 @@ class Line:
         self.checked, self.answers = checked, answers
         self.bad: set[str] = set()
         self.is_quiet = False
+        self.continuations: list[Line] = []
         self.group = sheet.groups.get(row, "")
         self.merged = {name: cell for name, cell in cells.items() if is_merged(cell)}
         for name, cell in self.merged.items():
@@ -78,7 +80,7 @@ class Line:
     def quiet(self) -> "Line":
         """A copy whose refusals, warnings and questions are discarded."""
         line = Line(self.sheet, self.row, dict(self.cells), Checked(), self.answers)
-        line.is_quiet = True
+        line.is_quiet, line.continuations = True, [one.quiet() for one in self.continuations]
         return line
 
     def decide(
