@@ -119,9 +119,10 @@ def _lock_unreviewed(keys: list[int], by: User) -> list[Firm]:
 
 
 def _list(firm: Firm, channel: str) -> None:
-    """With the details that the file says are public, if it names any."""
+    """With the details that the file says are public, if it names any. Otherwise all but the size, often a guess."""
     if channel:
-        names = ["is_listed", *(() if has_chosen(firm) else Firm.BY_ONE_CHOICE)]
+        implied = () if has_chosen(firm) else Firm.BY_ONE_CHOICE
+        names = ["is_listed", *(name for name in implied if name != "shows_size")]
         for name in names:
             setattr(firm, name, True)
         firm.save(update_fields=names)
