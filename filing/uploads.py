@@ -17,7 +17,7 @@ from persian.digits import localised
 from persian.text import normalise
 
 logger = logging.getLogger(__name__)
-LIST_TYPES = {".tab": "text/tab-separated-values"}
+LIST_TYPES = {".tab": "text/tab-separated-values", ".html": "text/plain", ".htm": "text/plain"}  # never a live page
 LARGER_PHOTOS = 3  # a photo may be so many times as large as other files, because it is made smaller
 JPEG_START = b"\xff\xd8\xff"
 NO_ROOM = {errno.ENOSPC, errno.EDQUOT}
