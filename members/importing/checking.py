@@ -10,17 +10,20 @@ that empty what is there, as "row:column", or True for all.
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import asdict, dataclass, field
+from statistics import median_high
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from members.domain.matching import match_key
+from members.importing.blanks import fillable_fields
 from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PAGE, REQUIRED, FirmColumns
 from members.importing.licences import lost_zeros, pad_licences
 from members.importing.rows import NUMBERS, Row, make_firm, read_row
-from members.importing.standing import differs, find_standing, is_untouched
+from members.importing.standing import by_number, differs, find_standing, is_untouched
 from members.models import Firm
 from members.models.firm import NO_PRODUCERS
 from persian.contacts import read_mobile
@@ -28,8 +31,8 @@ from persian.digits import localised
 from spreadsheets.importing import spec
 from spreadsheets.importing.contacts import usable_by
 from spreadsheets.importing.inspection import shown_heads, survey
-from spreadsheets.reading.cells import is_merged, unmerged
-from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
+from spreadsheets.reading.cells import is_merged, says_nothing, unmerged
+from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME, PASSED
 from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
 from spreadsheets.reading.sheets import Sheet, read_sheets
 
@@ -41,8 +44,13 @@ SHARED_MOBILE = gettext_lazy("Several producers share this mobile number. Each o
 TAKEN_AS_PRODUCER = gettext_lazy("No national ID or licence number is given, so this is an individual producer.")
 SAME_NUMBER = gettext_lazy("The same number also appears in row %(row)s.")
 SAME_NAME = gettext_lazy(
-    "The same name also appears in row %(row)s. If these are two firms, give each its national ID or licence number."
+    "The same name also appears in row %(row)s. If rows %(row)s and %(own)s are the same firm, delete one of them. "
+    "If they are two firms, give each its national ID or licence number."
 )
+SAME_FIRM = gettext_lazy("Rows %(row)s and %(own)s refer to the same existing firm. Delete one of them.")
+ONLY_A_NAME = gettext_lazy("The row has only a name: “%(name)s”. If this is a note, delete it from the file.")
+FILLS_BLANKS = gettext_lazy("A member’s missing details are filled in. The member is notified, if it can be reached.")
+PUBLIC_CITY = gettext_lazy("The member is listed in the directory, so its city becomes public.")
 MERGED_CELLS = gettext_lazy("The row has merged cells. A value that spans several rows is imported for each of them.")
 
 
@@ -79,7 +87,8 @@ class Checked:
     @property
     def counts(self) -> dict[str, int]:
         found = {action: sum(row.action == action for row in self.rows) for action in ("new", "changed", "unchanged")}
-        return found | ({"spared": self.spared} if self.spared else {})
+        optional = {"spared": self.spared, "filled": sum(bool(row.fills) for row in self.rows)}
+        return found | {name: count for name, count in optional.items() if count}
 
 
 def problem(sheet: str, row: int, head: str, reason: str) -> list[Any]:
@@ -93,9 +102,11 @@ def check_file(
     *,
     answers: dict[str, Any] | None = None,
     tell: Callable[[int, int], None] = lambda done, total: None,
+    by: User | None = None,
 ) -> Checked:
     """Everything that is wrong with a file, and its rows. ``tell(done, total)`` hears how far it is.
 
+    Members' blanks are filled in only if ``by`` may edit them.
     Raises ValidationError when it cannot be read at all.
     """
     said = answers or {}
@@ -124,9 +135,22 @@ def check_file(
                 checked.layout.skipped.add(text, sheet.name, number)
             if len(checked.rows) % EVERY == 0:
                 tell(len(checked.rows), total)
-    settle(checked, names, said)
+        warn_of_notes(sheet, checked)
+    settle(checked, names, said, by)
     tell(total, total)
     return checked
+
+
+def warn_of_notes(sheet: Sheet, checked: Checked) -> None:
+    """Rows with only a name, where at least half have more. A row number counts only in a list of names."""
+    names, ranks = sheet.table.names, {}
+    for number, cells in sheet.table.rows:
+        filled = [name for name, cell in zip(names, cells, strict=False) if not says_nothing(unmerged(cell))]
+        ranks[number] = (True, True) if len(filled) - filled.count(PASSED) > 1 else (False, PASSED in filled)
+    usual = median_high(ranks.values()) if ranks else ()
+    for row in checked.rows:
+        if row.sheet == sheet.name and row.name and ranks[row.number] < usual:
+            checked.layout.warnings.add(ONLY_A_NAME % {"name": row.name}, sheet.name, row.number)
 
 
 def is_list_of_people(checked: Checked, names: set[str]) -> bool:
@@ -148,7 +172,7 @@ def surveyed(content: bytes, said: dict[str, Any]) -> tuple[Checked, list[Sheet]
     return checked, sheets
 
 
-def settle(checked: Checked, names: set[str], said: dict[str, Any]) -> None:
+def settle(checked: Checked, names: set[str], said: dict[str, Any], by: User | None) -> None:
     """What is there, what is still to be asked, and what each row makes of it."""
     if said.get("digits"):
         pad_licences(checked.rows, said["digits"])
@@ -161,19 +185,20 @@ def settle(checked: Checked, names: set[str], said: dict[str, Any]) -> None:
         for name, reasons in make_firm(row, emptied, missing if row.key not in asked_about else REQUIRED).items():
             checked.refuse(row, name, ValidationError(reasons))
         if row.there:
-            compare(row, checked)
+            compare(row, checked, by)
     refuse_twins(checked)
     check_producers(new, checked)
     checked.problems.sort(key=lambda one: (one[3:], one[0]))
     if checked.problems:
         return
+    licensed = [row for row in checked.rows if "licence_number" in row.fills] + [row for row in new if not row.is_other]
     checked.questions = {
         name: question
         for name, question in {
             "missing": missing,
             "words": words_asked(checked),
             "alike": doubtful[:MOST_ASKED],
-            "zeros": None if "digits" in said else lost_zeros([row for row in new if not row.is_other]),
+            "zeros": None if "digits" in said else lost_zeros(licensed),
         }.items()
         if question
     }
@@ -239,15 +264,16 @@ def refuse_twins(checked: Checked) -> None:
     identified = {match_key(row.name): row for row in checked.rows if row.has_number or row.is_named}
     for row in checked.rows:
         name, number = row.identifier
-        if number is None and not row.is_named:
-            continue
-        key = row.there.pk if row.there and row.is_named else (name, number)
-        first = seen.setdefault(key, row)
-        if name == "name" and not row.is_named:
-            first = identified.get(number or "", first)
+        first, text = row, SAME_NAME if name == "name" else SAME_NUMBER
+        if number and (not row.is_named or {*row.fills} & {*NUMBERS}):
+            first = seen.setdefault((name, number), row)
+            first = identified.get(number, first) if name == "name" else first
+        if first is row and row.there:
+            first = seen.setdefault(row.there.pk, row)
+            text = text if first.identifier == row.identifier else SAME_FIRM
         if first is not row:
-            text = SAME_NAME if name == "name" else SAME_NUMBER
-            checked.refuse(row, name, ValidationError(text % {"row": place_in_words(first, row)}))
+            places = {"row": place_in_words(first, row), "own": localised(row.number)}
+            checked.refuse(row, name, ValidationError(text % places))
 
 
 def check_producers(new: list[Row], checked: Checked) -> None:
@@ -267,11 +293,25 @@ def place_in_words(row: Row, seen_from: Row) -> str:
     return localised(row.number) + ("" if row.sheet == seen_from.sheet else f" ({row.sheet})")
 
 
-def compare(row: Row, checked: Checked) -> None:
-    """Unchanged, changed, or a mistake: a firm that is under review or a member is changed on its own desk."""
+def compare(row: Row, checked: Checked, by: User | None) -> None:
+    """Unchanged, changed, or a mistake: apart from a member's blanks, a reviewed firm is changed on its own page."""
     different = [name for name in row.given if differs(row, name)]
     row.action = "changed" if different else "unchanged"
     if different and not is_untouched(row.there):
-        text = _("This firm already exists (“%(state)s”) with a different value. Change it on the firm’s own page.")
-        for name in different:
-            checked.refuse(row, name, ValidationError(text % {"state": row.there.get_state_display()}))
+        fillable = fillable_fields(row, row.there, by)
+        text = _("“%(firm)s” already exists (“%(state)s”) with a different value. Change it on the firm’s own page.")
+        text %= {"firm": row.there, "state": row.there.get_state_display()}
+        for name in (name for name in different if name not in fillable):
+            checked.refuse(row, name, ValidationError(text))
+        row.fills = tuple(name for name in different if name in fillable)
+        check_fills(row, checked)
+
+
+def check_fills(row: Row, checked: Checked) -> None:
+    firm, name = row.firm, row.identifier[0]
+    checked.given = tuple(one for one in COLUMNS if one in (*checked.given, *row.fills))
+    checked.layout.warnings.add(FILLS_BLANKS, row.sheet, row.number)
+    if "city" in row.fills and firm.is_listed and firm.shows_city:
+        checked.layout.warnings.add(PUBLIC_CITY, row.sheet, row.number)
+    for other in by_number([row.identifier]).values() if name in row.fills else ():
+        checked.refuse(row, name, ValidationError(_("“%(firm)s” already has this number.") % {"firm": other}))

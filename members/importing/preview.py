@@ -27,8 +27,8 @@ def findings_of(checked: Checked) -> dict[str, Any]:
 
 
 def preview_of(checked: Checked) -> list[dict[str, Any]]:
-    """The first rows, changed ones first."""
-    rows = sorted(checked.rows, key=lambda row: row.action != "changed")
+    """The first rows, changed ones first, and every row that changes a member."""
+    rows = sorted(checked.rows, key=lambda row: (not row.fills, row.action != "changed"))
     return [
         {
             "row": row.number,
@@ -36,7 +36,7 @@ def preview_of(checked: Checked) -> list[dict[str, Any]]:
             "name": row.firm.name,
             "cells": [cell_of(row, name, checked) for name in checked.given],
         }
-        for row in rows[:PREVIEWED]
+        for row in rows[: max(PREVIEWED, checked.counts.get("filled", 0))]
     ]
 
 

@@ -30,7 +30,7 @@ class Row:
 
     ``code``, ``page``: the firm's identifiers in an export, otherwise ''. ``is_number``: the licence cell was numeric.
     ``there``: the existing firm, ``is_named`` if matched by those identifiers. ``is_other``: the user rejected similar
-    firms. ``firm`` and ``lists`` are the result, and ``given`` the columns applied.
+    firms. ``firm`` and ``lists`` are the result, and ``given`` the columns applied. ``fills``: a member's blanks.
     """
 
     number: int
@@ -46,6 +46,7 @@ class Row:
     firm: Firm = BLANK
     lists: dict[str, list[Any]] = field(default_factory=dict)
     given: tuple[str, ...] = ()
+    fills: tuple[str, ...] = ()
     action: str = "new"
     sheet: str = ""  # its name, where the file has several
     may_be_producer: bool = False  # it describes no firm, and the cluster allows producers

@@ -16,25 +16,27 @@ from members.importing.columns import LISTS
 from members.importing.rows import Row
 from members.importing.standing import is_undone, is_untouched
 from members.models import Firm, FirmReview
+from members.services.directory import publish_firms
 from spreadsheets.importing.undo import Undo, dependents, in_chunks, lock_rows
 
 
 def former_values(rows: list[Row]) -> list[tuple[Firm, Any]]:
     """What restores firms that are about to change. It points into their history, so it holds no contact itself."""
-    firms = [(row, row.there) for row in rows if row.there]
+    firms = [(row, row.there, row.fills or row.given) for row in rows if row.there]
     versions: dict[int, int] = {}
-    for chunk in in_chunks([firm.pk for _row, firm in firms]):
+    for chunk in in_chunks([firm.pk for _row, firm, _names in firms]):
         versions |= dict(Firm.history.filter(id__in=chunk).order_by().values_list("id").annotate(Max("history_id")))
     return [
         (
             firm,
             {
                 "version": versions.get(firm.pk),
-                "fields": [name for name in row.given if name not in LISTS],
-                "lists": {name: [one.pk for one in getattr(firm, name).all()] for name in row.given if name in LISTS},
+                "fields": [name for name in names if name not in LISTS],
+                "lists": {name: [one.pk for one in getattr(firm, name).all()] for name in names if name in LISTS},
+                "is_member": bool(row.fills),
             },
         )
-        for row, firm in firms
+        for row, firm, names in firms
     ]
 
 
@@ -53,7 +55,10 @@ class UndoFirms(Undo[User]):
     def obstacles(self, batch: ImportBatch) -> Iterator[str]:
         for chunk in in_chunks(batch.row_ids):
             for firm in Firm.objects.filter(pk__in=chunk).prefetch_related("reviews"):
-                if not (is_untouched(firm) or is_undone(firm)):
+                if (former := batch.changed.get(str(firm.pk), {})).get("is_member"):
+                    if not is_as_filled(firm, former):
+                        yield _("“%(row)s” has been changed since the import.") % {"row": firm}
+                elif not (is_untouched(firm) or is_undone(firm)):
                     yield _("“%(row)s” has been reviewed since the import.") % {"row": firm}
         yield from dependents(Firm, batch.created, own=[FirmReview])
 
@@ -62,6 +67,14 @@ class UndoFirms(Undo[User]):
             close_applications(list(Firm.objects.filter(pk__in=chunk, state=Firm.State.APPLIED)), by, reason)
         for chunk in in_chunks(list(map(int, batch.changed))):
             restore(list(Firm.objects.filter(pk__in=chunk)), batch.changed, by)
+        publish_firms(Firm(pk=pk) for pk in map(int, batch.changed))
+
+
+def is_as_filled(firm: Firm, former: dict[str, Any]) -> bool:
+    """Whether it is still a member, with the values that the import gave it."""
+    filled = firm.history.filter(history_id__gt=former["version"] or 0).earliest("history_id")
+    is_same = all(getattr(firm, name) == getattr(filled, name) for name in former["fields"])
+    return is_same and firm.state in Firm.MEMBER_STATES
 
 
 def close_applications(firms: list[Firm], by: User, reason: str) -> None:

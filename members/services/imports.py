@@ -15,6 +15,7 @@ from filing.services import record_change, record_changes
 from filing.uploads import store_list
 from members.domain.codes import new_code
 from members.importing import preview
+from members.importing.blanks import EDIT, fill_blanks
 from members.importing.checking import check_file
 from members.importing.columns import LIST, LISTS
 from members.importing.preview import findings_of, preview_of
@@ -75,6 +76,8 @@ def answer_import(*, job, answers=None, **said):
 @transaction.atomic
 def confirm_import(*, job, by):
     """The person has seen the preview: the worker writes it. Raises ValidationError unless it waits for that word."""
+    if job.counts.get("filled") and not by.has_perm(EDIT):
+        raise ValidationError(_("This file changes members, so someone who can edit members must import it."))
     move_job(job, State.WRITING, done=0, claimed_at=None)
 
 
@@ -105,7 +108,7 @@ def run(job):
     """One step of one file: what is refused, or goes wrong, is kept in its row."""
     with default_storage.open(job.file.path) as file:
         content = file.read()
-    checked = check_file(content, job.file.name, answers=job.answers, tell=teller(job))
+    checked = check_file(content, job.file.name, answers=job.answers, tell=teller(job), by=job.by)
     findings = findings_of(checked)
     if checked.problems:
         end(job, State.REFUSED, problems=checked.problems, findings=findings, ended_at=timezone.now())
@@ -141,7 +144,8 @@ def write(job, checked):
     for start in range(0, len(new), AT_A_TIME):
         write_new(job, new[start : start + AT_A_TIME])
     former = former_values(changed)
-    write_changed(job, changed)
+    write_changed(job, [row for row in changed if not row.fills])
+    fill_blanks([row for row in changed if row.fills], job.by)
     record_import(
         UndoFirms(str(job.pk)), name=job.file.name, by=job.by, created=[row.firm for row in new], changed=former
     )

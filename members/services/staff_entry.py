@@ -162,7 +162,8 @@ def _values(firm: Firm) -> dict[str, Any]:
 def _assign(firm: Firm, values: Mapping[str, Any]) -> None:
     for name in values.keys() - set(LISTS):
         setattr(firm, name, values[name])
-    firm.drop_other_identifiers()
+    if "legal_kind" in values:
+        firm.drop_other_identifiers()
     firm.set_match_keys()
 
 

@@ -1,0 +1,85 @@
+"""Lists of firms with notes, without sizes, with a firm twice, or saved as a web page."""
+
+import pytest
+
+from members.importing.checking import ONLY_A_NAME, check_file
+from members.models import DirectoryEntry
+from tests.spreadsheets.importers import Wizard
+from tests.spreadsheets.workbooks import Page, as_xlsx
+from tests.support.forms import submit_form
+
+pytestmark = pytest.mark.usefixtures("english", "cluster")
+NOTE = "Yellow rows have not paid"
+
+
+def check(*lines):
+    return check_file("\n".join(lines).encode(), "firms.csv", answers={"values": {"size": "small"}})
+
+
+def warning(row):
+    return f"Row {row}: {ONLY_A_NAME % {'name': NOTE}}"
+
+
+@pytest.mark.parametrize(
+    ("lines", "row"),
+    [
+        (["Company,City", "A,Yazd", "B,Yazd", "", NOTE], 5),
+        (["Company,City", NOTE, "A,Yazd", "B,Yazd"], 2),
+        (["نام شركت,شهر", "A,Yazd", f"{NOTE},-", "B,Yazd"], 3),
+        (["Company,Colour", "A,red", "B,blue", NOTE], 4),
+        (["ردیف,نام شرکت,شهر", "1,A,Yazd", "2,B,Yazd", f"3,{NOTE},"], 4),
+        (["ردیف,نام شرکت", "1,A", "2,B", f",{NOTE}"], 4),
+        (["ردیف,نام شرکت,شهر", "1,A,Yazd", "2,B,Yazd", ",C,Yazd", f",{NOTE},"], 5),
+    ],
+)
+def test_lone_name_is_warned_of(lines, row):
+    assert list(check(*lines).layout.warnings) == [warning(row)]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["Company", "A", "B"],
+        ["ردیف,نام شرکت", "1,A", "2,B"],
+        ["Company,City", "A,Yazd", "B,", "C,"],
+        ["Company,City", "A,Yazd", "B,Yazd", ",Yazd"],
+    ],
+)
+def test_other_rows_get_no_warning(lines):
+    assert not list(check(*lines).layout.warnings)
+
+
+def test_each_sheet_has_its_own_notes():
+    names = Page([["Company", "City"], ["A"], ["B"]], "Names")
+    full = Page([["Company", "City"], ["C", "Yazd"], ["D", "Yazd"], [NOTE]], "Full")
+    checked = check_file(as_xlsx(names, full), "firms.xlsx")
+    assert list(checked.layout.warnings) == [f"Sheet “Full”, {warning(4)}"]
+
+
+def test_repeated_name_names_both_rows():
+    [problem] = check("Company,About", "Looms,Weaving", "Looms,Dyeing").problems
+    assert "If rows 2 and 3 are the same firm, delete one of them." in problem[2]
+
+
+@pytest.mark.parametrize("name", ["firms.html", "firms.HTM"])
+def test_web_page_is_read(client, staff, name):
+    client.force_login(staff)
+    table = b"<html><table><tr><td>Company</td><td>Staff</td></tr><tr><td>Looms</td><td>8</td></tr></table></html>"
+    assert Wizard(client, "firms", table, name).accept() == [("Looms", None, "", "")]
+
+
+def test_approval_publishes_no_invented_size(client, staff):
+    client.force_login(staff)
+    wizard = Wizard(client, "firms", [["Company", "City"], ["Looms", "Yazd"]])
+    wizard.choose("small").write()
+    assert "The size stays private" in client.get(wizard.address).text
+    submit_form(client, wizard.address, {"channel": "phone"}, button="Approve all")
+    assert DirectoryEntry.objects.values_list("city", "size").get() == ("Yazd", "")
+
+
+def test_file_can_make_the_size_public(client, staff):
+    client.force_login(staff)
+    wizard = Wizard(client, "firms", [["Company", "Size", "Size is public"], ["Looms", "small", "yes"]])
+    wizard.write()
+    submit_form(client, wizard.address, {"channel": "phone"}, button="Approve all")
+    assert DirectoryEntry.objects.get().size == "small"
