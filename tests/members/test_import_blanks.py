@@ -90,6 +90,12 @@ def test_licence_makes_a_shop(staff):
     assert "legal_kind" in job.findings["given"]
 
 
+def test_shop_of_a_guild_gets_its_licence(staff):
+    firm = member(legal_kind="guild", guild="Weavers")
+    write(previewed(staff, "Company,Licence", "Looms,123456"))
+    assert stored(firm) == ("guild", None, "123456", "")
+
+
 def test_lost_zeros_are_asked_about(staff):
     member()
     build_firms.firm(legal_kind="guild", licence_number="0123456")

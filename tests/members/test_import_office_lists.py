@@ -50,10 +50,17 @@ def test_other_rows_get_no_warning(lines):
 
 
 def test_each_sheet_has_its_own_notes():
-    names = Page([["Company", "City"], ["A"], ["B"]], "Names")
+    names = Page([["Company", "City"], ["A"], ["B"], ["E"]], "Names")
     full = Page([["Company", "City"], ["C", "Yazd"], ["D", "Yazd"], [NOTE]], "Full")
     checked = check_file(as_xlsx(names, full), "firms.xlsx")
     assert list(checked.layout.warnings) == [f"Sheet “Full”, {warning(4)}"]
+
+
+def test_sheet_may_have_no_rows_left(client, staff):
+    client.force_login(staff)
+    heads = ["Company", "Size"]
+    book = as_xlsx(Page([heads, ["A", "small"]], "New"), Page([heads, ["B", "small"]], "Old", hidden=[2]))
+    assert Wizard(client, "firms", book).choose("omit").accept() == [("A", None, "", "")]
 
 
 def test_repeated_name_names_both_rows():
