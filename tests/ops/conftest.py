@@ -1,6 +1,10 @@
 """Fixtures that several test files of this app use."""
 
+from types import SimpleNamespace
+
 import pytest
+
+from ops.setup import bootstrap, wizard
 
 
 @pytest.fixture
@@ -16,3 +20,35 @@ def plain_checkout(settings, tmp_path_factory):
     link.symlink_to(settings.BASE_DIR)
     settings.BASE_DIR = link
     return link
+
+
+@pytest.fixture
+def session(tmp_path, monkeypatch):
+    """``session(answers, **given)``: the questions in this process; what would follow them is noted."""
+    notes = SimpleNamespace(file=tmp_path / ".env", said=[], told=None)
+    monkeypatch.setattr(bootstrap, "place", [notes.file])
+    monkeypatch.setattr(bootstrap, "given", {})
+    monkeypatch.setattr("sys.stdin", SimpleNamespace(isatty=lambda: False))
+
+    def finish(_file, _written, **told):
+        notes.told = told
+        return True
+
+    monkeypatch.setattr(wizard, "finish_elsewhere", finish)
+
+    def go(answers=(), *, is_asking=True, **given):
+        left = iter(answers)
+
+        def answer(question):
+            notes.said.append(question)
+            typed = next(left, None)
+            if typed is None:
+                raise EOFError
+            return typed
+
+        monkeypatch.setattr("builtins.input", answer)
+        wizard.go_through(given, is_asking=is_asking, say=notes.said.append)
+        return notes
+
+    go.notes = notes
+    return go
