@@ -13,11 +13,8 @@ from django.views.decorators.http import require_safe
 from core import modules
 from core.cache.caching import public_page
 from core.charts.bars import stacked_bar
-from market.domain.cases.counts import headline_counts
-from market.domain.cases.purchases import summary_of
 from market.domain.findings import reading
 from market.models import Finding, Need
-from market.views.cases.public import newest
 from market.views.findings.views import PER_PAGE, asked_of, read_sections, section_options
 
 MOST_CARDS, MOST_SEGMENTS = 9, 20
@@ -28,15 +25,12 @@ MOST_CARDS, MOST_SEGMENTS = 9, 20
 def board(request: HttpRequest) -> HttpResponse:
     """The number of queries does not depend on the number of rows."""
     is_open = Need.objects.open_at(timezone.now())
-    tenders, figures = closing_first(is_open.exclude(setad_number=None)), newest()
+    tenders = closing_first(is_open.exclude(setad_number=None))
     context = {
         "room": "market",
         "requests": closing_first(is_open.filter(setad_number=None).prefetch_related("capabilities")),
         "has_tenders": bool(tenders) or modules.is_on("tenders"),
         "tenders": tenders,
-        "figures": figures,
-        "counts": headline_counts(),
-        "purchases": summary_of(figures.document) if figures else None,
     }
     return render(request, "market/board.html", context | analysis(request))
 

@@ -148,7 +148,9 @@ def test_archived_pages_offer_nothing_to_submit(staff):
     for browser in (as_user(), as_user(staff)):
         for page in map(browser.open, paths):
             assert "Archived page." in page.source
-            assert not re.search("Open for bids|Open now|call is open|Get alerts|Send reply|to reply", page.text)
+            assert not re.search(
+                "Open for bids|Open now|call is open|Get alerts|Send reply|Submit bid|to reply", page.text
+            )
             assert closed_links(page) == []
 
 

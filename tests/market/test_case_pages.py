@@ -42,13 +42,13 @@ def test_withheld_rows_have_no_bar(client, published):
 
     assert "5,500 rials" in main.one(id="total").text
     assert "Price 2,200 rials" in texts(main.one(id="reasons"), "li")
-    charts = main.all("article")
+    charts = main.one(id="money").all("article")
     assert charts
     for chart in charts:
         withheld = chart.one("p").text.removeprefix("Withheld: ").split("; ")
         assert len(withheld) == 2
         assert [name for name in withheld if name in chart.one("ol").text] == []
-    assert "%" not in main.text
+    assert "%" not in main.one(id="money").text
 
 
 def test_no_figure_of_a_hidden_row_stands_on_the_page_or_in_the_file(client, published):

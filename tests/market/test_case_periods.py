@@ -105,7 +105,7 @@ def test_share_needs_a_known_winner(firms, branches, winner, count, total):
     for firm in firms[:count]:
         build_cases.row(firm=firm, winner=winner, amount=1000)
     assert publish_figures(by=None).document["all"] == total
-    assert purchases()["locations"][-1] == ("local", "This province", "2.7%")  # 150 of 5,650
+    assert purchases()["locations"][-1] == ("agree", "This province", "2.7%")  # 150 of 5,650
 
 
 def test_incomplete_sums_have_no_share(client, firms, branches):
@@ -138,11 +138,12 @@ def test_incomplete_row_reads_at_least(client, firms, branches):
     assert ["at least" in bar.text for bar in bars] == [False, True, True]
 
 
-def test_withheld_share_leaves_the_amount(firms, branches):
+def test_withheld_share_leaves_the_amount(client, firms, branches):
     write(firms, branches, local=[4])
     publish_figures(by=None)
-    assert purchases()["outside"]["amount"] == "5,500 rials"
-    assert "share" not in purchases()
+    page = shown(client.get("/en/market/cases/"))
+    assert page.one(id="total").text.startswith("5,500 rials")
+    assert page.all(id="locations") == []
 
 
 def test_amounts_are_of_latest_period(client, firms, branches):
@@ -152,7 +153,8 @@ def test_amounts_are_of_latest_period(client, firms, branches):
     publish_figures(by=None)
 
     assert purchases()["period"] == "2025/26"
-    assert "/en/market/cases/?period=2" in client.get("/en/market/").text
+    assert "2025/26" in shown(client.get("/en/market/cases/")).one(id="suppliers").text
+    assert "2024/25" in shown(client.get("/en/market/cases/?period=1")).one(id="suppliers").text
     assert shown(client.get("/en/market/cases/?period=2")).one(id="total").text.startswith("5,500 rials")
     assert "all counted purchases,hidden" in client.get("/en/market/cases/figures.csv?period=1").text
     assert client.get("/en/market/cases/?period=3").status_code == 404

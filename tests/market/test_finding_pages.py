@@ -271,7 +271,7 @@ def test_the_pages_take_a_fixed_number_of_queries(client, django_assert_num_quer
             for other in plans:
                 row.links.get_or_create(plan=other)
         make.entry(plan)
-    with django_assert_num_queries(11):
+    with django_assert_num_queries(9):
         client.get("/market/")
     with django_assert_num_queries(4):
         client.get("/market/findings/")

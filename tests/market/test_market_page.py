@@ -59,19 +59,32 @@ def test_more_than_nine_lead_to_the_list_with_filters(client):
     assert requests.links()[0] == ("Show all and filter", "/en/market/needs/")
 
 
-def test_the_headline_and_its_charts_are_built_from_the_publication(client):
+def test_market_only_links_to_purchases(client):
     CaseFigures.objects.create(number=1, added=15, document=document(), made_by=build.user())
 
     page = shown(client.get("/en/market/")).one("main")
 
-    headline = page.one("section", id="outflow")
-    assert headline.one("h2").text.startswith("80.0% of reported purchases")
-    assert "80 billion rials out of 100 billion rials, or 10 of the 15" in headline.text.replace(".00", "")
-    assert [share.text for share in headline.all("b")] == ["60.0%", "20.0%", "20.0%"]
-    assert [item.text for item in page.one("ol", class_="ranked").all("li")] == ["Grade 50.0%", "Price 25.0%"]
-    assert "Rare" not in page.text
-    assert page.one("h2", id="h-supply").text == "Members could have supplied 7 of those 10 purchases"
+    assert page.one("a", id="outflow").attributes["href"] == "/en/market/cases/"
+    assert "rials" not in page.text
+    assert "%" not in page.text
+
+
+def test_supplier_charts_follow_publication(client):
+    CaseFigures.objects.create(number=1, added=15, document=document(), made_by=build.user())
+
+    page = shown(client.get("/en/market/cases/")).one(id="suppliers")
+
+    assert [share.text for share in page.one(id="locations").all("b")] == ["60.0%", "20.0%", "20.0%"]
+    assert page.one(id="supply").one("h3").text == "Members could have supplied 7 of the 10 outside purchases"
     assert len(page.one("svg", class_="units").all("rect")) == 10
+
+
+@pytest.mark.parametrize("tables", [{}, {"supply": [row("yes", 7, 50)]}])
+def test_no_total_no_supplier_charts(client, tables):
+    empty = {"version": 1, "all": None, "outside": None, "tables": tables}
+    CaseFigures.objects.create(number=1, added=1, document=empty, made_by=build.user())
+
+    assert shown(client.get("/en/market/cases/")).all(id="suppliers") == []
 
 
 def test_a_withheld_row_is_not_drawn():
@@ -82,7 +95,6 @@ def test_a_withheld_row_is_not_drawn():
 
     assert locations == [("Outside the province", "80.0%"), ("This province", "20.0%")]
     assert summary["supply"] is None
-    assert summary_of({"all": None, "outside": None, "tables": {}}) is None
 
 
 def test_the_buttons_lead_everybody_to_a_page_they_may_use(client):
@@ -117,3 +129,14 @@ def test_bids_are_compared_by_price_and_choosing_one_fills_in_the_outcome(client
     assert [form.initial[name] for name in ("outcome", "winner", "amount")] == ["local", cheap.pk, 5000]
     need.refresh_from_db()
     assert need.state == "closed"
+
+
+def test_bid_button_names_the_bid(client):
+    member = build.user()
+    build_needs.firm_of(member)
+    need = build_needs.need()
+    client.force_login(member)
+
+    page = shown(client.get(f"/en/market/needs/{need.number}/own/", follow=True))
+
+    assert page.one("form", id="answer").one("button").text == "Submit bid"

@@ -48,7 +48,7 @@ def test_headlines_name_newest_year(client):
     record(4)
     record(1, winner="local")
     record(4, year=1404)
-    for url in ("/en/market/", "/en/market/cases/", reverse("reports:results")):
+    for url in ("/en/market/cases/", reverse("reports:results")):
         text = client.get(url).text
         assert "4 of 5 recorded purchases went outside the province" in text
         assert ("Not all purchases are recorded" in text) == (url == "/en/market/cases/")

@@ -105,15 +105,13 @@ def awards(figures: Figures) -> Awards | None:
     return Awards(local["cases"] + outside["cases"], local["amount"], outside["amount"])
 
 
-def headline_period(document: Figures) -> tuple[Figures, int | None]:
-    """The newest period, whatever its outcome, and its number if there are several.
+def headline_period(document: Figures) -> Figures:
+    """The newest period, whatever its outcome.
 
     What version 1 left over of a year is not a fair sample, so all years take its place.
     """
-    periods = published_periods(document)
-    if periods[-1].get("is_remainder"):
-        return document, None
-    return periods[-1], len(periods) if len(periods) > 1 else None
+    newest = published_periods(document)[-1]
+    return document if newest.get("is_remainder") else newest
 
 
 def period_name(figures: Figures) -> str:

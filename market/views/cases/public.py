@@ -11,6 +11,7 @@ from core.cache.caching import public_page
 from council.models.cluster import in_language
 from market.domain.cases.counts import finished_years
 from market.domain.cases.periods import cell_share, is_complete, period_name, published_periods
+from market.domain.cases.purchases import summary_of
 from market.domain.cases.sums import CATEGORIES, QUARTERS, REASONS, SUPPLY, WINNERS
 from market.models import CaseFigures, ProcurementCase
 from members.domain.surveys.suppression import LEAST_FIRMS, LEAST_TOTAL
@@ -48,6 +49,7 @@ def case_figures(request):
         "years": years,
         "sample": bool(figures and figures.is_sample) or any(year.is_sample for year in years),
         "outside": headline(document)["outside"] if figures else None,
+        "purchases": summary_of(document) if figures else None,
         "charts": charts(document) if figures else [],
         "period": period_name(document) if figures else "",
         "periods": period_links(figures.document) if figures else [],
