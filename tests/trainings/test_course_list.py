@@ -162,11 +162,11 @@ def test_twenty_stand_on_a_page_and_the_filters_travel(client):
 
 
 @pytest.mark.parametrize("rows", [1, 10])
-def test_the_list_takes_five_queries_and_one_for_the_newest_jobs(client, django_assert_num_queries, rows):
+def test_the_list_takes_five_queries(client, django_assert_num_queries, rows):
     for number in range(rows):
         course = build_trainings.course(days=(7,), provider=build.institution(f"place-{number}"), city=f"شهر {number}")
         build_trainings.enrolment(course)
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(5):
         client.get("/trainings/")
     with django_assert_num_queries(5):
         client.get("/trainings/?open=1&kind=ict&provider=place-0")

@@ -162,10 +162,10 @@ def test_the_list_is_narrowed_by_kind_and_city(client, boss, firm):
     assert len(cities) == 2
 
 
-def test_the_newest_stand_on_the_home_page_and_with_the_courses_only_while_there_are_any(client, boss, firm):
+def test_newest_job_is_on_home_page_only(client, boss, firm):
     pages = [reverse("reports:home"), reverse("trainings:course_list")]
     address = "/jobs/1/"
     assert [len(shown(client.get(page)).all("a", href=address)) for page in pages] == [0, 0]
     build_jobs.vacancy(firm)
 
-    assert [len(shown(client.get(page)).all("a", href=address)) for page in pages] == [1, 1]
+    assert [len(shown(client.get(page)).all("a", href=address)) for page in pages] == [1, 0]

@@ -42,7 +42,7 @@ def offered() -> QuerySet[Any]:
 
 
 def newest_vacancies(count: int = 2) -> list[Vacancy]:
-    """For other pages. One query."""
+    """No page uses this; it is a public name of an earlier release. One query."""
     return list(offered()[:count])
 
 

@@ -28,7 +28,6 @@ from trainings.domain.entries import entry_of
 from trainings.domain.sections import of_section
 from trainings.domain.standing import stand
 from trainings.models import Course, CourseSession
-from trainings.views.jobs.public import newest_vacancies
 from trainings.views.public.catalogue import asked_of, find, lists, read_sections
 
 MODES = {(True, False): "Onsite", (True, True): "Blended"}
@@ -115,9 +114,9 @@ PER_PAGE = 20
 @require_safe
 @public_page
 def course_list(request):
-    """Announced courses that match, twenty a page, and the newest jobs.
+    """Announced courses that match, twenty a page.
 
-    Six queries and the frame's one, for ten courses or 10,000.
+    Five queries, for ten courses or 10,000.
     """
     asked, courses = asked_of(request.GET), announced(request.user)
     sections = read_sections(asked)
@@ -140,7 +139,6 @@ def course_list(request):
         "is_filtered": bool(asked.chosen),
         "lists": lists(asked, counts, sections),
         "open_count": counts["open"]["1"],
-        "vacancies": newest_vacancies() if page.number == 1 and not asked.chosen else [],
     }
     return render(request, "trainings/course_list.html", context)
 
