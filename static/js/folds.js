@@ -2,7 +2,7 @@
    by themselves. */
 "use strict";
 (() => {
-  const MOVED = /^#(entr|reading|evidence|visit|baseline|payment|story|findings|curve|months|years|as_?of|badge)/;
+  const MOVED = /^#(entr|reading|evidence|visit|baseline|payment|story|findings|s?curve|months|years|as_?of|badge)/;
   const show = () => {
     const place = document.getElementById(location.hash.slice(1));
     const other = document.querySelector("a[data-other-anchors]"); // older links name parts that have moved there

@@ -122,7 +122,8 @@ def test_the_keyboard_reaches_the_content_the_day_and_the_months(visit, year):
 
 def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, year):
     page = visit().page
-    page.goto(PLANS)
+    page.goto(f"{PLANS}#scurve")  # an older link, which leads to the year's page
+    page.wait_for_url("**/progress/1403/?as_of=1403-06-31#scurve")
 
     description = page.locator("#scurve [role=img]").get_attribute("aria-label")
     page.click("#months > summary")
@@ -141,8 +142,9 @@ def test_calendars_follow_the_text_and_the_curve_runs_left_to_right(visit, year,
     places = {
         "ruler": [page.locator(".ruler li").nth(at).bounding_box()["x"] for at in (0, 11)],
         "months": [page.locator(".gantt .months > span").nth(at).bounding_box()["x"] for at in (0, 11)],
-        "curve": [page.locator(".plot .month").nth(at).bounding_box()["x"] for at in (0, 3)],
     }
+    page.goto(f"{prefix}/progress/1403/")
+    places["curve"] = [page.locator(".plot .month").nth(at).bounding_box()["x"] for at in (0, 3)]
 
     assert {name: first > last for name, (first, last) in places.items()} == {
         "ruler": first_is_right,
@@ -158,7 +160,7 @@ def test_on_paper_the_tables_stay_and_the_controls_go(visit, year, no_horizontal
     page.emulate_media(media="print")
 
     assert [page.locator(part).first.is_visible() for part in (".asof form", ".nav")] == [False] * 2
-    assert [page.locator(part).is_visible() for part in (".sample", "#made table", "#scurve .plot")] == [True] * 3
+    assert [page.locator(part).is_visible() for part in (".sample", "#made table", ".gantt")] == [True] * 3
     assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
     no_horizontal_scroll(page)
 

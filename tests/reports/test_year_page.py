@@ -163,7 +163,7 @@ def test_blocks_of_rooms_to_come_are_left_out(client):
     small_year()
 
     assert sections(client.get(SHAHRIVAR)) == ["plans", "scurve", "decisions"]
-    assert sections(client.get(PLANS)) == ["gantt", "slipped", "scurve", "plans"]
+    assert sections(client.get(PLANS)) == ["gantt", "slipped", "plans"]
 
 
 def test_every_place_of_the_page_that_others_point_to_leads_on(client):

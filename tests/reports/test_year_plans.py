@@ -3,7 +3,7 @@
 import pytest
 
 from actionplans.models import ActionPlan
-from tests.reports.build_year import PLANS, day, even_year, small_year
+from tests.reports.build_year import PLANS, SHAHRIVAR, day, even_year, small_year
 from tests.reports.shown import section, shown, texts
 from tests.support import build
 
@@ -41,7 +41,7 @@ def test_shares_are_rounded_so_that_they_add_up_to_the_shown_sum(client):
 def test_the_curve_and_its_table_end_at_the_day(client):
     small_year()
 
-    curve = section(client.get(PLANS), "scurve")
+    curve = section(client.get(SHAHRIVAR), "scurve")
 
     assert curve.rows()[1:] == [
         ["فروردین", "۰٫۰", "—", "—"],
@@ -62,13 +62,13 @@ def test_equal_reported_line_is_not_drawn(client):
     even_year(["100"], [50])
     build.entry(ActionPlan.objects.get().activities.get(), 20, day(3, 31), verified=20)
 
-    assert texts(section(client.get(f"/en{PLANS}"), "scurve"), "li") == ["Done and verified", "Planned"]
+    assert texts(section(client.get(f"/en{SHAHRIVAR}"), "scurve"), "li") == ["Done and verified", "Planned"]
 
 
 def test_a_day_inside_a_month_has_its_own_point(client):
     build.entry(small_year().works, 0, day(1, 31))
 
-    curve = section(client.get("/progress/1403/plans/?as_of=1403-03-05"), "scurve")
+    curve = section(client.get("/progress/1403/?as_of=1403-03-05"), "scurve")
 
     assert curve.rows()[2:5] == [
         ["اردیبهشت", "۰٫۰", "—", "—"],
@@ -81,7 +81,7 @@ def test_a_day_inside_a_month_has_its_own_point(client):
 def test_the_curve_runs_from_left_to_right_in_both_languages(client, prefix):
     small_year()
 
-    curve = section(client.get(f"{prefix}{PLANS}"), "scurve")
+    curve = section(client.get(f"{prefix}{SHAHRIVAR}"), "scurve")
 
     line = curve.all("polyline")[0].attributes["points"].split()
     assert (line[0], line[-1]) == ("0.0,100.0", "100.0,0.0")

@@ -1,4 +1,4 @@
-"""The plans of a year in full: the curve, the calendar, what slipped and why, and how the year's figure is made."""
+"""The plans of a year in full: the calendar, what slipped and why, and how the year's figure is made."""
 
 from dataclasses import replace
 from typing import Any
@@ -15,7 +15,6 @@ from reports.domain.reading.sections import SectionPlans
 from reports.domain.wording import charts
 from reports.domain.wording.addresses import Addresses, as_of_form, decision_url
 from reports.domain.wording.badge import year_embedding
-from reports.domain.wording.month_chart import month_chart
 from reports.domain.wording.words import Words, geometry
 from reports.views.pages import sums
 from reports.views.pages.cards import plan_cards
@@ -56,11 +55,10 @@ def only(progress: YearProgress, section: SectionPlans) -> YearProgress:
 
 
 def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any]:
-    """The progress curve and its calculation, for an approved year."""
+    """The calculation of an approved year's figures."""
     progress, figures = rows.progress, rows.progress.figures
     totals = {"planned": figures.planned, "reported": figures.reported, "verified": figures.verified}
     return {
-        "curve": month_chart(rows.year, progress.series, words, has_schedule=figures.has_schedule),
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
         "has_schedule": figures.has_schedule,
     }
