@@ -8,6 +8,7 @@ from django.utils.translation import ngettext
 from core import governance
 from handover.domain.standing import readiness_of
 from handover.models import Criterion
+from persian.jalali import today
 
 
 def year_remedied(year, words):
@@ -42,9 +43,11 @@ def handover(standing, words):
 
 
 def readiness_at(year):
-    """The standing on the year's last day; None before the first assessment, and in the network's own years."""
+    """The standing on the year's last day; None before the first assessment, in a future year and in the network's."""
+    if year.is_network_year or today() < year.start:
+        return None
     rows = list(map(criterion, year.criteria or []))
-    return readiness_of(rows) if any(row.score is not None for row in rows) and not year.is_network_year else None
+    return readiness_of(rows) if any(row.score is not None for row in rows) else None
 
 
 def criterion(row):
