@@ -65,6 +65,7 @@ def next_deadline(progress: PlanProgress) -> dict[str, Any] | None:
         when = ngettext("%(count)s day overdue", "%(count)s days overdue", -days)
     return {
         "day": due.facts.finish,
+        "has_passed": days < 0,
         "when": when % {"count": number(abs(days))},
         "title": in_language(due.facts.title, due.facts.title_en),
         "end": max(row.facts.finish for row in progress.figures.activities),

@@ -32,6 +32,17 @@ def reported(plan, staff):
     return plan
 
 
+@pytest.mark.parametrize(
+    ("day", "text"),
+    [(20, "Next deadline 20 December 2024 today"), (21, "Past deadline 20 December 2024 1 day overdue")],
+)
+def test_past_deadline_is_not_next(editor, reported, clock, facilitator, day, text):
+    clock.move_to(f"2024-12-{day}T10:00+03:30")
+    editor.force_login(facilitator)
+
+    assert text in text_of(editor.get(url(reported)), ".figures")
+
+
 def test_the_page_shows_progress_budget_and_deadline(editor, reported):
     page = editor.get(url(reported))
 
