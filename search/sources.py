@@ -74,7 +74,8 @@ def plans():
     """With the activities of the newest baseline; drafts of activities are nobody's to read."""
     newest = Baseline.objects.filter(plan=OuterRef("baseline__plan")).order_by("-version").values("pk")[:1]
     activities = BaselineActivity.objects.filter(baseline__plan=OuterRef("pk"), baseline=Subquery(newest))
-    titles = activities.order_by().values("baseline").annotate(rows=JSONList("activity__title")).values("rows")
+    both = joined("activity__title", "activity__title_en")
+    titles = activities.order_by().values("baseline").annotate(rows=JSONList(both)).values("rows")
     return rows_of(
         ActionPlan.objects.visible_to(NOBODY),
         title=F("title"),
