@@ -65,7 +65,8 @@ def test_a_figure_can_be_followed_to_report_verifier_decision_and_minutes(client
     assert last_number(year_sum.rows()[-1]) == headline == "۹٫۰"
     assert year_sum.rows()[1][-1] == "۹٫۰ ۶۰ × ۱۵٫۰"
     assert "۱۵٫۰" in section(plan, "headline").text
-    assert "تأییدشده با ۳۰٫۰ مشاور-ناظر فنی" in report.text
+    assert "تأییدشده با ۳۰٫۰\u200f٪" in report.text
+    assert "بررسی: مشاور-ناظر فنی" in report.text
     assert "۱۴۰۳/۰۱-۰۱" in shown(client.get(decision_address)).one("main").one("header").text
     assert client.get(minutes_address).status_code == 200
     assert any(address == decision_address for _words, address in shown(client.get(minutes_address)).links())
@@ -92,16 +93,16 @@ def test_every_report_says_who_verified_or_returned_it_when_and_why(client, faci
         entry.pk: page.one("li", id=f"entry-{entry.pk}") for entry in (made.returned, made.waiting, made.verified)
     }
     assert reports[made.returned.pk].text == (
-        "۳۱ شهریور گزارش‌شده ۹۰٫۰ تأییدشده — برگشت‌خورده مینا ناظری، مشاور-ناظر فنی · ۲ مهر ۱۴۰۳ "
-        "دلیل: سندی پیوست نشده است. ثبت: عامل توسعه خوشه، ۳۱ شهریور ۱۴۰۳"
+        "۳۱ شهریور گزارش‌شده ۹۰٫۰\u200f٪ برگشت‌خورده دلیل: سندی پیوست نشده است. "
+        "ثبت: عامل توسعه خوشه، ۳۱ شهریور ۱۴۰۳ · بررسی: مینا ناظری، مشاور-ناظر فنی، ۲ مهر ۱۴۰۳"
     )
     assert reports[made.waiting.pk].text == (
-        "۳۱ تیر گزارش‌شده ۸۰٫۰ تأییدشده — مانع: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر "
-        "در انتظار بررسی ناظر ثبت: عامل توسعه خوشه، ۱ مرداد ۱۴۰۳"
+        "۳۱ تیر گزارش‌شده ۸۰٫۰\u200f٪ در انتظار بررسی ناظر مانع: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر "
+        "ثبت: عامل توسعه خوشه، ۱ مرداد ۱۴۰۳"
     )
     assert reports[made.verified.pk].text == (
-        "۵ خرداد گزارش‌شده ۴۰٫۰ تأییدشده ۳۰٫۰ دو جلسه برگزار شد. تأییدشده با ۳۰٫۰ مینا ناظری، مشاور-ناظر فنی · "
-        "۲۰ خرداد ۱۴۰۳ دلیل: یک صورت‌جلسه پیوست نیست. ثبت: عامل توسعه خوشه، ۵ خرداد ۱۴۰۳"
+        "۵ خرداد گزارش‌شده ۴۰٫۰\u200f٪ تأییدشده با ۳۰٫۰\u200f٪ دو جلسه برگزار شد. دلیل: یک صورت‌جلسه پیوست نیست. "
+        "ثبت: عامل توسعه خوشه، ۵ خرداد ۱۴۰۳ · بررسی: مینا ناظری، مشاور-ناظر فنی، ۲۰ خرداد ۱۴۰۳"
     )
     assert [node.attributes["id"] for node in page.one(id="activity-1").all("li")] == [
         f"entry-{made.waiting.pk}", f"entry-{made.verified.pk}",
@@ -114,12 +115,14 @@ def test_evidence_shows_caption_and_hash_to_all_and_the_file_to_whom_it_is_relea
     released = evidence(made.verified, facilitator, caption="صورت‌جلسه", is_public=True, sha256="d" * 64)
 
     report = section(client.get(HISTORY), f"entry-{made.verified.pk}")
+    checksums = section(client.get(HISTORY), "activity-1").one("details")
     client.force_login(facilitator)
     mine = section(client.get(HISTORY), f"evidence-{closed.pk}")
 
     assert [report.one(id=f"evidence-{row.pk}").text for row in (closed, released)] == [
-        f"مستندات: فهرست حضور (PDF · ۲۲۰ کیلوبایت · غیرعمومی) SHA-256 {'c' * 64}",
-        f"مستندات: صورت‌جلسه (PDF · ۲۲۰ کیلوبایت) SHA-256 {'d' * 64}",
+        "مستندات: فهرست حضور (PDF · ۲۲۰ کیلوبایت · غیرعمومی)",
+        "مستندات: صورت‌جلسه (PDF · ۲۲۰ کیلوبایت)",
     ]
+    assert [code.text for code in checksums.all("code")] == ["c" * 64, "d" * 64]
     assert report.links() == [("صورت‌جلسه", f"/files/{released.file_id}/")]
     assert mine.links() == [("فهرست حضور", f"/files/{closed.file_id}/")]

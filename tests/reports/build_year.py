@@ -69,11 +69,11 @@ def small_year(*, facilitator=None, supervisor=None, **plan_fields):
     )  # fmt: skip
 
 
-def evidence(entry, by, *, caption="صورت‌جلسه", is_public=False, sha256="a" * 64):
+def evidence(entry, by, *, caption="صورت‌جلسه", is_public=False, sha256="a" * 64, **fields):
     file = StoredFile.objects.create(
         sha256=sha256, name="minutes.pdf", content_type="application/pdf", size=220 * 1024, uploaded_by=by
     )
-    return Evidence.objects.create(entry=entry, file=file, caption=caption, is_public=is_public, added_by=by)
+    return Evidence.objects.create(entry=entry, file=file, caption=caption, is_public=is_public, added_by=by, **fields)
 
 
 def even_year(weights, verified):

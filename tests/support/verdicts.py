@@ -41,7 +41,8 @@ def assert_same_roles(plan, supervisor):
             steps = list(report.verifications.order_by("pk"))
             by_office = [step.by_id != supervisor.pk for step in steps]
             verdict = report.verifications.filter(by=supervisor).order_by("pk").last()
-            words = page.xpath(f"//li[@id='{name}-{report.pk}']/p[@class='note']/b/text()")
+            (row,) = page.xpath(f"//li[@id='{name}-{report.pk}']")
+            words = [*row.xpath("p[@class='note']/b/text()"), *(last.text for last in row.find_class("st"))]
             assert [word in OFFICE_WORDS for word in words] == by_office, report.key
             for row in (source[report.key] for source in sources):
                 assert row["verdict"] == (steps[-1].verdict if steps else "waiting"), row

@@ -69,10 +69,10 @@ def activity_histories(rows: PlanRows, entries: list[Block], words: Words) -> li
         reports[row.activity_id].append(entry)
         if row.activity_id not in found:
             found[row.activity_id] = heading(row.activity, words) | {"schedule": _("Not in this version of the plan")}
-    return [
-        row | {"reports": reports[key], "count": report_count(words, rows.counts[key]) if key in rows.counts else ""}
-        for key, row in found.items()
-    ]
+    for key, history in found.items():
+        history["reports"], history["has_files"] = reports[key], any(report["evidence"] for report in reports[key])
+        history["count"] = report_count(words, rows.counts[key]) if key in rows.counts else ""
+    return list(found.values())
 
 
 def schedule(facts: ActivityFacts, words: Words) -> str:

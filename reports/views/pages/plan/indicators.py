@@ -7,7 +7,7 @@ from django.utils.translation import ngettext
 
 from reports.domain.wording.units import unit_for
 from reports.views.pages.plan.evidence import evidence_of
-from reports.views.pages.plan.records import RETURNED, readable, recorded, view
+from reports.views.pages.plan.records import RETURNED, readable, recorded, verdict_lines, view
 
 
 def indicator_rows(rows, people, words):
@@ -32,6 +32,7 @@ def indicator_row(result, readings, words):
         "start_on": words.day(indicator.baseline_on) if indicator.baseline_on else "",
         "target": words.figure(result.target),
         "readings": readings,
+        "has_files": any(reading["evidence"] for reading in readings),
         "count": count % {"count": words.figure(len(readings))} if readings else "",
     }
 
@@ -40,14 +41,13 @@ def reading_row(reading, rows, people, words):
     verdicts = rows.verdicts.get(("reading", reading.pk), [])
     return {
         "anchor": f"reading-{reading.pk}",
-        "is_reading": True,
-        "notes": (),
         "day": words.day(reading.as_of),
-        "value": words.figure(reading.value),
+        "iso": reading.as_of.isoformat(),
+        "reported": words.figure(reading.value),
         "narrative": words.persian(readable(reading.note, reading.withheld)),
         "withheld": reading.withheld,
         "by": recorded(reading, people, words),
-        "views": [reading_view(reading, verdict, people, words) for verdict in verdicts],
+        **verdict_lines([reading_view(reading, verdict, people, words) for verdict in verdicts]),
         "evidence": evidence_of(("reading", reading.pk), rows, words),
     }
 

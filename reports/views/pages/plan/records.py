@@ -8,44 +8,41 @@ from actionplans.models import Verification
 from reports.views.pages.plan.evidence import evidence_of
 from reports.views.pages.plan.visits import visit_link
 
-VERIFIED, RETURNED = Verification.Verdict.VERIFIED, Verification.Verdict.RETURNED
+RETURNED = Verification.Verdict.RETURNED
 
 
 def entry_rows(rows, people, words):
-    """One dict per report, newest first; ``views`` are all verdicts on it, the last one counts."""
-    shown = []
-    for entry in rows.entries:
-        verdicts = rows.verdicts.get(("entry", entry.pk), [])
+    """One dict per report, newest first."""
+    shown, previous = [], {}
+    for entry in reversed(rows.entries):
+        views = [entry_view(entry, verdict, people, words) for verdict in rows.verdicts.get(("entry", entry.pk), [])]
         shown.append(
             {
                 "anchor": f"entry-{entry.pk}",
-                "is_reading": False,
                 "day": words.short_day(entry.as_of),
                 "iso": entry.as_of.isoformat(),
-                "reported": words.percent(entry.percent),
+                "reported": words.share(entry.percent),
                 "word": words.persian(readable(entry.progress_word, entry.withheld)),
-                "verified": words.percent(verified_figure(verdicts, "percent")),
                 "by": recorded(entry, people, words),
                 "narrative": words.persian(readable(entry.narrative, entry.withheld)),
                 "withheld": entry.withheld,
-                "notes": notes(entry, words),
-                "views": [entry_view(entry, verdict, people, words) for verdict in verdicts],
+                **notes(entry, previous.get(entry.activity_id), words),
+                **verdict_lines(views),
                 "evidence": evidence_of(("entry", entry.pk), rows, words),
             }
         )
-    return shown
+        previous[entry.activity_id] = entry
+    return shown[::-1]
+
+
+def verdict_lines(views):
+    """``verdict`` is the one that counts. It is the last, and the others are ``earlier``."""
+    return {"verdict": views[-1] if views else None, "earlier": views[:-1]}
 
 
 def readable(text, notice):
     """The text, unless the notice that it is withheld has taken its place: pages print that once."""
     return "" if text == notice else text
-
-
-def verified_figure(verdicts, name):
-    """The supervisor's own figure if the newest verdict is «verified», else None."""
-    if verdicts and verdicts[-1].verdict == VERIFIED:
-        return getattr(verdicts[-1], name)
-    return None
 
 
 def recorded(row, people, words):
@@ -56,35 +53,40 @@ def recorded(row, people, words):
     )
 
 
-def notes(entry, words):
-    """What else the report says, each with its word."""
+def notes(entry, previous, words):
+    """The report's labelled notes. An obstacle and its action are left out while they repeat the previous report's."""
+
+    def text(report, name):
+        persian = readable(getattr(report, name), report.withheld) if report else ""
+        return persian and words.text(persian, getattr(report, f"{name}_en", ""))
+
+    obstacle, action = text(entry, "obstacle"), text(entry, "corrective_action")
+    is_same = bool(obstacle) and obstacle == text(previous, "obstacle")
     pairs = [
-        (_("Reason for the decrease"), entry.fall_reason, ""),
-        (_("Obstacle"), entry.obstacle, entry.obstacle_en),
-        (_("Corrective action"), entry.corrective_action, entry.corrective_action_en),
+        (_("Reason for the decrease"), text(entry, "fall_reason")),
+        (_("Obstacle"), "" if is_same else obstacle),
+        (_("Corrective action"), "" if is_same and action == text(previous, "corrective_action") else action),
     ]
-    return [
-        (word, words.text(persian, english)) for word, persian, english in pairs if readable(persian, entry.withheld)
-    ]
+    return {"notes": [(label, note) for label, note in pairs if note], "has_same_obstacle": is_same}
 
 
 def entry_view(entry, verdict, people, words):
-    """One verdict in words: «Verified as 70.0», by whom, when, why."""
+    """One verdict in words: «Verified as 70.0%», by whom, when, why."""
     if verdict.verdict == RETURNED:
         word = _("Returned")
     elif verdict.percent == entry.percent:
         word = _("Verified")
     else:
-        word = _("Verified as %(percent)s") % {"percent": words.percent(verdict.percent)}
+        word = _("Verified as %(percent)s") % {"percent": words.share(verdict.percent)}
     return view(verdict, word, people, words)
 
 
 def view(verdict, word, people, words):
+    by = _("withdrawn by {who}, {day}") if verdict.is_undo else _("reviewed by {who}, {day}")
     return {
         "state": "ret" if verdict.verdict == RETURNED else "done",
         "word": verdict.undo_label if verdict.is_undo else word,
-        "who": people.who(verdict.by_id, verdict.at),
-        "day": words.day(timezone.localdate(verdict.at)),
+        "by": format_html(by, who=people.who(verdict.by_id, verdict.at), day=words.day(timezone.localdate(verdict.at))),
         "visit": visit_link(verdict.visit, words),
         "reason": words.persian(readable(verdict.reason, verdict.withheld)),
         "withheld": verdict.withheld,
