@@ -16,7 +16,7 @@ LIVE_FILE = "live.toml"
 
 TEXTS: dict[str, Any] = {"text": [{"key": files.text, "fa": files.text, "en": files.text}]}
 ACTIVITY = files.columns(Activity, "title title_en weight done_when done_when_en") | {"months": [files.whole]}
-ACTIVITY |= dict.fromkeys(("begun?", "continued?", "finished?"), files.text)
+ACTIVITY |= dict.fromkeys(("begun?", "continued?", "finished?"), files.text) | {"later?": [files.text]}
 INDICATOR = {"follows": files.whole, "gain?": files.amount, "target?": files.amount, "counts?": files.one_of([*COUNTS])}
 INDICATOR |= {"activity?": files.whole}
 GAP = {"plan": files.whole, "activity": files.whole} | files.columns(Finding, "title title_en text text_en")

@@ -1,6 +1,7 @@
 """Progress reports of the live demo, with evidence and the supervisor's verdicts."""
 
 import datetime as dt
+from collections import defaultdict
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
@@ -19,6 +20,7 @@ from spreadsheets.export.spreadsheets import csv_text
 BEHIND, SLOW, ON_TIME = Fraction(68, 100), Fraction(90, 100), Fraction(1)
 RECORDED_AFTER, VERIFIED_AFTER, LOCKED_AFTER = (dt.timedelta(days=days) for days in (1, 4, 45))
 VISIT_MONTHS = (3, 6, 9)
+Reported = dict[int, list[int]]  # the percentages reported so far, by activity ID
 
 
 def pace_of(demo: Demo, plan: ActionPlan) -> Fraction:
@@ -52,7 +54,7 @@ def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
 def report_progress(demo: Demo, year: ProgramYear) -> None:
     """Last month's reports of the two slow plans still wait for the supervisor, who returned one of them."""
     plans = list(year.plans.order_by("number").prefetch_related("activities"))
-    reported: dict[int, int] = {}
+    reported: Reported = defaultdict(list)
     for month, day in dates.report_days(year.year, demo.today).items():
         with demo.on(day + RECORDED_AFTER, hour=9):
             entries = [entry for plan in plans for entry in report_plan(demo, plan, day, reported)]
@@ -67,25 +69,31 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
                 services.return_entry(entry=waiting[0], by=demo.user("supervisor"), reason=demo.text("returned"))
 
 
-def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: dict[int, int]) -> list[ProgressEntry]:
-    """Report each started, unfinished activity. ``reported`` holds the last figures, and is brought up to date."""
+def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: Reported) -> list[ProgressEntry]:
+    """Report each started, unfinished activity. ``reported`` is brought up to date."""
     pace, content = pace_of(demo, plan), content_of(demo, plan)
     percents = {activity: percent_done(activity, day, pace) for activity in plan.activities.all()}
-    started = {row: percent for row, percent in percents.items() if row.start <= day and reported.get(row.pk) != 100}
+    started = {row: percent for row, percent in percents.items() if row.start <= day and 100 not in reported[row.pk]}
     evidence = [evidence_of(demo, plan, day, started)] if started else []
     entries = []
     for activity, percent in started.items():
-        stage = "finished" if percent == 100 else "continued" if activity.pk in reported else "begun"
         trouble = {}
         if (pace == BEHIND and percent < 100) or (day == plan.year.end and percent < 90):
             trouble = trouble_of(demo, content)
-        note = content["activity"][activity.number - 1].get(stage) or demo.text(stage)
+        note = next_note(demo, content["activity"][activity.number - 1], percent, len(reported[activity.pk]))
         facts = {"narrative": note, "files": evidence, "by": demo.user("facilitator")}
         entries.append(
             services.record_entry(activity=activity, as_of=day, percent=Decimal(percent), **facts, **trouble)
         )
-        reported[activity.pk] = percent
+        reported[activity.pk].append(percent)
     return entries
+
+
+def next_note(demo: Demo, activity: dict[str, Any], percent: int, earlier_reports: int) -> str:
+    """No note is used twice: once an activity's notes run out, its reports have none until it is finished."""
+    begun, continued, finished = (activity.get(key) or demo.text(key) for key in ("begun", "continued", "finished"))
+    unused = [begun, continued, *activity.get("later", [])][earlier_reports:]
+    return str(finished if percent == 100 else next(iter(unused), ""))
 
 
 def trouble_of(demo: Demo, plan: dict[str, Any]) -> dict[str, str]:

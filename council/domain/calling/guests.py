@@ -4,6 +4,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from django.utils.translation import get_language
+
 from accounts.domain.links import Holder
 from council.domain.electorate import people_of
 from council.models import Meeting, Seat
@@ -53,7 +55,10 @@ class Guest:
 
     @property
     def language(self) -> str:
-        return self.account.language if self.account else "fa"
+        """A sample seat without an account is written to in the language in which the demo is being tried."""
+        if self.account:
+            return str(self.account.language)
+        return get_language() if any(seat.is_sample for seat in self.seats) else "fa"
 
 
 def guests_of(meeting: Meeting) -> list[Guest]:

@@ -59,6 +59,7 @@ AGENDA = files.columns(AgendaItem, "kind title title_en? presenter? text?") | {
 }
 SEAT = files.columns(Seat, "role person person_en? is_voting? decree_number? decree_on? valid_from valid_to?") | {
     "key": files.text,
+    "email?": files.text,
     "institution?": files.text,
     "account?": files.text,
 }

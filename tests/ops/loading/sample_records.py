@@ -1,9 +1,11 @@
 """A sample's verified indicator readings, beside what the portal says of the same things."""
 
+from collections import Counter
 from decimal import Decimal
 
 from actionplans.models import Indicator, IndicatorReading, ProgressEntry
 from actionplans.registries.measures import with_live
+from council.models import Seat
 
 
 def verified(**filters):
@@ -39,3 +41,14 @@ def texts_shared_by_plans():
         for text in filter(None, texts):
             plans.setdefault((year, text), set()).add(plan)
     return [text for (_year, text), users in plans.items() if len(users) > 1]
+
+
+def repeated_notes():
+    """Notes that one activity has in more than one report."""
+    notes = Counter(ProgressEntry.objects.exclude(narrative="").values_list("activity", "narrative"))
+    return [note for (_activity, note), count in notes.items() if count > 1]
+
+
+def seat_domains():
+    """The domain at which each seat is invited; empty for a seat without an address."""
+    return {(seat.user.email if seat.user else seat.email).partition("@")[2] for seat in Seat.objects.all()}

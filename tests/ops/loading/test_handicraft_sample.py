@@ -20,7 +20,7 @@ from editions.models import YearEdition
 from members.models import Firm
 from ops.loading.loading import load_cluster, remove_sample
 from tests.cluster_portal.test_brand import IMAGE
-from tests.ops.loading.sample_records import miscounted, texts_shared_by_plans
+from tests.ops.loading.sample_records import miscounted, repeated_notes, seat_domains, texts_shared_by_plans
 from tests.simulation.browser import Browser
 from tests.support.word_text import Word
 from trainings.models import Learner
@@ -62,6 +62,8 @@ def test_the_live_sample_is_a_handicraft_cluster_on_every_page(settings):
     assert ActionPlan.objects.filter(year__year=1403).count() == 4
     assert miscounted() == {}
     assert texts_shared_by_plans() == []
+    assert repeated_notes() == []
+    assert seat_domains() == {"sample.example"}
     assert not ActionPlan.objects.filter(number=3, year__state="closed", courses=None).exists()
     assert max(learner.enrolments.count() for learner in Learner.objects.all()) == 1
     report = YearEdition.objects.published().get(year__year=1403)

@@ -44,7 +44,13 @@ from reports.registries.year_counts import summarised_years
 from tests.conftest import taken_back
 from tests.editions.read_outputs import book_of, shown, words_of
 from tests.ops.loading.counted import rows
-from tests.ops.loading.sample_records import miscounted, texts_shared_by_plans, values_by_day
+from tests.ops.loading.sample_records import (
+    miscounted,
+    repeated_notes,
+    seat_domains,
+    texts_shared_by_plans,
+    values_by_day,
+)
 from tests.reports.shown import section
 from tests.support.word_text import Word
 from trainings.models import CourseSession
@@ -179,6 +185,11 @@ def test_local_share_is_the_published_one():
 
 def test_each_plan_has_its_own_notes():
     assert texts_shared_by_plans() == []
+    assert repeated_notes() == []
+
+
+def test_every_seat_has_a_sample_address():
+    assert seat_domains() == {"sample.example"}
 
 
 def test_every_session_has_a_topic():
@@ -192,7 +203,7 @@ def test_some_listed_firms_have_logos():
 
 def test_finished_years_of_purchases_are_published(client):
     assert [period["years"] for period in newest().document["periods"]] == [[1403, 1403], [1404, 1404]]
-    assert 'id="outflow"' in client.get("/market/").text
+    assert 'id="total"' in client.get("/market/cases/").text
 
 
 def test_plans_continue_with_their_findings_and_photos(client):
