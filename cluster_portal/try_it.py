@@ -29,7 +29,9 @@ EXAMPLE_DELAY = dt.timedelta(days=30)
 def try_it(request: HttpRequest) -> HttpResponse:
     if not is_demo_request(request):
         raise Http404
-    context = {"edit": edit_tour(), "evidence": evidence_tour(), "sample": True, "has_role_menu": True}
+    evidence = evidence_tour()
+    edit = edit_tour(spared=evidence["plan_id"] if evidence else None)
+    context = {"edit": edit, "evidence": evidence, "sample": True, "has_role_menu": True}
     return render(request, "demo/try_it.html", context)
 
 
@@ -38,10 +40,14 @@ def furthest_behind_first(year: ProgramYear) -> list[Any]:
     return sorted(rows, key=lambda row: (not is_late(row.figures), -shortfall(row.figures)))
 
 
-def edit_tour() -> dict[str, Any] | None:
-    """The plan furthest behind among those that the council can amend today."""
+def edit_tour(spared: int | None = None) -> dict[str, Any] | None:
+    """The plan furthest behind among those that the council can amend today.
+
+    The plan with the ID ``spared`` comes last: a later date could end the delay that another tour explains.
+    """
     year = ProgramYear.objects.filter(year=year_of(today()), state=ProgramYear.State.RUNNING).first()
-    for row in furthest_behind_first(year) if year else []:
+    rows = furthest_behind_first(year) if year else []
+    for row in sorted(rows, key=lambda row: row.plan.pk == spared):
         plan = row.plan
         pending = pending_proposal(plan)
         is_blocked = pending and pending.act != PlanProposal.Act.AMEND
@@ -71,6 +77,7 @@ def evidence_tour() -> dict[str, Any] | None:
                 is_current = year.year == year_of(today())
                 return {
                     "year": year.year,
+                    "plan_id": row.plan.pk,
                     "plan": plan_row(row, Addresses(year, None), Words()),
                     "is_furthest_behind": is_current and place == 0 and is_late(row.figures),
                 }

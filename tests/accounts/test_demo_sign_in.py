@@ -20,6 +20,7 @@ from post import printed
 from post.channels import PrintedSms
 from post.delivery import deliver_due
 from tests.members import build_firms, registering
+from tests.reports.shown import shown
 from tests.support import build
 from tests.support.forms import submit_form
 
@@ -205,6 +206,32 @@ def test_a_firm_with_a_made_up_name_or_number_is_sample_data(client, demo, conta
     assert Firm.objects.values_list("is_sample", "representatives__user__is_sample").get() == marks
     remove_firms()
     assert Firm.objects.exists() != marks[0]
+
+
+@pytest.mark.parametrize("invalid", [{"national_id": "12345678901"}, {"founded": "99999"}])
+def test_sample_details_replace_invalid_values(client, demo, invalid):
+    step = submit_form(client, REGISTER, {"contact": "own@example.org"}, button="Start").url
+
+    page = submit_form(client, step, {"name": "Mine"} | invalid, button="Fill in sample details")
+
+    assert page.errors == []
+    assert client.get(step).context["form"].initial["name"] == "Mine"
+    assert client.get(step.replace("/who/", "/check/")).context["problems"] == []
+
+
+def test_sample_details_replace_invalid_contact(client, demo):
+    page = submit_form(client, REGISTER, {"contact": "nobody"}, button="Fill in sample details")
+
+    assert page.url.endswith("/check/")
+
+
+def test_receipt_leads_back_only_in_demo(client):
+    receipt = f"{REGISTER}track/{build_firms.firm().tracking_code}/"
+    assert "Back to “Try it”" not in client.get(receipt).text
+    record(demo_sign_in.DEMO_CREATED)
+    demo_sign_in.enable("127.0.0.1:8000")
+
+    assert ("Back to “Try it”", TRY_IT) in shown(client.get(receipt)).links()
 
 
 def test_a_draft_is_not_filled_in_outside_the_demo(client):

@@ -60,6 +60,7 @@ class Tourist(Hand):
         card = self.page.locator(".tour", has_text=title)
         steps = [" ".join(text.split()) for text in card.locator("li").all_inner_texts()]
         assert len(steps) == 4
+        self.suggestion = card.locator(".tour-preview b").all_inner_texts()
         self.press(card.locator(".btn").inner_text())
         for step in steps:
             (match,) = filter(None, (re.fullmatch(pattern, step) for pattern in STEPS))
@@ -68,8 +69,11 @@ class Tourist(Hand):
     def move_date(self):
         self.plan = self.page.inner_text("h1")
         self.press("Edit", ".object-tools")
-        field = "[name=activities-0-finish]"
-        self.finish = dt.date.fromisoformat(self.page.input_value(field)) + dt.timedelta(days=3)
+        activity, day = self.suggestion
+        title = activity.partition(". ")[2]
+        row = self.page.locator(f'[name^=activities-][name$=-title_en][value="{title}"]').get_attribute("name")
+        field = f"[name={row.replace('title_en', 'finish')}]"
+        self.finish = dt.datetime.strptime(day, "%d %B %Y").replace(tzinfo=dt.UTC).date()
         self.write(field, self.finish.isoformat())
 
     def propose(self):
@@ -123,7 +127,7 @@ class Tourist(Hand):
         self.press("Confirm", "main")
 
     def approve(self, label):
-        self.press("Try it", ".demo-bar")
+        self.press("Back to “Try it”", "main")
         self.press(label)
         self.press(self.firm)
         self.press("approve", "main")
@@ -142,9 +146,11 @@ class Tourist(Hand):
     def open_first_plan(self):
         expect(self.page.locator("#plans li.plan").first).to_contain_text(re.compile("Behind schedule|At risk"))
         self.open_plan(self.page.locator("#plans .title").first.inner_text())
+        expect(self.page.locator("#slipped")).to_contain_text("Why it is late")
 
     def open_plan(self, name):
         self.press(name, "#plans")
+        assert self.page.inner_text("h1") not in self.plan
 
     def open_activity(self):
         self.tick("#activities a[href*='#activity-'] >> nth=0")

@@ -38,6 +38,12 @@ def test_editing_ends_with_year(plan):
         assert edit_tour() is None
 
 
+def test_edit_tour_spares_a_plan(plan):
+    first = edit_tour()["plan"]
+
+    assert edit_tour(spared=first.pk)["plan"] != first
+
+
 @pytest.mark.parametrize("is_public", [True, False])
 def test_tour_needs_verified_public_evidence(plan, person_in, is_public):
     by = person_in("facilitator")

@@ -13,7 +13,7 @@ from council.models import Section
 from members.models import Capability, Firm, RegistrationDraft
 from members.services.drafts import mark_of, save_step
 from members.services.duplicates import possible_duplicates
-from members.views.registration.steps import TYPED, typed_for, typed_of
+from members.views.registration.steps import TYPED, bound, typed_for, typed_of
 from persian.digits import localised
 from persian.identifiers import is_entity_id
 
@@ -45,7 +45,7 @@ def unused_firm() -> Firm:
 
 
 def fill_draft(draft: RegistrationDraft) -> None:
-    """Fill the empty fields of every step. What the visitor entered stays."""
+    """Fill the empty and invalid fields of every step. Valid values that the visitor entered stay."""
     firm = unused_firm()
     values = {name: getattr(firm, name) for name in ("name", "national_id", "licence_number", "contact_phone")}
     earlier = draft.payload.get(draft.SAMPLE, {})
@@ -64,5 +64,7 @@ def fill_draft(draft: RegistrationDraft) -> None:
         "listing": "all",
     }
     for step in TYPED:
-        typed = typed_for(step, values) | typed_of(draft, step)
+        examples, entered = typed_for(step, values), typed_of(draft, step)
+        errors = bound(step, examples | entered, draft).errors
+        typed = examples | {name: value for name, value in entered.items() if name not in errors}
         save_step(draft=draft, step=step.key, typed=typed, seen=mark_of(draft.payload.get(step.key)))

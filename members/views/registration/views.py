@@ -153,7 +153,9 @@ LONGEST_QUERY = 80
 def register_start(request):
     """An address is all that it takes. The answer is the same whether the portal knows it or not."""
     data, is_sample = request.POST if request.method == "POST" else None, sample.is_asked(request)
-    form = contact_form({"contact": data.get("contact") or sample.unused_email()} if is_sample else data)
+    form = contact_form(data)
+    if is_sample and not form.is_valid():
+        form = contact_form({"contact": sample.unused_email()})
     if request.method == "POST" and form.is_valid():
         if not throttle.may(request, "begin", key=form.cleaned_data["contact"]):
             return throttle.too_many(request)
