@@ -2,6 +2,8 @@
 
 import pytest
 
+from actionplans.hooks.public_content import VERDICT
+from filing.withholding.services import withhold
 from tests.reports.build_year import at, day, evidence, small_year
 from tests.reports.shown import section, texts
 from tests.support import build
@@ -54,6 +56,18 @@ def test_reasons_and_earlier_verdicts_stay(client, activity, supervisor):
         "Earlier verdict: Returned · reviewed by technical supervisor, 26 September 2024",
         "Reason: No list.",
     ]
+
+
+def test_verdict_keeps_visit_and_notice(client, activity, supervisor):
+    entry, visit = report(activity, 7), build.visit([activity.plan])
+    verdict = build.verification(entry, percent=70, by=supervisor, visit=visit, reason="Reza is ill")
+    withhold(content=VERDICT, row=verdict, reason="Personal details", by=supervisor)
+
+    row = section(client.get(HISTORY), f"entry-{entry.pk}")
+
+    assert row.one("a").attributes["href"] == f"#visit-{visit.pk}"
+    assert row.text.count("Personal details") == 1
+    assert "Reza" not in row.text
 
 
 def test_withdrawal_is_no_review(client, activity, facilitator):
