@@ -64,6 +64,19 @@ def test_reset_by_sms_ends_lockout(client):
     assert sign_in(client, MOBILE, NEW).url == "/en/accounts/"
 
 
+def test_reset_unlocks_a_known_browser(client):
+    account(mobile=MOBILE)
+    sign_in(client, MOBILE, OLD)
+    client.post("/en/accounts/logout/")
+    for _attempt in range(10):
+        sign_in(client, MOBILE, "wrong")
+    assert "Too many incorrect passwords" in sign_in(client, MOBILE, OLD).text
+
+    choose_password(client, enter_code(client, MOBILE))
+
+    assert sign_in(client, MOBILE, NEW).url == "/en/accounts/"
+
+
 @pytest.mark.parametrize("is_changed", [False, True])
 def test_new_password_ends_unfinished_sign_in(client, is_changed):
     user = account(email=EMAIL)

@@ -112,10 +112,12 @@ class AccountAdapter(DefaultAccountAdapter):
                 raise too_many_passwords(waits.seconds_left(request, app=ACCOUNT, **counter))
 
     def set_password(self, user, password):
-        """A new password resets the account's count of wrong ones."""
+        """A new password resets the count of wrong ones, both the account's and this browser's."""
         super().set_password(user, password)
         key = guessed({"username": user.get_username()})
         ratelimit.clear(context.request, app=ACCOUNT, action="login_failed", key=key)
+        if browser := known_browsers.counter_of(context.request, user):
+            ratelimit.clear(context.request, app=ACCOUNT, action="known_browser", key=browser)
 
     # Doors -------------------------------------------------------------------
     def get_login_stages(self):
