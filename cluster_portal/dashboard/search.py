@@ -98,7 +98,7 @@ def found_page(place: Place, asked: str) -> FoundRow:
 def found_rows(request: HttpRequest, menu: Menu, asked: str) -> Iterator[FoundIn]:
     """By each list's own search, among the rows that the user may see there. A numbered record is searched alone."""
     numbered = {model: match for model, pattern in NUMBERED.items() if (match := pattern.fullmatch(to_latin(asked)))}
-    for tab in (place.tab for place in menu.places if place.tab.page.model):
+    for tab in (place.tab for place in menu.places if place.tab.page.model and place.tab.page.searches_rows):
         if numbered and tab.page.model not in numbered:
             continue
         owner = admin.site.get_model_admin(apps.get_model(tab.page.model))

@@ -32,6 +32,7 @@ class Page:
     redirect; views below the page's own path need no mention. ``former`` are earlier titles, which search still knows.
     ``under`` names the one view whose ⋯ menu offers this page; otherwise all of the entry's pages do.
     ``is_list`` pages are returned to as they were left; see ``last_list``.
+    The header's search finds a list's rows unless ``searches_rows`` is False, as for rows that repeat another's title.
     """
 
     title: Text
@@ -43,6 +44,7 @@ class Page:
     former: tuple[Text, ...] = ()
     under: str = ""
     is_list: bool = False
+    searches_rows: bool = True
     position: Position = Position.TAB
 
     def is_open_to(self, request: HttpRequest) -> bool:

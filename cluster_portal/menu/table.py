@@ -7,7 +7,10 @@ from persian.wording import pgettext_lazy
 
 ALL_PLANS = "admin:actionplans_actionplan_changelist"
 PAST_REVIEWS = rows(
-    _("Past reviews"), "actionplans.verification", _("The supervisor’s reviews of progress reports appear here.")
+    _("Past reviews"),
+    "actionplans.verification",
+    _("The supervisor’s reviews of progress reports appear here."),
+    searches_rows=False,
 )
 SUPERVISION_VISITS = rows(
     _("Supervision visits"), "actionplans.supervisionvisit", _("The supervisor’s visits appear here.")
@@ -45,6 +48,7 @@ PLANS = Group(
                 "actionplans.baseline",
                 _("The approved version of each plan is stored here."),
                 under=ALL_PLANS,
+                searches_rows=False,
             ),
         ],
         linked=[rows(_("Programme years"), "council.programyear", _("Plans, meetings and reports belong to a year."))],
@@ -63,6 +67,7 @@ PLANS = Group(
                 _("Progress reports"),
                 "actionplans.progressentry",
                 _("Progress is recorded monthly for approved plans."),
+                searches_rows=False,
             ),
             rows(
                 _("Indicator readings"), "actionplans.indicatorreading", _("Readings are recorded with the progress.")

@@ -79,3 +79,16 @@ def test_admin_search_names_a_certificate_by_its_holder(staff_client):
 def test_punctuation_finds_no_title(asking):
     one = admin.site.get_model_admin(Meeting)
     assert not one.get_search_results(asking, Meeting.objects.all(), "!!")[0]
+
+
+def test_header_leaves_out_versions_reports_and_reviews(client):
+    plan = build.plan(title="Joint marketing")
+    activity = build.activity(plan, title="Joint marketing fair")
+    build.approve(plan)
+    build.entry(activity, verified=50, narrative="Joint marketing began")
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+
+    titles = {one.title for one in client.get("/en/admin/find/", {"q": "Joint marketing"}).context["found"]}
+
+    assert titles >= {"All plans", "Activities"}
+    assert not titles & {"Approved versions", "Progress reports", "Past reviews"}
