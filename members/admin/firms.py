@@ -44,8 +44,8 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
     list_numbers = ["joined"]
     list_filter = [MemberTabs, ("sections", SectorFilter), CityFilter, ("size", SizeFilter), ("legal_kind", TypeFilter)]
     link_filters = ["state"]
-    search_fields = ["name"]
-    search_help_text = _("Name, mobile, ID or tracking code")
+    search_fields = ["name", *Firm.CONTACTS]
+    search_help_text = _("Name, contact, ID or tracking code")
     readonly_fields = ["state", "tracking_code", "shown_applied", "shown_since", "shown_until", "shown_founded"]
     fieldsets = [
         (
@@ -93,13 +93,15 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
         return member.member_page(request, int(object_id))
 
     def get_search_results(self, request, queryset, search_term):
-        """Names are equal but for their spelling (ك/ک, ZWNJ, «شرکت»); codes in any digits."""
+        """The shared search, and also names in any spelling (ك/ک, ZWNJ, «شرکت») and codes in any digits."""
         term = normalise(search_term, one_line=True)[:160]
         if not term:
             return queryset, False
-        code = canonical_code(term) or ""
         found = Q(match_key__contains=match_key(term)) if match_key(term) else Q(pk__in=[])
-        found |= Q(tracking_code=term.upper()) | Q(national_id=code) | Q(licence_number=code)
+        found |= Q(tracking_code=term.upper())
+        found |= Q(pk__in=super().get_search_results(request, queryset, term)[0].values("pk"))
+        if code := canonical_code(term):
+            found |= Q(national_id=code) | Q(licence_number=code) | Q(contact_phone=code)
         if mobile := mobile_of(term):
             found |= Q(contact_phone__in=spellings(mobile))
         if (latin := to_latin(term)).isascii():
