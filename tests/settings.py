@@ -47,7 +47,11 @@ else:
     DATABASES["default"]["OPTIONS"].pop("pool")
     DATABASES["default"]["TEST"] = {"NAME": f"test_portal_{os.getpid()}"}
 
-MIDDLEWARE = [*MIDDLEWARE, "tests.support.empty_urls.reject_empty_urls"]
+MIDDLEWARE = [
+    *MIDDLEWARE,
+    "tests.support.empty_urls.reject_empty_urls",
+    "tests.support.page_faults.reject_empty_choices",
+]
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
 WHITENOISE_AUTOREFRESH = True

@@ -7,6 +7,7 @@ from operator import attrgetter
 from typing import Any
 
 from django.contrib import admin
+from django.contrib.admin.widgets import AutocompleteMixin
 from django.core.paginator import Paginator
 from django.db import models
 from django.db.models.functions import Coalesce, Lower, NullIf
@@ -129,6 +130,13 @@ class ListedAdmin(RecordAdmin):
         if not hidden:
             return fieldsets
         return [(title, part | {"fields": without(part["fields"], hidden)}) for title, part in fieldsets]
+
+    def formfield_for_foreignkey(self, db_field, request, **kwargs):
+        field = super().formfield_for_foreignkey(db_field, request, **kwargs)
+        if field and field.required and not isinstance(field.widget, AutocompleteMixin):
+            text = _("There is nothing to choose yet. First add to the list of %(name)s.")
+            field.empty_hint = text % {"name": db_field.related_model._meta.verbose_name_plural}
+        return field
 
     def get_changeform_initial_data(self, request):
         initial = super().get_changeform_initial_data(request)

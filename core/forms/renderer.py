@@ -67,6 +67,12 @@ class DrawnField(BoundField):
         return self.is_optional and self.has_no_options
 
     @property
+    def empty_hint(self) -> str:
+        """What must be added first, for a choice without options whose field has an ``empty_hint``."""
+        hint = getattr(self.field, "empty_hint", "")
+        return hint if hint and self.has_no_options else ""
+
+    @property
     def look(self) -> str:
         """Which part of ``portal/field.html`` renders it."""
         widget = self.field.widget

@@ -103,6 +103,7 @@ class ProposeForm(forms.Form):
         super().__init__(*args, **kwargs)
         frozen = YearEdition.objects.visible_to(user).to_publish()
         self.fields["edition"].queryset = frozen.select_related("year").order_by("year__year", "number")
+        self.fields["edition"].empty_hint = gettext_lazy("No final annual report is awaiting publication.")
 
 
 FREEZE = "editions.freeze_edition"

@@ -105,6 +105,7 @@ class ActivityForm(DeskForm):
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, idea=idea, **kwargs)
         self.fields["plan"].label_from_instance = lambda plan: f"{localised(plan.year.year)} › {plan}"
+        self.fields["plan"].empty_hint = _("There is no draft plan yet. Add one first.")
 
 
 class EraseForm(DeskForm):

@@ -3,13 +3,19 @@
 import io
 import re
 import zipfile
-from functools import cache
+from contextvars import ContextVar
+from functools import cache, wraps
 from html import unescape
+from unittest.mock import patch
 
+from django import forms
 from django.apps import apps
+from django.db import connection
 from django.db.models import Value
 from django.db.models.functions import Concat
+from django.utils.translation import gettext
 
+from council.forms.institution_field import InstitutionField
 from tests.council.build_minutes import SECRET, SECRET_EN, SECRET_TASK
 from tests.council.pdf_text import text_of
 
@@ -47,6 +53,8 @@ GREGORIAN = re.compile(
     r"(?:19|20|۱۹|۲۰)\d\d[-/]\d\d?[-/]\d\d?(?!\d)|\b(?:January|February|March|April|May|June|July)\b"
 )
 CODE = re.compile(r"[a-z]+(?:_[a-z]+)+")
+ADD_CAPABILITIES = "The secretariat must first add capabilities, under Settings › Categories."
+REQUEST_FORMS = ContextVar("request forms")
 
 
 @cache
@@ -91,6 +99,72 @@ def faults_of(name, answer, *, is_outsider=False):
         text = words_of(answer.content)
         faults += [f"the page gives away «{words}»" for words in (SECRET, SECRET_EN, SECRET_TASK) if words in text]
     return faults
+
+
+def has_options(field):
+    """Its query is hidden from the tests that count a page's queries."""
+    if not isinstance(field, forms.ModelChoiceField):
+        return any(key not in field.empty_values for key, _label in field.choices)
+    with patch.multiple(connection, execute_wrappers=[], queries_log=[]):
+        return field.queryset.exists()
+
+
+def is_on_page(form, text):
+    return any(f'name="{field.html_name}"' in text or f'id="{field.auto_id}"' in text for field in form)
+
+
+def has_way_out(name, field, text):
+    """The page lets its reader add an option, or says what must be added first."""
+    if isinstance(field, InstitutionField):
+        return True
+    if name in ("capabilities", "category"):
+        return gettext(ADD_CAPABILITIES) in text
+    if hint := getattr(field, "empty_hint", ""):
+        return str(hint) in text or f'id="id_{name}_error"' in text
+    model = field.queryset.model._meta if isinstance(field, forms.ModelChoiceField) else None
+    return model is not None and f"/admin/{model.app_label}/{model.model_name}/add/" in text
+
+
+def empty_required_choices(page_forms, text):
+    """The fields that keep a form of this page from ever being accepted, even if the page leaves them out."""
+    return [
+        f"{type(form).__name__}.{name}"
+        for form in page_forms
+        for name, field in form.fields.items()
+        if isinstance(field, forms.ChoiceField) and field.required and not field.disabled
+        if is_on_page(form, text) and not has_options(field) and not has_way_out(name, field, text)
+    ]
+
+
+@cache
+def record_forms():
+    """From now on, a form that is made during a request is added to ``REQUEST_FORMS``."""
+    init = forms.BaseForm.__init__
+
+    @wraps(init)
+    def recording(form, *args, **kwargs):
+        init(form, *args, **kwargs)
+        REQUEST_FORMS.get([]).append(form)
+
+    forms.BaseForm.__init__ = recording
+
+
+def reject_empty_choices(get_response):
+    """Middleware that fails any test whose page has a required choice with no option."""
+    record_forms()
+
+    def middleware(request):
+        token = REQUEST_FORMS.set(page_forms := [])
+        try:
+            response = get_response(request)
+        finally:
+            REQUEST_FORMS.reset(token)
+        is_page = not response.streaming and response.get("Content-Type", "").startswith("text/html")
+        if page_forms and is_page and (found := empty_required_choices(page_forms, response.text)):
+            raise AssertionError(f"{request.path} has a required choice with no option: {found}")
+        return response
+
+    return middleware
 
 
 def words_of(content):

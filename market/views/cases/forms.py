@@ -105,7 +105,10 @@ class CaseForm(forms.Form):
             del self.fields["institution"]
         if not is_firm:
             del self.fields["firm_agrees"]
-        self.fields["category"].choices = [*CHOOSE, *branches()]
+        category, options = self.fields["category"], branches()
+        category.choices = [*CHOOSE, *options]
+        if not options:
+            category.help_text = _("The secretariat must first add capabilities, under Settings › Categories.")
         self.fields["reasons"].queryset = CaseReason.objects.filter(is_in_use=True)
 
     def clean_need_number(self):

@@ -73,6 +73,7 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
         super().__init__(*args, **kwargs)
         fields: dict[str, Any] = self.fields
         fields["institution"].queryset = institutions
+        fields["institution"].empty_hint = _("There is no institution yet. Add one first.")
         fields["capabilities"].queryset = Capability.objects.all()
         self.fields["deadline"].label = pgettext_lazy("market purchases", "bid deadline")
         self.fields["deadline"].help_text = _("Tehran time.")

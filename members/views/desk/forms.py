@@ -113,6 +113,7 @@ class ReviewedForm(forms.ModelForm):
         kinds = dict(Firm.legal_kinds(self.instance))
         self.fields["legal_kind"].choices = kinds | {Firm.LegalKind.COMPANY.value: gettext_lazy("company")}
         self.require_details(self["legal_kind"].value())
+        self.fields["sections"].required = Section.objects.exists()
 
     def require_details(self, kind):
         """A firm gives its number and city, unless staff entered it without them."""
