@@ -25,14 +25,14 @@ from core.db.failover import is_reading_only
 from core.version import portal_version
 from council.models import Cluster, Meeting, ProgramYear, Seat, Section
 from persian.jalali import today
-from post.channels import can_send_messages, can_send_sms
+from post.channels import can_send_mail, can_send_messages, can_send_sms
 
 
 class Portal:
     """The variable ``portal`` of every template.
 
     ``demo``, ``keeps_messages``, ``prints_mail``, ``staff_second_factor``, ``has_sms``, ``version``, ``language``,
-    ``other_language``, ``sends_messages`` and ``today`` cost nothing.
+    ``has_mail``, ``other_language``, ``sends_messages`` and ``today`` cost nothing.
     ``cluster`` takes one query: its row with the host institution and the current year, which ``menu`` links to.
     None at all where the view has put a ``frozen_cluster`` on the request: an edition's page reads no live table.
     Only the demo's role menu depends on who is asking, so that public pages can be cached.
@@ -45,6 +45,7 @@ class Portal:
         self.keeps_messages = settings.DEMO and settings.EMAIL_BACKEND != "django.core.mail.backends.smtp.EmailBackend"
         self.prints_mail = settings.PLAIN_HTTP and settings.EMAIL_BACKEND.endswith("console.EmailBackend")
         self.staff_second_factor = settings.STAFF_SECOND_FACTOR
+        self.has_mail = can_send_mail()
         self.has_sms = can_send_sms()
         self.sends_messages = can_send_messages()
         self.version = portal_version()

@@ -65,12 +65,17 @@ def has_mail_server() -> bool:
     return not settings.EMAIL_BACKEND.endswith(NO_MAIL_SERVER)
 
 
+def can_send_mail() -> bool:
+    """Development and the demo print their messages, which counts."""
+    return bool(settings.DEBUG or settings.DEMO or has_mail_server())
+
+
 def can_send_messages() -> bool:
-    """False if neither email nor SMS is configured. Development and the demo print their messages, which counts.
+    """False if neither email nor SMS is configured. For one address, ask ``post.outcome.can_reach``.
 
     Only the settings decide, so a failing mail server never lets anybody skip a code.
     """
-    return bool(settings.DEBUG or settings.DEMO or has_mail_server() or can_send_sms())
+    return bool(can_send_mail() or can_send_sms())
 
 
 def sender_address():

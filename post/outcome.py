@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from persian.digits import localised
-from post.channels import can_send_messages, can_send_sms
+from post.channels import can_send_mail, can_send_messages, can_send_sms
 from post.models import Message
 from post.services import send_missing, written
 
@@ -64,10 +64,10 @@ class Outcome:
 
 
 def can_reach(address: str | None) -> bool:
-    """Whether a message to this address can leave: a mobile number needs an SMS gateway."""
-    if not address or address.endswith(".invalid") or not can_send_messages():
+    """Whether a message to this address can leave: an email needs a mail server, and an SMS a gateway."""
+    if not address or address.endswith(".invalid"):
         return False
-    return "@" in address or can_send_sms()
+    return can_send_mail() if "@" in address else can_send_sms()
 
 
 def if_sent(promise: object, otherwise: object = "") -> str:

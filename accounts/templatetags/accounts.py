@@ -4,7 +4,9 @@ from django import template
 
 from accounts.domain.browsers import browser_words
 from post.channels import can_send_messages
+from post.outcome import can_reach
 
 register = template.Library()
 register.filter("browser_words", browser_words)
 register.simple_tag(can_send_messages)
+register.filter(can_reach)

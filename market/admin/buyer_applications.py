@@ -19,7 +19,7 @@ from council.models import Institution
 from market.models import BuyerApplication, Need
 from market.models.buyer_application import APPOINT
 from market.services import buyer_applications as services
-from post.outcome import if_sent
+from post.outcome import can_reach
 
 PAGE = "admin:market_buyer_applications"
 SHOWN = 50
@@ -54,9 +54,9 @@ def decide(request: Any) -> str:
     application, institution = form.cleaned_data["application"], form.cleaned_data.get("institution")
     if action == "decline":
         services.decline_application(application=application, by=request.user)
-        return if_sent(
-            _("The application was declined. The applicant will be notified."), _("The application was declined.")
-        )
+        if can_reach(application.contact):
+            return _("The application was declined. The applicant will be notified.")
+        return _("The application was declined.")
     if action == "remove":
         services.remove_application(application=application)
         return _("The application was removed.")

@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.urls import reverse
+from django.utils.functional import lazy
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -21,14 +22,13 @@ from market.admin.office_cases import is_correctable
 from market.domain.cases import reading
 from market.models import ProcurementCase
 from market.models.case import MOST_ABLE
-from market.notifications.letters import decision_outcome
+from market.notifications.letters import decision_outcome, notification_text
 from market.services import cases as services
 from market.views.cases.forms import CHOOSE
 from persian.cities import city_name
 from persian.forms import NormalisedCharField
 from persian.jalali import format_moment
 from persian.numbers import rial
-from post.outcome import NOT_SENT, if_sent
 
 State = ProcurementCase.State
 NEXT_STEP: dict[str, str] = {
@@ -146,7 +146,7 @@ def actions(request: Any, case: ProcurementCase) -> list[Action]:
             consequences=[
                 _("The case will be added to the statistics in a future publication, together with others."),
                 _("You can reopen the case until then. For a finished year, that may be tonight."),
-                if_sent(_("The reporter is notified."), NOT_SENT),
+                lazy(notification_text, str)(case),
             ],
             done=partial(report, _("The case now counts in the statistics.")),
             is_primary=True,

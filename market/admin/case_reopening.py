@@ -12,9 +12,9 @@ from accounts.models import User
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from market.models import ProcurementCase
+from market.notifications.letters import notification_text
 from market.services.case_reopening import reopen_case, reopening_permission, require_reopenable
 from market.services.cases import CHECK
-from post.outcome import NOT_SENT, if_sent
 
 
 def is_reopenable(case: ProcurementCase, user: User) -> bool:
@@ -28,7 +28,7 @@ def case_reopen(request: Any, pk: int) -> HttpResponse:
     if case.is_released:
         consequences.append(_("Its names are no longer public."))
     if not case.is_open:
-        consequences.append(if_sent(_("The reporter is notified."), NOT_SENT))
+        consequences.append(notification_text(case))
     return confirm_step(
         request,
         model=ProcurementCase,

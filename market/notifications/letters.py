@@ -34,6 +34,13 @@ def decision_outcome(case):
     return Outcome(queued, unreachable=() if queued else (str(case.firm or case.institution or case.filed_by),))
 
 
+def notification_text(case):
+    """Whether the filer will hear of a decision, for the page that asks for it."""
+    if recipients(case):
+        return _("The reporter is notified.")
+    return _("No message can reach the reporter, so tell them yourself.")
+
+
 def key_prefix(case):
     return f"case/{case.code}/{case.state}/{case.row_version}/"
 

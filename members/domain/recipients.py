@@ -7,17 +7,19 @@ from dataclasses import dataclass
 from django.db.models import Exists, OuterRef, Q
 
 from accounts.models import User
+from members.domain.contacts import current_contact
 from members.domain.topics import Topic
 from members.domain.unverified import unverified_ids
 from members.models import Firm, Representative
-from post.channels import can_send_messages, can_send_sms
 from post.models import Message
+from post.outcome import can_reach
 
 __all__ = [
     "Audience",
     "Recipient",
     "Topic",
     "audience_of",
+    "is_reachable",
     "is_recipient",
     "is_still_with_firm",
     "recipient_for",
@@ -110,6 +112,11 @@ def recipients_of(
     return audience_of([firm], topic, acted={firm.pk: acted}, members_only=members_only).of(firm)
 
 
+def is_reachable(firm: Firm) -> bool:
+    """Whether a message about its membership would reach anybody."""
+    return bool(recipients_of(firm, Topic.MEMBERSHIP))
+
+
 def represents(user: UserOrId, firm: Firm | int, *, members_only: bool = False) -> bool:
     """Whether the person has an open account and represents the firm now. One query."""
     rows = Representative.objects.current().filter(firm=firm, user=_id(user), user__is_active=True)
@@ -153,22 +160,19 @@ def _recipients(firm: Firm, rows: list[Representative], topic: Topic, acted: Col
     current = [(row, recipient_for(row.user)) for row in rows if row.is_current and row.user.is_active]
     reachable = [(row, person) for row, person in current if person.address]
     if not reachable:
-        return _contact_person(firm, [row.user for row in rows])
+        return _contact_person(firm, rows)
     chosen = {row.pk for row, _person in reachable if topic not in row.muted_topics}
     return [person for row, person in reachable if not chosen or row.pk in chosen or row.user_id in acted]
 
 
-def _contact_person(firm: Firm, people: list[User]) -> list[Recipient]:
-    """A sample firm's contact is invented, and the address of somebody who left is no longer the firm's."""
-    personal = {address for user in people for address in (user.email, user.mobile)}
-    email, mobile = (
-        "" if address in personal else address
-        for address in (_usable(firm.contact_email), _usable(firm.contact_mobile))
-    )
+def _contact_person(firm: Firm, rows: list[Representative]) -> list[Recipient]:
+    """A sample firm's contact is invented."""
+    contact = current_contact(firm, rows)
+    email, mobile = _usable(contact.email), _usable(contact.mobile)
     if firm.is_sample or firm.state == Firm.State.MERGED or not (email or mobile):
         return []
     return [Recipient(None, firm.contact_person or firm.name, email, mobile, firm.language)]
 
 
 def _usable(address: str | None) -> str:
-    return address if address and (can_send_messages() if "@" in address else can_send_sms()) else ""
+    return address if address and can_reach(address) else ""

@@ -16,10 +16,10 @@ from members.services.directory import publish_firms
 from members.services.profile import has_chosen
 from members.services.rejoining import readmit_with
 from members.services.review import told
-from members.services.staff_entry import log_consent, without_access
+from members.services.staff_entry import log_consent, takeover_address, without_access
 from members.services.states import move_firm
 from persian.jalali import today
-from post.channels import can_send_sms
+from post.channels import can_send_mail, can_send_sms
 
 APPROVED_AT_A_TIME = 100
 Act, State = FirmReview.Act, Firm.State
@@ -54,13 +54,20 @@ def approvable(job: ImportJob, user: User) -> Any:
     return unreviewed.exclude(representatives__user=user).exclude(_may_be_former_member())
 
 
-def invitable(job: ImportJob) -> Any:
-    """The file's members that nobody represents yet, and whose contact can be reached."""
+def uninvited(job: ImportJob) -> Any:
+    """The file's members that nobody represents, and that have no open invitation."""
     brought = _brought_by(job)
     own = Q(pk__in=brought.values("firm_id")) | Q(pk__in=brought.values("firm__merged_into"))
+    return without_access(Firm.objects.filter(own, is_sample=False))
+
+
+def invitable(job: ImportJob) -> Any:
+    """Those of them whose contact can be reached, and is not somebody who has left the firm."""
     has_mobile = Q(contact_phone__regex=r"^09[0-9]{9}$") if can_send_sms() else Q(pk__in=[])
-    has_email = ~Q(contact_email="") & ~Q(contact_email__endswith=".invalid")
-    return without_access(Firm.objects.filter(own, has_mobile | has_email, is_sample=False))
+    has_email = ~Q(contact_email="") & ~Q(contact_email__endswith=".invalid") if can_send_mail() else Q(pk__in=[])
+    firms = uninvited(job).filter(has_mobile | has_email)
+    once_represented = firms.exclude(representatives=None)
+    return firms.exclude(pk__in=[firm.pk for firm in once_represented if not takeover_address(firm)])
 
 
 def approve_imported(*, firms: Iterable[Firm], by: User, channel: str = "") -> int:

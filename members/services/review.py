@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from core import refusals
 from members.domain.checklist import CHECKS, OTHER_FIRM, RIGHT, found
 from members.domain.conflicts import has_colleague, is_barred
+from members.domain.recipients import is_reachable
 from members.domain.unverified import has_unverified_contact
 from members.models import Firm, FirmReview
 from members.models.firm import CONFIRMED_FOR
@@ -80,11 +81,16 @@ def require_everything_checked(firm, checklist, same=None):
             )
 
 
+def can_be_asked(firm):
+    """Whether a request for more information would reach the applicant. The demo may ask its sample firms."""
+    return not has_unverified_contact(firm) and (can_send_messages() if firm.is_sample else is_reachable(firm))
+
+
 @transaction.atomic
 def ask_for_more(*, firm, by, seen, message, reasons=(), note="", checklist=()):
     """The firm is told what is missing and has the next word. Raises ValidationError."""
     firm = hold_for_review(firm, by=by, seen=seen)
-    if has_unverified_contact(firm) or not can_send_messages():
+    if not can_be_asked(firm):
         raise ValidationError(_("This applicant cannot get a message. Phone them instead."), code="unreachable")
     require_letter(message)
     return told(

@@ -13,6 +13,7 @@ from accounts.models import User
 from filing.services import record_change
 from filing.versions import RowChanged
 from members.domain.codes import new_code
+from members.domain.contacts import current_contact
 from members.domain.firm_fields import firm_field
 from members.models import Channel, Firm, FirmReview, RepresentativeInvitation, ReturnRound
 from members.models.firm import CONFIRMED_FOR, NO_PRODUCERS, allows_producers
@@ -132,8 +133,10 @@ def enter_survey(
 
 def takeover_address(firm: Firm) -> str:
     """Where an invitation to the member's contact would go, by SMS if possible; '' if it cannot be sent."""
-    usable = [address for address in (firm.contact_mobile, firm.contact_email) if can_reach(address)]
-    return usable[0] if usable and firm.state == State.ACTIVE and not firm.is_sample else ""
+    if firm.state != State.ACTIVE or firm.is_sample:
+        return ""
+    contact = current_contact(firm)
+    return next(filter(can_reach, (contact.mobile, contact.email)), "")
 
 
 def without_access(firms: Any) -> Any:

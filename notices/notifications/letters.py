@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from council.domain.addresses import absolute
 from council.models import Cluster
 from handover.models import NetworkOfficer
-from members.domain.recipients import Audience, Recipient, Topic, audience_of, recipients_of
+from members.domain.recipients import Audience, Recipient, Topic, audience_of, recipient_for, recipients_of
 from members.models import Firm
 from notices.domain.entries import calendar_file
 from notices.domain.links import read_token, stop_token
@@ -24,7 +24,7 @@ from persian.jalali import format_day, today
 from persian.numbers import rial
 from post.audience import messages_about
 from post.models import Message, MessageQuerySet
-from post.outcome import Outcome, can_reach, queue
+from post.outcome import Outcome, queue
 from post.services import Attachment, letter, written
 
 NEW, CHANGED, CANCELLED, TOMORROW = "new", "changed", "cancelled", "tomorrow"
@@ -110,11 +110,8 @@ def askers_of(notice: Notice) -> list[Recipient]:
         return recipients_of(notice.from_firm, Topic.EVENTS, acted=[notice.by_id])
     officers = NetworkOfficer.objects.in_force(today()).filter(network=notice.from_network_id, user__is_active=True)
     users: list[Any] = [row.user for row in officers.select_related("user")]
-    return [
-        Recipient(user, user.full_name, user.email or "", user.mobile or "", user.language)
-        for user in [user for user in users if user.pk == notice.by_id] or users
-        if can_reach(user.email or user.mobile)
-    ]
+    people = map(recipient_for, [user for user in users if user.pk == notice.by_id] or users)
+    return [person for person in people if person.address]
 
 
 def key_of(kind: str, notice: Notice, firm: int) -> str:

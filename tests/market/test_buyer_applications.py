@@ -122,3 +122,13 @@ def test_erasing_a_person_deletes_their_application(staff, application):
     pseudonymise_user(user=build.user(email=MINA), by=staff)
 
     assert not BuyerApplication.objects.exists()
+
+
+def test_unreachable_applicant_is_promised_no_message(client, staff, application, settings):
+    client.force_login(staff)
+    assert "Decline and notify" in client.get(LIST).text
+    BuyerApplication.objects.update(contact="+989161234567")
+    settings.SMS_GATEWAY = ""
+
+    assert "Decline and notify" not in client.get(LIST).text
+    assert "will be notified" not in decide(client, staff, application, "decline")

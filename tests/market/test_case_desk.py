@@ -206,3 +206,12 @@ def test_the_page_says_whether_the_filer_was_written_to(client, staff, act, is_r
     expected = Outcome(1) if is_reachable else Outcome(0, unreachable=("Karun",))
     shown = [str(message) for message in page.context["messages"]]
     assert shown[2:] == [text for text in (expected.queued_text, expected.unreachable_text) if text]
+
+
+@pytest.mark.parametrize(("email", "text"), [("a@example.org", "reporter is notified"), ("", "tell them yourself")])
+def test_counting_says_who_is_notified(staff_client, english, email, text):
+    firm = build_firms.firm(contact_email=email)
+    case = build_cases.case(firm=firm)
+    firm.representatives.update(left_at=timezone.now())
+    post(staff_client, case, "check", supply="no")
+    assert text in staff_client.get(url(case)).text

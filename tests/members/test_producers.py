@@ -123,6 +123,29 @@ def test_sixty_go_from_a_spreadsheet_to_listed_and_invited_members_in_one_approv
     assert uploaded(office, WEAVERS).response.context["job"].counts == {"new": 0, "changed": 0, "unchanged": 60}
 
 
+def test_bulk_invitation_skips_and_names_a_leaver(staff):
+    office = browser_of(staff)
+    page = approve(imported(office, WEAVERS[:2]))
+    left, other = Firm.objects.order_by("pk")
+    build_firms.representative(left, build.user(mobile=left.contact_mobile), left_at=left.applied_at)
+    page = office.open(page.url)
+    assert "1 member from this file has no account" in page.text
+
+    page = page.form(button=("act", "invite")).submit({"act": "invite"})
+
+    assert [to for to, _body in messages_of("members.invitation")] == [other.contact_mobile]
+    assert f"Cannot be reached by email or SMS: {left}." in page.text
+    assert page.find_form(button=("act", "invite")) is None
+
+
+def test_bulk_invitation_needs_a_channel(staff, settings):
+    office = browser_of(staff)
+    page = approve(imported(office, WEAVERS[:1]))
+    Firm.objects.update(legal_kind="company", contact_phone="", contact_email="office@example.org")
+    settings.EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
+    assert office.open(page.url).find_form(button=("act", "invite")) is None
+
+
 def test_an_approval_lists_nobody_by_itself_and_never_overrides_a_no_in_the_file(staff):
     office = browser_of(staff)
     page = approve(imported(office, WEAVERS[:1]))

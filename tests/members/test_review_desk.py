@@ -207,7 +207,7 @@ def test_a_letter_goes_in_the_firms_language_and_by_sms_to_who_has_no_mail(clien
 
 
 def test_asking_for_nothing_is_refused(client, facilitator):
-    firm = application()
+    firm = application(contact_email="office@example.org")
 
     response = send(client, facilitator, firm, "ask")
 
@@ -268,7 +268,7 @@ def test_a_rejection_needs_a_message_and_is_told(client, staff, firm_a):
 @pytest.mark.parametrize("has_left", [False, True])
 @pytest.mark.usefixtures("second_clerk")
 def test_nobody_reviews_a_firm_for_which_they_act_or_acted(client, staff, verdict, has_left):
-    firm = application(user=staff)
+    firm = application(user=staff, contact_email="office@example.org")
     reason("outside", use="reject")
     if has_left:
         firm.representatives.update(left_at=firm.applied_at)

@@ -67,7 +67,7 @@ def test_only_deciders_reopen(desk, staff):
 
 
 def test_withdrawing_a_question_undoes_no_rejection(facilitator):
-    firm = decide(review.ask_for_more, application(), facilitator)
+    firm = decide(review.ask_for_more, application(contact_email="office@example.org"), facilitator)
     Firm.objects.update(state="rejected")
     with pytest.raises(ValidationError, match="not possible"):
         corrections.reopen_application(firm=firm, by=facilitator, **REASON)
@@ -81,7 +81,7 @@ def test_erased_or_joined_application_stays_closed(staff):
 
 
 def test_continue_without_answer(facilitator):
-    firm = decide(review.ask_for_more, application(), facilitator)
+    firm = decide(review.ask_for_more, application(contact_email="office@example.org"), facilitator)
     correct(facilitator, firm, "withdraw-question")
     assert firm.state == "applied"
 

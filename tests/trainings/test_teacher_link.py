@@ -67,6 +67,18 @@ def test_new_contact_revokes_link_for_good(client, facilitator, course, link, ta
     assert not is_teacher(Message.objects.get(to=CONTACT))
 
 
+def test_sms_is_offered_only_with_a_gateway(client, facilitator, course, settings):
+    Course.objects.update(teacher_contact="+989161234567")
+    client.force_login(facilitator)
+    url = f"/en{page(course, 'attendance')}"
+    assert "Send by SMS" in client.get(url).text
+
+    settings.SMS_GATEWAY = ""
+
+    assert "Send by SMS" not in client.get(url).text
+    assert "No message was sent." in client.post(url, {"act": "send"}, follow=True).text
+
+
 def test_english_names_and_topics(client, facilitator, course, link, settings):
     settings.DEMO = True
     course.sessions.update(subject="مقدمه", subject_en="First steps")

@@ -17,7 +17,7 @@ from core.admin.pages import for_who_may
 from core.forms.reasons import reason_field
 from persian.digits import localised
 from persian.jalali import format_day
-from post.outcome import NOT_SENT, if_sent
+from post.outcome import can_reach
 from trainings.admin.forms import TeacherForm
 from trainings.admin.overview import CORRECT, course_context
 from trainings.models import Course, CourseSession
@@ -37,11 +37,13 @@ def course_attendance(request: HttpRequest, pk: int) -> HttpResponse:
             set_teacher_contact(course=course, contact=teacher_contact, by=signed_in_user(request))
 
     action = partial(Action, permission=SHARE, is_offered=course.is_open, in_menu=False)
+    is_reachable = can_reach(course.teacher_contact)
     send = action(
         "send",
         _("Send by email") if "@" in course.teacher_contact else _("Send by SMS"),
         perform=partial(send_teacher_link, course=course),
-        done=if_sent(_("The link is on its way to the teacher."), NOT_SENT),
+        is_offered=course.is_open and is_reachable,
+        done=_("The link is on its way to the teacher.") if is_reachable else _("No message was sent."),
     )
     contact = action(
         "contact",

@@ -9,9 +9,8 @@ from council.models import InstitutionAgent
 from filing.models import StateChange
 from market.models import AnswerPartner, Need, NeedAnswer, NeedQuestion
 from market.models.need import POST
-from members.domain.recipients import Audience, Recipient, Topic, audience_of
+from members.domain.recipients import Audience, Recipient, Topic, audience_of, recipient_for
 from members.models import Firm
-from post.outcome import can_reach
 
 
 def agents_of(institution: int) -> list[User]:
@@ -32,12 +31,8 @@ def buyer_contact(need: Need) -> User | None:
 
 def as_recipients(users: Iterable[User]) -> list[Recipient]:
     """Those who can be reached."""
-    people = [
-        Recipient(user, user.full_name, user.email or "", user.mobile or "", user.language)
-        for user in users
-        if user.is_active
-    ]
-    return [person for person in people if can_reach(person.address)]
+    people = [recipient_for(user) for user in users if user.is_active]
+    return [person for person in people if person.address]
 
 
 def involved_firms(need: Need) -> list[Firm]:

@@ -18,7 +18,7 @@ from members.importing.matching import answer, shown_job
 from members.importing.undo import UndoFirms
 from members.models import Channel, ImportJob
 from members.models.firm import allows_producers
-from members.services.import_approval import approvable, approve_imported, imported_by, invitable
+from members.services.import_approval import approvable, approve_imported, imported_by, invitable, uninvited
 from members.services.imports import (
     answer_import,
     ask_again,
@@ -124,8 +124,9 @@ def approve(request, job):
 
 def invite(request, job, end):
     """Until the time ``end``; the button stays for the others."""
-    invited, refused = 0, []
-    for firm in invitable(job).order_by("pk"):
+    firms = invitable(job).order_by("pk")
+    invited, refused = 0, [str(firm) for firm in uninvited(job).exclude(pk__in=firms)]
+    for firm in firms:
         try:
             invite_contact(firm=firm, by=request.user)
             invited += 1

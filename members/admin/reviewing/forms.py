@@ -11,8 +11,8 @@ from members.domain.unverified import has_unverified_contact
 from members.models import Firm, ReviewReason
 from members.services.duplicates import TO_SETTLE
 from members.services.membership import left_day
+from members.services.review import can_be_asked
 from persian.forms import JalaliDateField, NormalisedCharField
-from post.channels import can_send_messages
 from post.outcome import NOT_SENT, if_sent_lazy
 
 APPROVE, ASK, REJECT, JOIN, PASS_ON = "approve", "ask", "reject", "join", "pass_on"
@@ -101,7 +101,8 @@ class ReviewForm(forms.Form):
         if may_decide:
             offered = {ASK, APPROVE, REJECT} | ({JOIN} if standing else set())
         self.is_unverified = has_unverified_contact(firm)
-        if self.is_unverified or not can_send_messages():
+        self.is_reachable = can_be_asked(firm)
+        if not self.is_reachable:
             offered.remove(ASK)
         self.fields["verdict"].choices = [pair for pair in VERDICTS.items() if pair[0] in offered]
         self.initial |= {"seen": firm.row_version, "joined_on": firm.active_since}

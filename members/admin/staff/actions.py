@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext, gettext_lazy
 
 from accounts.models import User
 from members.admin.staff.forms import EraseForm, MemberMessageForm
-from members.domain.recipients import Topic, recipients_of
+from members.domain.recipients import is_reachable
 from members.models import Firm
 from members.notifications.staff import write_to_member
 from members.services.confirmation import confirm_firm
@@ -17,7 +17,7 @@ from members.services.erasure import erase_producer, is_erasable
 from members.services.logos import set_logo
 from members.services.staff_entry import invite_contact, takeover_address, without_access
 from members.views.desk.logo import LogoForm
-from post.outcome import NOT_SENT, if_sent_lazy
+from persian.direction import contact
 
 EDIT, MERGE = "members.change_firm", "members.approve_firm"
 
@@ -25,7 +25,7 @@ EDIT, MERGE = "members.change_firm", "members.approve_firm"
 @dataclass(frozen=True)
 class MemberAction:
     title: Any
-    text: Any
+    text: Any  # or a function of the firm
     permission: str
     is_possible: Callable[[Firm], bool]
     perform: Callable[..., Any]  # called with firm, by and the form's values
@@ -45,24 +45,24 @@ def may_invite(firm: Firm) -> bool:
     return bool(takeover_address(firm)) and without_access(Firm.objects.filter(pk=firm.pk)).exists()
 
 
+def invitation_text(firm: Firm) -> str:
+    words = {"name": firm.contact_person or firm, "address": contact(takeover_address(firm))}
+    return gettext("%(name)s receives a link at %(address)s that opens an account for this member.") % words
+
+
 ACTIONS = {
     "message": MemberAction(
         gettext_lazy("Send a message"),
-        if_sent_lazy(
-            gettext_lazy("It goes to the member’s representatives, or to its contact, by email or SMS."), NOT_SENT
-        ),
+        gettext_lazy("It goes to the member’s representatives, or to its contact, by email or SMS."),
         "notices.send_notice",
-        lambda firm: bool(recipients_of(firm, Topic.MEMBERSHIP)),
+        is_reachable,
         write_to_member,
         form=lambda firm, **posted: MemberMessageForm(**posted),
         is_final=True,
     ),
     "invite": MemberAction(
         gettext_lazy("Invite to manage the page"),
-        if_sent_lazy(
-            gettext_lazy("The contact receives a link, by SMS if possible, that opens an account for this member."),
-            NOT_SENT,
-        ),
+        invitation_text,
         EDIT,
         may_invite,
         invite_contact,

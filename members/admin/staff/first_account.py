@@ -13,6 +13,7 @@ from accounts.models import User
 from accounts.notifications.invitations import copy_obstacle
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
+from members.domain.contacts import current_contact
 from members.models import Firm
 from members.services.first_account import ADMINISTER, create_member_account, require_no_messages, unrepresented
 from persian.forms import NormalisedCharField
@@ -38,18 +39,21 @@ class AccountForm(forms.Form):
 @for_who_may(ADMINISTER)
 def account_page(request: Any) -> HttpResponse:
     """``?firm=`` fills in that member's contact, for an administrator who may read it."""
-    initial, back = {}, reverse("admin:accounts_user_changelist")
+    initial, context, back = {}, {}, reverse("admin:accounts_user_changelist")
     firm = Firm.objects.filter(tracking_code=request.GET.get("firm")).first()
     if firm and request.user.has_perm("members.view_firm"):
-        name = firm.name if firm.is_producer else firm.contact_person
-        contact = firm.contact_phone if firm.contact_mobile else firm.contact_email
-        initial = {"firm": firm, "full_name": name, "contact": contact}
+        contact = current_contact(firm)
+        name = firm.name if firm.is_producer else contact.name
+        initial = {"firm": firm, "full_name": name, "contact": contact.phone if contact.mobile else contact.email}
+        context = {"firm": firm, "contact": contact}
         back = reverse("admin:members_firm_change", args=[firm.pk])
     return confirm_step(
         request,
         model=User,
         title=_("Create a member’s account"),
         consequences=[_("This person gets full access to the member’s data. You then pass an invitation link on.")],
+        details="admin/members/member/former_contact.html",
+        context=context,
         form_class=AccountForm,
         initial=initial,
         check=require_no_messages,

@@ -20,6 +20,7 @@ from members.admin.staff.tabs import in_words
 from members.admin.staff.views import frame, page_of
 from members.domain.firm_fields import firm_field
 from members.domain.merging_details import FILLED, IDENTITY, PRECEDENCE, merged_details, merged_state
+from members.domain.recipients import is_reachable
 from members.models import Firm
 from members.notifications.representatives import outcome_of
 from members.registries import merging as rules
@@ -111,6 +112,7 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
     known = keep.representatives.current().values("user")
     return {
         "differences": differences,
+        "is_reachable": is_reachable(keep),
         "has_two_identifiers": any(
             getattr(keep, name) and getattr(duplicate, name) not in (None, getattr(keep, name))
             for name in ("national_id", "licence_number")

@@ -10,7 +10,9 @@ from django.utils.text import capfirst
 from accounts.models import User
 from filing.versions import readable
 from members.admin.staff.actions import is_own
+from members.domain.contacts import current_contact
 from members.domain.firm_fields import firm_field
+from members.domain.recipients import is_reachable
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
 from members.registries import staff_page as registry
 from members.services.colleagues import STAFF_PERMISSION
@@ -46,6 +48,8 @@ def overview(request: Any, firm: Firm) -> dict[str, Any]:
         "entries": [(year_of(entry.day), entry) for entry in entries if chosen in ("", entry.kind.key)],
         "cards": registry.cards.of(firm, request.user),
         "people": [row for row in people if row.is_current or row.is_restorable],
+        "contact": current_contact(firm, people),
+        "is_reachable": is_reachable(firm),
         "invitations": list(firm.invitations.open()),
         "may_remove": request.user.has_perm(STAFF_PERMISSION),
         "pending_change": firm.changes.filter(state=FirmChange.State.PENDING).first(),

@@ -23,6 +23,7 @@ from members.admin.staff.forms import AddMemberForm, EditMemberForm, StaffSurvey
 from members.admin.staff.overview import menu_of
 from members.admin.staff.status import status_badge
 from members.domain.conflicts import is_barred
+from members.domain.recipients import is_reachable
 from members.models import Firm, FirmReturn, ReturnRound
 from members.notifications.representatives import outcome_of
 from members.registries import staff_page as registry
@@ -146,7 +147,8 @@ def member_add(request: Any) -> HttpResponse:
         return step.firm
 
     summary = if_sent(
-        _("The member needs no approval, and is notified by email or SMS."), _("The member needs no approval.")
+        _("The member needs no approval, and is notified if a message can reach it."),
+        _("The member needs no approval."),
     )
     return confirm_step(
         request,
@@ -174,12 +176,13 @@ def member_action(request: Any, pk: int, name: str) -> HttpResponse:
     if not action.is_possible(firm):
         form = action.form(firm=firm, data=posted(request), files=request.FILES or None)
         return closed_form(request, _("This is not possible for this member now."), back=page_of(firm), form=form)
+    text = action.text(firm) if callable(action.text) else action.text
     return confirm_step(
         request,
         model=Firm,
         title=action.title,
         subject=firm,
-        consequences=[action.text] if action.text else [],
+        consequences=[text] if text else [],
         form_class=partial(action.form, firm=firm),
         perform=partial(action.perform, firm=firm, by=request.user),
         back=page_of(firm),
@@ -212,7 +215,11 @@ def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
         title=_("Annual survey of %(year)s") % {"year": localised(year)},
         subject=firm,
         details="admin/members/member/survey.html",
-        context={"filed": filed, "earlier": filed.history.order_by("-history_id")[1:] if filed else []},
+        context={
+            "filed": filed,
+            "earlier": filed.history.order_by("-history_id")[1:] if filed else [],
+            "is_reachable": is_reachable(firm),
+        },
         form_class=form_class,
         button=_("Save"),
         save=partial(enter, request, firm, survey),
