@@ -120,7 +120,7 @@ def has_way_out(name, field, text):
     if name in ("capabilities", "category"):
         return gettext(ADD_CAPABILITIES) in text
     if hint := getattr(field, "empty_hint", ""):
-        return str(hint) in text or f'id="id_{name}_error"' in text
+        return str(hint) in text
     model = field.queryset.model._meta if isinstance(field, forms.ModelChoiceField) else None
     return model is not None and f"/admin/{model.app_label}/{model.model_name}/add/" in text
 
@@ -150,7 +150,10 @@ def record_forms():
 
 
 def reject_empty_choices(get_response):
-    """Middleware that fails any test whose page has a required choice with no option."""
+    """Middleware that fails any test whose page has a required choice with no option.
+
+    A refusal is not checked: it shows the form that was sent, even if its options have gone since.
+    """
     record_forms()
 
     def middleware(request):
@@ -160,7 +163,8 @@ def reject_empty_choices(get_response):
         finally:
             REQUEST_FORMS.reset(token)
         is_page = not response.streaming and response.get("Content-Type", "").startswith("text/html")
-        if page_forms and is_page and (found := empty_required_choices(page_forms, response.text)):
+        is_offered = is_page and response.status_code == 200
+        if is_offered and page_forms and (found := empty_required_choices(page_forms, response.text)):
             raise AssertionError(f"{request.path} has a required choice with no option: {found}")
         return response
 
