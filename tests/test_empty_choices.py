@@ -47,7 +47,7 @@ def test_forms_of_a_new_portal(client):
 def test_forms_of_the_first_member(client):
     person = build_firms.representative()
     client.force_login(person.user)
-    open_all(client, code=person.firm.tracking_code)
+    open_all(client, tracking=person.firm.tracking_code)
 
 
 @pytest.mark.parametrize("state", [Firm.State.ACTIVE, Firm.State.REJECTED])

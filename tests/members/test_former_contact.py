@@ -119,3 +119,12 @@ def test_own_leaving_and_closed_account_count(has_left):
 
 def test_leaving_another_firm_does_not_count(removed):
     assert current_contact(build_firms.firm(contact_email=EMAIL)).email == EMAIL
+
+
+def test_name_without_an_address_stays():
+    assert current_contact(build_firms.firm(contact_person="Reza")).name == "Reza"
+
+
+def test_other_mobile_needs_no_restoring(client, removed):
+    submit_form(client, member_url(removed.firm), {"contact_phone": "09169990000"}).accepted()
+    assert client.get(member_url(removed.firm)).text.count(restore_url(removed)) == 1
