@@ -54,6 +54,8 @@ GREGORIAN = re.compile(
 )
 CODE = re.compile(r"[a-z]+(?:_[a-z]+)+")
 ADD_CAPABILITIES = "The secretariat must first add capabilities, under Settings › Categories."
+FIELDSET = re.compile(r"<fieldset\b.*?</fieldset>", re.DOTALL)
+CONTROL = re.compile(r'<input (?!type="hidden")|<input\n|<select\b|<textarea\b')
 REQUEST_FORMS = ContextVar("request forms")
 
 
@@ -136,6 +138,12 @@ def empty_required_choices(page_forms, text):
     ]
 
 
+def empty_groups(text):
+    """Groups without a field, unless they say what must be added first."""
+    groups = FIELDSET.findall(text)
+    return [group for group in groups if not CONTROL.search(group) and gettext(ADD_CAPABILITIES) not in group]
+
+
 @cache
 def record_forms():
     """From now on, a form that is made during a request is added to ``REQUEST_FORMS``."""
@@ -150,7 +158,7 @@ def record_forms():
 
 
 def reject_empty_choices(get_response):
-    """Middleware that fails any test whose page has a required choice with no option.
+    """Middleware that fails any test whose page has a required choice with no option, or a group with no field.
 
     A refusal is not checked: it shows the form that was sent, even if its options have gone since.
     """
@@ -166,6 +174,8 @@ def reject_empty_choices(get_response):
         is_offered = is_page and response.status_code == 200
         if is_offered and page_forms and (found := empty_required_choices(page_forms, response.text)):
             raise AssertionError(f"{request.path} has a required choice with no option: {found}")
+        if is_offered and page_forms and (found := empty_groups(response.text)):
+            raise AssertionError(f"{request.path} has a group with no field: {found}")
         return response
 
     return middleware
