@@ -136,10 +136,7 @@ def job_new(request: HttpRequest) -> HttpResponse:
     messages.success(
         request,
         if_sent(
-            _(
-                "The vacancy is now on the Jobs and internships page. We will notify you of each application by email "
-                "and SMS."
-            ),
+            _("The vacancy is now on the Jobs and internships page. We will notify you of each application."),
             _("Saved."),
         ),
     )
