@@ -64,7 +64,7 @@ class DrawnField(BoundField):
     @property
     def is_skipped(self) -> bool:
         """An optional choice without options is not asked. The first option is added in its own admin list."""
-        return self.is_optional and self.has_no_options
+        return not self.field.required and self.has_no_options
 
     @property
     def empty_hint(self) -> str:
