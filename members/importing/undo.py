@@ -73,7 +73,7 @@ class UndoFirms(Undo[User]):
 def is_as_filled(firm: Firm, former: dict[str, Any]) -> bool:
     """Whether it is still a member, with the values that the import gave it."""
     filled = firm.history.filter(history_id__gt=former["version"] or 0).earliest("history_id")
-    is_same = all(getattr(firm, name) == getattr(filled, name) for name in former["fields"])
+    is_same = all(getattr(firm, name) == getattr(filled, name) for name in (*former["fields"], "guild"))
     return is_same and firm.state in Firm.MEMBER_STATES
 
 

@@ -163,8 +163,11 @@ def _values(firm: Firm) -> dict[str, Any]:
 
 
 def _assign(firm: Firm, values: Mapping[str, Any]) -> None:
+    """An identifier of the other legal type is ignored. A stored one stays unless the type is given."""
+    kind = values.get("legal_kind", firm.legal_kind)
     for name in values.keys() - set(LISTS):
-        setattr(firm, name, values[name])
+        if Firm.IDENTIFIERS.get(name, kind) == kind:
+            setattr(firm, name, values[name])
     if "legal_kind" in values:
         firm.drop_other_identifiers()
     firm.set_match_keys()

@@ -235,6 +235,20 @@ def test_undo_keeps_a_later_correction(staff):
         undo(job)
 
 
+def test_undo_keeps_a_shop_that_joined_a_guild(staff):
+    firm = member()
+    job = write(previewed(staff, "Company,Licence", "Looms,123456"))
+    edit(firm, staff, guild="Weavers")
+    with pytest.raises(ValidationError, match="has been changed since"):
+        undo(job)
+
+
+def test_a_company_takes_no_second_number(staff):
+    firm = member(national_id=NUMBER)
+    edit(firm, staff, licence_number="123456")
+    assert stored(firm) == ("company", NUMBER, None, "")
+
+
 def test_undo_leaves_a_former_member(staff):
     firm = member()
     job = write(previewed(staff, "Company,City", "Looms,Yazd"))
