@@ -13,6 +13,7 @@ from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, read_le
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.forms.sign_in_fields import refuse_unreachable
 from accounts.models import EarlierAddress, canonical_address
+from accounts.registries.personal_data import addresses_of
 from accounts.services import give_role, open_account
 from accounts.services.proof import give_up_claim
 from filing.services import record_change
@@ -160,6 +161,7 @@ def stop_representing(*, firm, user):
         )
     if not people.filter(user=user).update(left_at=timezone.now()):
         raise ValidationError(_("You do not represent this firm."), code="gone")
+    firm.invitations.open().filter(contact__in=addresses_of(user)).update(expires_at=timezone.now())
     record_change(firm, by=user, old="representative", new="representative left")
 
 

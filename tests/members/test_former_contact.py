@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from members.domain.contacts import current_contact
 from members.services.colleagues import remove_representative, restore_representative
+from members.services.people import invite_representative, stop_representing
 from members.services.staff_entry import invite_contact
 from tests.members import build_firms
 from tests.support import build
@@ -50,6 +51,17 @@ def test_removed_person_is_not_invited(client, removed, clerk):
     with pytest.raises(ValidationError) as refusal:
         invite_contact(firm=removed.firm, by=clerk)
     assert refusal.value.code == "unreachable"
+
+
+def test_leaving_ends_an_invitation_to_oneself(clerk):
+    firm, user = build_firms.firm(), build.user("Reza", email=EMAIL)
+    build_firms.representative(firm, clerk)
+    invite_representative(firm=firm, contact=EMAIL, by=clerk)
+    build_firms.representative(firm, user)
+
+    stop_representing(firm=firm, user=user)
+
+    assert not firm.invitations.open().exists()
 
 
 def test_member_page_marks_the_addresses(client, removed):
