@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import canonical, canonical_address, canonical_mobile, check_mobile
 from persian.digits import to_latin
 from persian.text import normalise
-from post.channels import can_send_messages, can_send_sms
+from post.channels import can_send_mail, can_send_messages, can_send_sms
 from post.outcome import if_sent_lazy
 
 EITHER, MAIL_ONLY = _("Email address or mobile number"), _("Email address")
@@ -30,11 +30,13 @@ def by_gateway(with_sms, without):
 
 
 def refuse_unreachable(address):
-    """Raise ValidationError for a mobile number to which nothing could be sent."""
+    """Raise ValidationError for an address to which nothing could be sent, although the other kind would work."""
     if address and "@" not in address and not takes_mobile():
         raise ValidationError(
             _("Enter an email address. The portal cannot send SMS messages at the moment."), code="no_sms"
         )
+    if address and "@" in address and can_send_sms() and not can_send_mail():
+        raise ValidationError(_("Enter a mobile number. The portal cannot send email at the moment."), code="no_mail")
 
 
 class MobileField(forms.CharField):

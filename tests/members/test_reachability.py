@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from accounts.forms.sign_in_fields import AddressField
 from market.domain.needs.people import as_recipients
 from members.services.review import ask_for_more
 from post.outcome import can_reach
@@ -38,6 +39,15 @@ def test_member_page_says_what_is_missing(staff_client, settings, portal, contac
     assert missing in page
     assert [promise for promise in PROMISES if promise in page] == []
     assert "An administrator can create one" not in page
+
+
+def test_email_is_refused_where_only_sms_leaves(settings):
+    configure(settings, NO_MAIL)
+    with pytest.raises(ValidationError, match="Enter a mobile number"):
+        AddressField().clean("office@example.org")
+    assert AddressField().clean("09161234567") == "+989161234567"
+    configure(settings, NO_SMS)
+    assert AddressField().clean("office@example.org") == "office@example.org"
 
 
 def test_reachable_member_has_no_warning(staff_client):
