@@ -80,7 +80,7 @@ def test_withdrawal_is_no_review(client, activity, facilitator):
 @pytest.mark.parametrize(
     ("before", "after", "printed", "is_marked"),
     [
-        (("Rain", "Wait"), ("Rain", "Wait"), [], True),
+        (("Rain", "Wait"), ("Rain", "Wait"), ["Corrective action: Wait"], True),
         (("Rain", "Wait"), ("Rain", "Move"), ["Corrective action: Move"], True),
         (("Rain", "Wait"), ("Dust", "Wait"), ["Obstacle: Dust", "Corrective action: Wait"], False),
         (("", "Wait"), ("", "Wait"), ["Corrective action: Wait"], False),
@@ -101,6 +101,17 @@ def test_returning_obstacle_is_printed_again(client, activity):
 
     assert "Obstacle: Rain" in lines(client, report(activity, 9, obstacle="Rain"))
     assert "Obstacle: Rain" in lines(client, first)
+
+
+def test_obstacle_is_not_compared_across_omitted_reports(client, activity, supervisor, monkeypatch):
+    for module in ("domain.reading.plan_reading", "views.pages.plan.records"):
+        monkeypatch.setattr(f"reports.{module}.REPORTS_SHOWN", 2)
+    build.verification(report(activity, 7, obstacle="Rain"), percent=75, by=supervisor, at=at(day(7, 5)))
+    report(activity, 8, obstacle="Dust")
+    third, fourth = report(activity, 9, obstacle="Rain"), report(activity, 10, obstacle="Rain")
+
+    assert "Obstacle: Rain" in lines(client, third)
+    assert "Obstacle: Rain" not in lines(client, fourth)
 
 
 def test_each_activity_prints_its_obstacle(client, activity):

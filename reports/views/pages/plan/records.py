@@ -5,6 +5,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from actionplans.models import Verification
+from reports.domain.reading.plan_reading import REPORTS_SHOWN
 from reports.views.pages.plan.evidence import evidence_of
 from reports.views.pages.plan.visits import visit_link
 
@@ -14,7 +15,8 @@ RETURNED = Verification.Verdict.RETURNED
 def entry_rows(rows, people, words):
     """One dict per report, newest first."""
     shown, previous = [], {}
-    for entry in reversed(rows.entries):
+    has_gaps = sum(rows.counts.values()) > len(rows.entries)  # beyond the newest reports
+    for place, entry in reversed(list(enumerate(rows.entries))):
         views = [entry_view(entry, verdict, people, words) for verdict in rows.verdicts.get(("entry", entry.pk), [])]
         shown.append(
             {
@@ -31,7 +33,7 @@ def entry_rows(rows, people, words):
                 "evidence": evidence_of(("entry", entry.pk), rows, words),
             }
         )
-        previous[entry.activity_id] = entry
+        previous[entry.activity_id] = None if has_gaps and place >= REPORTS_SHOWN else entry
     return shown[::-1]
 
 
@@ -54,18 +56,18 @@ def recorded(row, people, words):
 
 
 def notes(entry, previous, words):
-    """The report's labelled notes. An obstacle and its action are left out while they repeat the previous report's."""
+    """The report's labelled notes. An obstacle is left out while it repeats the previous report's."""
 
     def text(report, name):
         persian = readable(getattr(report, name), report.withheld) if report else ""
         return persian and words.text(persian, getattr(report, f"{name}_en", ""))
 
-    obstacle, action = text(entry, "obstacle"), text(entry, "corrective_action")
+    obstacle = text(entry, "obstacle")
     is_same = bool(obstacle) and obstacle == text(previous, "obstacle")
     pairs = [
         (_("Reason for the decrease"), text(entry, "fall_reason")),
         (_("Obstacle"), "" if is_same else obstacle),
-        (_("Corrective action"), "" if is_same and action == text(previous, "corrective_action") else action),
+        (_("Corrective action"), text(entry, "corrective_action")),
     ]
     return {"notes": [(label, note) for label, note in pairs if note], "has_same_obstacle": is_same}
 
