@@ -32,7 +32,9 @@ def row_period(line: Line, year: int) -> Period:
     ``year``: for cells that name none.
     """
     starts, finishes = zip(*(own_period(one, year) for one in (line, *line.continuations)), strict=True)
-    return min(filter(None, starts), default=None), max(filter(None, finishes), default=None)
+    finish = max(filter(None, finishes), default=None)
+    is_open = finish and any(start > finish for start in filter(None, starts))
+    return min(filter(None, starts), default=None), None if is_open else finish
 
 
 def own_period(line: Line, year: int) -> Period:

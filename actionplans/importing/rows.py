@@ -49,6 +49,8 @@ def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[P
             elif row := plan_row(line, outline, above):
                 if line.has("activity"):
                     first = line
+                elif above and (above.number, above.title) != (row.number, row.title):
+                    first = None
                 elif first and "activity" in line.merged and line.merged["activity"].origin == first.cell("activity"):
                     first.continuations.append(line)
                     row = replace(row, is_plan=False, is_continuation=True)

@@ -54,6 +54,17 @@ def test_merged_dates_need_no_warning(desk):
     assert wizard.items("warnings") == []
 
 
+def test_last_step_without_a_finish_leaves_the_end_open(desk):
+    wizard = merged(desk, ["1404/02/01", "1404/02/31"], ["1404/09/01", None])
+    assert periods(wizard) == [("1404/02/01", "1404/12/29")]
+
+
+def test_another_plans_row_is_no_step(desk):
+    rows = [HEADS, ["Training", "Course", "مهر", "مهر"], ["Exports", None, "دی", "دی"]]
+    Wizard(desk, "plans", Page(rows, merged=["B2:B3"])).accept()
+    assert str(Activity.objects.get(title="Course").finish) == "2025-10-22"
+
+
 def test_reversed_step_is_refused(desk):
     wizard = merged(desk, ["1404/01/01", "1404/09/30"], ["1404/05/01", "1404/04/01"])
     assert [problem[:2] for problem in wizard.problems] == [(3, "Finish")]
