@@ -46,10 +46,11 @@ UNIT = re.compile(
 FOREIGN = re.compile(r"[$€£]|\b(?:دلار|یورو|درهم|دینار|dollars?|euros?|usd|eur|aed)\b", re.IGNORECASE)
 # After the redenomination, one is 10,000 old ones. «سریال جدید» is no currency.
 NEW_CURRENCY = re.compile(
-    r"(?:\b|\d|هزار|یون|یارد|به)(?:ریال|﷼|تومان|تومن)(?: ?های)?[ (]*(?:جدید|نوین|نو\b)"
-    r"|\bnew (?:iranian )?(?:rials?|irr|tomans?)\b|\b(?:rials?|irr|tomans?) \(new\)"
+    r"(?:\b|\d|هزار|یون|یارد|به)(?:ریال|﷼|تومان|تومن)(?: ?های| ایران)?[ (_,،-]*(?:واحد )?"
+    r"(?:جدید|نوین|نو)\b"
+    r"|\bnew[ -](?:iranian )?(?:rials?|irr|tomans?)\b|\b(?:rials?|irr|tomans?) \(new\)"
 )
-NEW_RIALS = gettext_lazy("Amounts in new rials cannot be imported. Enter them in old rials: one new rial is 10,000.")
+NEW_RIALS = gettext_lazy("Amounts in new rials cannot be imported. Multiply them by 10,000 and enter old rials.")
 UNITS = {
     1: gettext_lazy("rials"),
     10: gettext_lazy("tomans"),
@@ -181,7 +182,9 @@ class AmountColumn:
         """The first row is included because it may give the columns' units."""
         table = self.sheet.table
         first = [(row, cell) for row, cells in table.rows[:1] for cell in cells[self.place : self.place + 1]]
-        for row, text in ((0, self.sheet.title), (table.head_row, self.head), *table.titles, *table.bands, *first):
+        units = [head for name, head in zip(table.names, table.heads, strict=False) if name == MONEY_UNIT.name]
+        heads = [(table.head_row, head) for head in (self.head, *units)]
+        for row, text in ((0, self.sheet.title), *heads, *table.titles, *table.bands, *first):
             if names_new_currency(text):
                 self.checked.refuse(self.sheet.name, row, self.head, [NEW_RIALS])
 

@@ -19,6 +19,7 @@ FILES = {
     "row of units": ("plans", [PLANS, [None, None, None, NEW], ROW]),
     "sheet name": ("plans", Page([PLANS, ROW], NEW)),
     "unit column": ("plans", [[*PLANS, "واحد پول"], [*ROW, NEW]]),
+    "unit column's heading": ("plans", [[*PLANS, "واحد پول (ریال جدید)"], [*ROW, "هزار ریال"]]),
     "format": ("plans", [PLANS, ROW, [*ROW[:3], Formatted(250, f'0 "{NEW}"', "")]]),
     "payment": ("payments", [["برنامه", "تأمین‌کننده", "تاریخ", "Amount (new rials)"], [SKILLS, TVTO, DAY, 250]]),
     "reading": ("readings", [READINGS, ["فروش", DAY, f"250 {NEW}"]]),
@@ -31,13 +32,17 @@ FILES = {
 @pytest.mark.parametrize(
     "text",
     ["ريال جديد", "میلیون\u200cریال\u200cجدید", "هزارریال جدید", "ریال (جدید)", "ریال\u200cهای جدید", "تومان نو",
-     "250ریال جدید", "New Rials", "thousand new Iranian rials", "IRR (new)"],
+     "250ریال جدید", "New Rials", "thousand new Iranian rials", "IRR (new)", "هزار ریال-جدید", "هزار ریال، جدید",
+     "ریال (واحد جدید)", "ریال ایران جدید", "new-rial"],
 )  # fmt: skip
 def test_spellings_are_known(text):
     assert names_new_currency(text)
 
 
-@pytest.mark.parametrize("text", ["ریال", "سریال جدید", "مبلغ ریالی جدید", "بودجه جدید (ریال)", "ریال نوبت اول"])
+@pytest.mark.parametrize(
+    "text",
+    ["ریال", "سریال جدید", "مبلغ ریالی جدید", "بودجه جدید (ریال)", "ریال نوبت اول", "ریال (جدیدترین نسخه)"],
+)
 def test_other_words_are_not(text):
     assert not names_new_currency(text)
 
