@@ -68,6 +68,7 @@ class ShortlistForm(DeskForm):
             "-meeting__held_on", "order"
         )
         self.fields["agenda_item"].label_from_instance = lambda item: f"{item.meeting} · {item}"
+        self.fields["agenda_item"].empty_hint = _("First add an item for decision to the agenda of an open meeting.")
 
 
 class WithdrawForm(DeskForm):

@@ -77,6 +77,7 @@ class LinkForm(forms.Form):
         plans = ActionPlan.objects.filter(in_force(today(), start=None, end="stopped_on", end_included=False))
         plans = plans.exclude(pk__in=finding.links.values("plan")).select_related("year")
         self.fields["plan"].queryset = plans.order_by("-year__year", "number")
+        self.fields["plan"].empty_hint = _("There is no plan left to link. Add one first.")
 
 
 class CloseForm(forms.Form):

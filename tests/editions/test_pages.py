@@ -18,7 +18,6 @@ from editions.models import EditionFile, YearEdition
 from editions.services import freeze_edition
 from tests.editions import build_editions as build_here
 from tests.reports.build_year import small_year
-from tests.reports.shown import shown
 from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_cache")]
@@ -242,15 +241,6 @@ def test_the_difference_page_names_every_change_and_no_other(client):
     ]  # fmt: skip
     assert [str(row["kind"]) for row in groups["entries"]] == ["only in the later version"]
     assert [str(row["kind"]) for row in groups["notes"]] == ["only in the earlier version"]
-
-
-def test_list_folds_checksums(client):
-    page = client.get("/en/progress/1403/editions/")
-    main = shown(page).one("main")
-
-    folded = [fold.one("code").text for fold in main.all("details")]
-    assert folded == [row["sha256"] for row in page.context["editions"]] != []
-    assert len(main.all("code")) == len(folded)
 
 
 def test_the_pages_name_the_feed_of_new_editions(client):

@@ -119,12 +119,14 @@ def has_way_out(name, field, text):
     """The page lets its reader add an option, or says what must be added first."""
     if isinstance(field, InstitutionField):
         return True
-    if name in ("capabilities", "category"):
+    if name == "capabilities":
         return gettext(ADD_CAPABILITIES) in text
+    if not isinstance(field, forms.ModelChoiceField):  # empty_hint is for querysets
+        return bool(field.help_text) and str(field.help_text) in text
     if hint := getattr(field, "empty_hint", ""):
         return str(hint) in text
-    model = field.queryset.model._meta if isinstance(field, forms.ModelChoiceField) else None
-    return model is not None and f"/admin/{model.app_label}/{model.model_name}/add/" in text
+    model = field.queryset.model._meta
+    return f"/admin/{model.app_label}/{model.model_name}/add/" in text
 
 
 def empty_required_choices(page_forms, text):

@@ -58,7 +58,7 @@ def test_a_new_unit_retires_the_indicator_with_its_readings_until_it_is_revoked(
     assert "No data (target 9 billion rials" in page
     history = text_of(Client().get(f"{PLAN}history/"), "#indicator-1")
     assert "Target: 20 people Retired" in history
-    assert "25 ·" in history
+    assert "Reported 25 Verified" in history
     assert indicators() == [(1, "people", "20.00", True, None), (2, "billion rials", "9.00", False, 1)]
     assert listed("redefined_indicators") == 0
 
