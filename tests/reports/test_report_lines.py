@@ -78,21 +78,23 @@ def test_withdrawal_is_no_review(client, activity, facilitator):
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "printed", "is_marked"),
+    ("before", "after", "printed", "same"),
     [
-        (("Rain", "Wait"), ("Rain", "Wait"), ["Corrective action: Wait"], True),
-        (("Rain", "Wait"), ("Rain", "Move"), ["Corrective action: Move"], True),
-        (("Rain", "Wait"), ("Dust", "Wait"), ["Obstacle: Dust", "Corrective action: Wait"], False),
-        (("", "Wait"), ("", "Wait"), ["Corrective action: Wait"], False),
+        (("Rain", "Wait"), ("Rain", "Wait"), [], " obstacle and corrective action as before"),
+        (("Rain", "Wait"), ("Rain", "Move"), ["Corrective action: Move"], " obstacle as before"),
+        (("Rain", "Wait"), ("Rain", ""), [], " obstacle as before"),
+        (("Rain", ""), ("Rain", ""), [], " obstacle as before"),
+        (("Rain", "Wait"), ("Dust", "Wait"), ["Obstacle: Dust", "Corrective action: Wait"], ""),
+        (("", "Wait"), ("", "Wait"), ["Corrective action: Wait"], ""),
     ],
 )
-def test_obstacle_is_printed_when_changed(client, activity, before, after, printed, is_marked):
+def test_obstacle_is_printed_when_changed(client, activity, before, after, printed, same):
     report(activity, 7, **trouble(*before))
 
     head, *notes, _names = lines(client, report(activity, 8, **trouble(*after)))
 
     assert notes == printed
-    assert ("Same obstacle as before" in head) is is_marked
+    assert head.partition("Same")[2] == same
 
 
 def test_returning_obstacle_is_printed_again(client, activity):

@@ -56,20 +56,24 @@ def recorded(row, people, words):
 
 
 def notes(entry, previous, words):
-    """The report's labelled notes. An obstacle is left out while it repeats the previous report's."""
+    """The report's labelled notes. ``repeated`` stands for those that the previous report has too."""
 
     def text(report, name):
         persian = readable(getattr(report, name), report.withheld) if report else ""
         return persian and words.text(persian, getattr(report, f"{name}_en", ""))
 
-    obstacle = text(entry, "obstacle")
-    is_same = bool(obstacle) and obstacle == text(previous, "obstacle")
+    obstacle, action = text(entry, "obstacle"), text(entry, "corrective_action")
+    repeated = ""
+    if obstacle and obstacle == text(previous, "obstacle"):
+        obstacle, repeated = "", _("Same obstacle as before")
+        if action and action == text(previous, "corrective_action"):
+            action, repeated = "", _("Same obstacle and corrective action as before")
     pairs = [
         (_("Reason for the decrease"), text(entry, "fall_reason")),
-        (_("Obstacle"), "" if is_same else obstacle),
-        (_("Corrective action"), text(entry, "corrective_action")),
+        (_("Obstacle"), obstacle),
+        (_("Corrective action"), action),
     ]
-    return {"notes": [(label, note) for label, note in pairs if note], "has_same_obstacle": is_same}
+    return {"notes": [(label, note) for label, note in pairs if note], "repeated": repeated}
 
 
 def entry_view(entry, verdict, people, words):
