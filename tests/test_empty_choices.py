@@ -71,5 +71,6 @@ def test_admin_says_what_to_add_first(client):
     client.force_login(build.user(is_staff=True, is_superuser=True))
     url = reverse("admin:reports_priceindex_add")
     assert "First add to the list of programme years." in client.get(url).text
+    assert "First add to the list of programme years." in submit_form(client, url, button="Save").text
     build.year()
     assert "First add to the list" not in client.get(url).text

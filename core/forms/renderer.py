@@ -52,7 +52,7 @@ class DrawnField(BoundField):
     def has_no_options(self) -> bool:
         """Whether this is a choice of rows of which there are none. Rendering reuses the query."""
         widget: Any = unwrapped(self.field.widget)
-        if self.errors or not isinstance(getattr(widget, "choices", None), ModelChoiceIterator):
+        if not isinstance(getattr(widget, "choices", None), ModelChoiceIterator):
             return False
         if not isinstance(widget, forms.widgets.ChoiceWidget):
             return False
@@ -64,7 +64,7 @@ class DrawnField(BoundField):
     @property
     def is_skipped(self) -> bool:
         """An optional choice without options is not asked. The first option is added in its own admin list."""
-        return not self.field.required and self.has_no_options
+        return not self.field.required and not self.errors and self.has_no_options
 
     @property
     def empty_hint(self) -> str:

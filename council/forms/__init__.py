@@ -194,3 +194,4 @@ class SeatElectionForm(forms.ModelForm):
                 state=Decision.State.PROPOSED, agenda_item__meeting__state__in=Meeting.OPEN
             )
             self.fields["decision"].queryset = open_ones.select_related("agenda_item__meeting__year")
+            self.fields["decision"].empty_hint = _("First propose a decision in an open meeting.")
