@@ -1,6 +1,7 @@
 """Fields of the sign-in pages: they take digits of any script and give what we keep."""
 
 from django import forms
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.utils.functional import lazy
 from django.utils.translation import gettext_lazy as _
@@ -35,7 +36,8 @@ def refuse_unreachable(address):
         raise ValidationError(
             _("Enter an email address. The portal cannot send SMS messages at the moment."), code="no_sms"
         )
-    if address and "@" in address and can_send_sms() and not can_send_mail():
+    takes_email = can_send_mail() or not can_send_sms() or settings.PLAIN_HTTP  # a local portal prints its emails
+    if address and "@" in address and not takes_email:
         raise ValidationError(_("Enter a mobile number. The portal cannot send email at the moment."), code="no_mail")
 
 

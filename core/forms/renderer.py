@@ -64,7 +64,8 @@ class DrawnField(BoundField):
     @property
     def is_skipped(self) -> bool:
         """An optional choice without options is not asked. The first option is added in its own admin list."""
-        return not self.field.required and not self.errors and self.has_no_options
+        is_unmarked = getattr(self.form, "hides_optional", ()) is True and not self.field.required
+        return (self.is_optional or is_unmarked) and not self.errors and self.has_no_options
 
     @property
     def empty_hint(self) -> str:

@@ -42,7 +42,7 @@ def test_member_page_says_what_is_missing(staff_client, settings, portal, contac
 
 
 def test_email_is_refused_where_only_sms_leaves(settings):
-    configure(settings, NO_MAIL)
+    configure(settings, NO_MAIL | {"PLAIN_HTTP": False})
     with pytest.raises(ValidationError, match="Enter a mobile number"):
         AddressField().clean("office@example.org")
     assert AddressField().clean("09161234567") == "+989161234567"
