@@ -42,7 +42,7 @@ def test_demo_can_be_kept(session, demo):
 
 @pytest.mark.parametrize("change", ["is_active = 0", "is_sample = 0"])
 def test_other_accounts_raise_no_question(session, demo, change):
-    demo.execute(f"UPDATE accounts_user SET {change}")  # noqa: S608
+    demo.execute(f"UPDATE accounts_user SET {change}")  # noqa: S608  (the test's own text)
     demo.execute("INSERT INTO accounts_user VALUES (1, 1, 0)")
     assert session(["keep"]).told is not None
 
