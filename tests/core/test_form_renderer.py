@@ -150,3 +150,11 @@ def test_a_group_is_drawn_only_if_it_shows_a_field():
     assert "In English" not in html
     assert html.count('name="token"') == 1
     assert "No options" not in drawn("{% crispy form %}", form=form)
+
+
+@pytest.mark.django_db
+def test_a_choice_whose_last_option_has_gone_shows_its_error():
+    class PersonForm(forms.Form):
+        person = forms.ModelChoiceField(User.objects.none(), required=False)
+
+    assert 'name="person"' in drawn("{{ form|crispy }}", form=PersonForm({"person": "1"}))

@@ -116,6 +116,13 @@ def test_obstacle_is_not_compared_across_omitted_reports(client, activity, super
     assert "Obstacle: Rain" not in lines(client, fourth)
 
 
+def test_full_list_compares_older_reports_too(client, activity, monkeypatch):
+    monkeypatch.setattr("reports.views.pages.plan.records.REPORTS_SHOWN", 1)
+    report(activity, 7, obstacle="Rain")
+
+    assert "Obstacle: Rain" not in lines(client, report(activity, 8, obstacle="Rain"))
+
+
 def test_each_activity_prints_its_obstacle(client, activity):
     report(activity, 7, obstacle="Rain")
 
