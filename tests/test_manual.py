@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.core.management import BaseCommand, get_commands, load_command_class
 
 from cluster_portal.command import SERVERS
@@ -19,6 +20,7 @@ PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), ROOT / "benchmarks/RESU
 READ_OUTSIDE_SETTINGS = ["gunicorn.conf.py", "core/paths.py", "ops/loading/accounts/loading.py", "deploy/demo.py"]
 FOLDERS = [*CODE, "docs", "samples", "static", "templates", ".ci", ".github"]
 EXAMPLE_PATHS = {"templates/market/email/offer_closed.txt"}
+DEFINES_TERMS_IN_BOLD = "concepts.md"
 OPTION = re.compile(r"`(--[a-z-]+)")
 
 
@@ -60,13 +62,15 @@ def test_the_table_of_checks_is_complete():
     assert [row[0].strip("`") for row in table_under("Checks")] == checks()
 
 
-def test_each_label_in_the_user_guide_is_a_text_of_the_product():
-    text = read("docs/guide/site.md") + read("docs/guide/admin.md")
+@pytest.mark.parametrize("language", ["en", "fa"])
+def test_each_label_in_the_user_guide_is_a_text_of_the_product(language):
+    pages = [page for page in ROOT.glob("docs/guide/*.md") if page.name.endswith(".fa.md") == (language == "fa")]
+    text = " ".join(page.read_text(encoding="utf-8") for page in pages if page.name != DEFINES_TERMS_IN_BOLD)
     bold = re.findall(r"\*\*([^*]+)\*\*", " ".join(text.split()))
     labels = {label for path in bold for label in path.split(" › ")}
-    known = {text[:1].upper() + text[1:] for text in words_of_the_product("en")}
+    known = {text[:1].upper() + text[1:] for text in words_of_the_product(language)}
 
-    assert len(labels) > 50
+    assert len(labels) > 40
     assert labels - known == set()
 
 
@@ -139,3 +143,13 @@ def test_the_persian_page_installs_with_the_same_commands():
     commands = read("docs/operations/installation.md").partition("## In production")[2].split("```")[1]
 
     assert commands == read("docs/operations/installation.fa.md").split("```")[1]
+
+
+def test_the_persian_tutorial_has_the_same_steps_with_persian_pictures():
+    english, persian = read("docs/guide/first-year.md"), read("docs/guide/first-year.fa.md")
+    steps = re.compile(r"^\d+(?=\. )", re.MULTILINE)
+    pictures = re.findall(r"(\w+)-en\.png", english)
+
+    assert pictures
+    assert re.findall(r"(\w+)-fa\.png", persian) == pictures
+    assert steps.findall(persian) == steps.findall(english)
