@@ -234,7 +234,7 @@ ACCOUNT_MAX_EMAIL_ADDRESSES = 2  # the one in use, and the one that is to take i
 ACCOUNT_EMAIL_NOTIFICATIONS = True
 ACCOUNT_REAUTHENTICATION_REQUIRED = True
 ACCOUNT_SESSION_REMEMBER = True  # for SESSION_COOKIE_AGE, for everybody: nobody is asked
-CODE_LIFETIME = 10 * 60  # seconds, of every one-time code
+CODE_LIFETIME = 10 * 60  # seconds, of the codes for signing in, resetting a password and verifying an address
 ACCOUNT_LOGIN_BY_CODE_TIMEOUT = ACCOUNT_PASSWORD_RESET_BY_CODE_TIMEOUT = CODE_LIFETIME
 ACCOUNT_EMAIL_VERIFICATION_BY_CODE_TIMEOUT = ACCOUNT_PHONE_VERIFICATION_TIMEOUT = CODE_LIFETIME
 ALLAUTH_USER_CODE_FORMAT = {"numeric": True, "length": 6, "dashed": False}
