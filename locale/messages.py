@@ -43,7 +43,7 @@ TEMPLATE_CALL = re.compile(rf"(?<!\w)({'|'.join(CALLS)})\(\s*({TEXT}(?:\s*,\s*{T
 PLACEHOLDER = re.compile(r"%\(\w+\)(?=[a-z])|%[sdf]|\{\w*\}")
 # Django's words for developers; the Persian ones tell a person what to do and name no model.
 WITHOUT_NAMES = {"%(model)s instance with %(field)s %(value)r is not a valid choice."}
-# The glossary in CONTRIBUTING.md: a retired term's pattern, matched at the start of a word, and what to write instead.
+# The glossary in docs/development/translations.md: a retired term's pattern, at a word's start, and its replacement.
 RETIRED = {
     r"نشست(?![هن])": "جلسه",
     r"درگاه(?!(?:\u200cهای)? (?:پیامک|پرداخت))": "سامانه",
