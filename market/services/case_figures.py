@@ -100,8 +100,8 @@ def held_back_words():
 def too_few_words():
     text = _(
         "Amounts need outside purchases from at least %(reporters)s reporters and %(buyers)s buyers. If no firm "
-        "reported any, %(reporters)s purchases by %(buyers)s buyers are enough. There are fewer at present, so these "
-        "cases will join the next period. A finished year’s counts appear without this step."
+        "reported a purchase in the period, %(reporters)s outside purchases by %(buyers)s buyers are enough. There are "
+        "fewer at present, so these cases will join the next period. A finished year’s counts appear without this step."
     )
     return text % {"reporters": localised(LEAST_TOTAL), "buyers": localised(LEAST_FIRMS)}
 

@@ -12,7 +12,7 @@ from opendata.fields import flag
 
 WAITING = "waiting"
 WITHDRAWN = flag(
-    "withdrawn", gettext_noop("Whether it counts as returned because the office withdrew it or undid its import.")
+    "withdrawn", gettext_noop("Whether it counts as returned because the secretariat withdrew it or undid its import.")
 )
 UNJUDGED = {
     "verdict": WAITING,
