@@ -88,3 +88,11 @@ def test_the_documents_step_is_ticked_once_it_is_passed(client):
     fill_all(token)
 
     assert client.get(address(token, "check")).text.count('class="past"') == 4
+
+
+def test_the_second_step_is_ticked_without_sectors_or_a_description(client):
+    token, _draft = begin(client)
+
+    fill(client, token, "place")
+
+    assert client.get(address(token, "check")).text.count('class="past"') == 1

@@ -113,7 +113,8 @@ with_draft = door.with_draft(
 def stepper(draft, token, current):
     """(step, address, whether something stands in it, whether it is this one) in their order."""
     done = {*draft.payload, *(["documents"] if "public" in draft.payload else [])}  # optional, so done once passed
-    return [(step, step_address(token, step), step.key in done, step == page_of(current)) for step in PAGES]
+    pages = {page_of(BY_KEY[key]).key for key in done if key in BY_KEY}
+    return [(step, step_address(token, step), step.key in pages, step == page_of(current)) for step in PAGES]
 
 
 def page(request, token, step, template, *, status=200, stored=None, **context):
