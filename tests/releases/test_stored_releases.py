@@ -17,11 +17,16 @@ from tests.releases import stored
 from tests.support.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
-COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce", "36635e1c"]
+COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce", "36635e1c", "e7e6b684"]
+WITHOUT_SAMPLE = {"e7e6b684"}  # it added no migration
+if connection.vendor == "postgresql":
+    COMMITS = [commit for commit in COMMITS if commit not in WITHOUT_SAMPLE]
 # The others are upgraded by ``make test-release``.
 IN_CI = {"sqlite": {COMMITS[0], "a54099ce", COMMITS[-1]}, "postgresql": {COMMITS[-1]}}
 # A default office instead of the sample: one clerk, one firm, and no certificates.
 SMALL_OFFICE = "36635e1c", "used"
+# A default office after its third year, with a published annual report.
+ENDED_OFFICE = "e7e6b684", "used"
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -127,6 +132,8 @@ def test_it_opens_whole(release):
     if release.commit in WITHOUT_TREASURER:
         now["auth_group"]["rows"] -= 1
         now["auth_group"]["id"] -= Group.objects.get(name=roles.TREASURER).pk
+    if (release.commit, STORED[connection.vendor]) == ENDED_OFFICE:
+        now["members_directoryentry"]["is_stale"] -= 3  # its firms last confirmed their details over a year ago
     lost = {
         f"{table}.{column}": (value, now.get(table, {}).get(column))
         for table, sums in release.stood.items()
@@ -141,6 +148,8 @@ def test_it_opens_whole(release):
     assert {path: status for path, status in visitor.met.items() if status not in GOOD[connection.vendor]} == {}
     if (release.commit, STORED[connection.vendor]) == SMALL_OFFICE:
         check_small_office(visitor)
+    elif (release.commit, STORED[connection.vendor]) == ENDED_OFFICE:
+        check_ended_office(visitor)
     else:
         check_sample(visitor)
 
@@ -160,6 +169,15 @@ def check_small_office(visitor):
     plans = [f"/progress/1405/plans/{number}/" for number in range(1, 10)]
     assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
     assert "داده‌پردازان نمونه کارون" in Client().get("/members/").text
+
+
+def check_ended_office(visitor):
+    assert len(visitor.met) > 90
+    assert {"/progress/1403/editions/1/report.pdf", "/trainings/course-1403-02/"} <= set(visitor.met)
+    check_desks(User.objects.get(email="clerk@cluster.example"), DESKS["admin"])
+    plans = [f"/progress/1403/plans/{number}/" for number in range(1, 10)]
+    assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    assert "رایانه نمونه دز" in Client().get("/members/").text
 
 
 def check_desks(user, desks):

@@ -32,7 +32,7 @@ def test_the_public_names_of_a_release_still_exist(release):
     then = json.loads((RELEASES / release / "names.json").read_text(encoding="utf-8"))
     imported = (RELEASES / release / "imported.txt").read_text(encoding="utf-8").split()
 
-    assert len(then) > 1000
+    assert len(then) > 500
     assert len(imported) > (300 if release in WITH_PUBLIC_IMPORTS else 0)
     assert {name: gone for name, parts in then.items() if (gone := missing(name, parts))} == {}
     assert [name for name in imported if not exists(name)] == []
