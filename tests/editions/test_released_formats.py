@@ -1,5 +1,9 @@
-"""Reports of schemas 5 and 6 read as release 0.5.0 rendered them, whatever the live pages say now."""
+"""Published reports read as their release rendered them, whatever the live pages say now.
 
+Release 0.5.0 rendered schemas 5 and 6, and release 0.8.0 schemas 7 and 8 and closing format 3.
+"""
+
+import datetime as dt
 import gzip
 import json
 from pathlib import Path
@@ -9,12 +13,25 @@ from django.template.loader import render_to_string
 from django.utils import translation
 from django.utils.html import strip_tags
 
+from editions.documents.closing.content import Content
 from editions.documents.outputs.pdf import report_data
 from editions.documents.outputs.reader import Reader
 from editions.views.public.content import content
 from reports.domain.wording.words import Words
 
-STORED = Path(__file__).parents[1] / "data" / "annual-reports-0.5.0.json.gz"
+DATA = Path(__file__).parents[1] / "data"
+REPORTS = {
+    "running": "0.5.0",
+    "closed": "0.5.0",
+    "schema 5": "0.5.0",
+    "schema 7": "0.8.0",
+    "schema 8": "0.8.0",
+    "schema 8, falling and without notes": "0.8.0",
+}
+
+
+def stored_report(name):
+    return json.loads(gzip.decompress((DATA / f"annual-reports-{REPORTS[name]}.json.gz").read_bytes()))[name]
 
 
 def rendered(document, language):
@@ -27,11 +44,24 @@ def rendered(document, language):
         return json.loads(json.dumps({"print": [printed["cover"], *printed["blocks"]], "page": page}, default=str))
 
 
+def rendered_closing(document, closing, language):
+    with translation.override(language):
+        return json.loads(json.dumps(Content([document], closing, dt.date(2025, 4, 5)).blocks(), default=str))
+
+
 @pytest.mark.django_db
 @pytest.mark.parametrize("language", ["fa", "en"])
-@pytest.mark.parametrize("name", ["running", "closed", "schema 5"])
+@pytest.mark.parametrize("name", REPORTS)
 def test_released_report_reads_as_before(name, language):
-    stored = json.loads(gzip.decompress(STORED.read_bytes()))[name]
+    stored = stored_report(name)
     found = rendered(stored["document"], language)
     assert found["print"] == stored[language]["print"]
     assert found["page"] == stored[language]["page"]
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("language", ["fa", "en"])
+@pytest.mark.parametrize("name", [name for name, release in REPORTS.items() if release == "0.8.0"])
+def test_closing_format_3_reads_as_before(name, language):
+    stored = stored_report(name)
+    assert rendered_closing(stored["document"], stored["closing"], language) == stored[language]["closing"]
