@@ -11,7 +11,7 @@ class ActionplansConfig(AppConfig):
         from accounts.registries import waiting
         from accounts.registries.start import on_start
         from actionplans.admin import stale_indicators
-        from actionplans.hooks import amendment_checks, correcting, data_checks
+        from actionplans.hooks import amendment_checks, correcting, data_checks, indicator_checks
         from actionplans.hooks import planning_queues as planning
         from actionplans.hooks.queues import waiting_items
         from actionplans.hooks.start import word_awaited
@@ -26,6 +26,7 @@ class ActionplansConfig(AppConfig):
         self.register_decisions()
         data_checks.register_checks()
         amendment_checks.register_checks()
+        indicator_checks.register_checks()
         access.register("evidence", lambda user: Evidence.objects.visible_to(user).values("file_id"))
         access.register(
             "reports of lead institutions", lambda user: LeadReport.objects.visible_to(user).values("file_id")

@@ -73,4 +73,4 @@ class IndicatorAdmin(PlanRowAdmin):
     list_select_related = ["plan__year"]
     search_fields = ["title", "title_en"]
 
-    shown_target = column(_("target"), "target", number)
+    shown_target = column(_("target"), "shown_target", order="target")

@@ -127,7 +127,8 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     import_title = _("Import indicator readings")
     import_about = _(
         "Use one row per reading, with the indicator, value and date. The template already lists the indicators for "
-        "the years in progress. Readings already recorded are skipped."
+        "the years in progress. Enter the total or level so far, not the increase. Readings already recorded are "
+        "skipped."
     )
     import_help = "recording"
 

@@ -13,6 +13,7 @@ from accounts.registries.mistakes import Deletion
 from actionplans.domain.defaults import typed_weight
 from actionplans.domain.shares import filled
 from actionplans.importing.columns import KINDS
+from actionplans.importing.indicators import complete_indicators
 from actionplans.importing.plans import PlansOfFile, ReadPlan
 from actionplans.importing.settling import settle_days, settle_weights
 from actionplans.importing.showing import show
@@ -60,6 +61,7 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     checked.content = [(plan, draft_of(plan)) for plan in plans]
     preview_weights([draft for _plan, draft in checked.content], year)
     for plan, draft in checked.content:
+        complete_indicators(plan)
         refuse_values(plan, draft)
         refuse_losses(plan)
     if checked.is_good:

@@ -188,16 +188,16 @@ class PlansOfFile:
         return Activity(**values | overrides)
 
     def indicator(self, line: Line) -> Indicator:
-        values = {"level": self.words.level(line), "direction": self.words.direction(line)}
+        """What the row leaves out stays empty, for ``complete_indicators``."""
+        values: dict[str, Any] = {"level": self.words.level(line), "direction": self.words.direction(line)}
         unit = line.text("unit") or line.quantity("target")[1] or unit_around(line, "target", "")
         unit = _("percent") if unit == PERCENT else unit or self.answers.values.get(ANY_UNIT, "")
         if not unit:
             self.checked.ask(Missing(ANY_UNIT, _("Unit of the indicators")))
             line.bad.add("unit")
         baseline, target = (figure_in(line, name, unit) for name in ("from_value", "target"))
-        figures = {"baseline_value": baseline or 0, "target": target}
-        chosen = {name: value for name, value in values.items() if value}
-        return Indicator(title=line.text("indicator"), unit=unit, **figures, **chosen)
+        values |= {"baseline_value": baseline, "target": target}
+        return Indicator(title=line.text("indicator"), unit=unit, **values)
 
     def add_funding(self, line: Line, plan: ReadPlan, amount: int) -> None:
         """Who pays comes from the row, or from one answer for the whole list."""

@@ -12,6 +12,7 @@ from actionplans.importing.quantities import figure_in
 from actionplans.importing.references import BY_PLAN, PlanIndex, reference_text, year_said
 from actionplans.importing.undo import UndoReadings
 from actionplans.models import Indicator, IndicatorReading
+from actionplans.models.indicator import VALUE_HINT
 from actionplans.services import record_reading
 from council.models import ProgramYear
 from persian.digits import localised
@@ -117,6 +118,7 @@ class Readings(Records):
         self.by, self.indicators = by, Indicators()
         recorded = IndicatorReading.objects.counting().filter(indicator__in=self.indicators.by_key)
         self.recorded = set(recorded.values_list("indicator_id", "as_of", "value"))
+        checked.note(str(VALUE_HINT))
         self.seen: dict[tuple[Any, ...], Decimal | None] = {}
 
     def questions(self) -> tuple[Missing, ...]:
@@ -169,7 +171,7 @@ def blank_readings() -> BlankSheet:
         [
             BlankColumn(_("Indicator"), 64, indicators),
             BlankColumn(_("As of"), hint=_("A Jalali date, such as 1403/06/31.")),
-            BlankColumn(_("Value"), is_number=True),
+            BlankColumn(_("Value"), is_number=True, hint=str(VALUE_HINT)),
             BlankColumn(_("Note"), 44),
         ],
         [[title] for title in indicators],

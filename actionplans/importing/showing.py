@@ -7,6 +7,7 @@ from django.utils.translation import pgettext
 
 from actionplans.domain.defaults import typed_weight
 from actionplans.domain.shares import FULL, fitted, sum_of
+from actionplans.models import Indicator
 from actionplans.services.drafts import Draft
 from persian.digits import localised
 from persian.jalali import format_day
@@ -53,7 +54,7 @@ def shown_rows(draft: Draft) -> list[list[str]]:
         ]
         rows.append(["", one.title, number(one.weight, 2), *days, _(", ").join(filter(None, map(str, more)))])
     rows += [
-        ["", _("Indicator: %(title)s") % {"title": one.title}, "", "", "", f"{number(one.target)} {one.unit}"]
+        ["", _("Indicator: %(title)s") % {"title": one.title}, "", "", "", describe_indicator(one)]
         for one in draft.indicators
     ]
     rows += [
@@ -61,3 +62,12 @@ def shown_rows(draft: Draft) -> list[list[str]]:
         for one in draft.fundings
     ]
     return rows
+
+
+def describe_indicator(row: Indicator) -> str:
+    return _("from %(start)s to %(target)s %(unit)s; %(direction)s") % {
+        "start": number(row.baseline_value),
+        "target": number(row.target),
+        "unit": row.unit,
+        "direction": row.get_direction_display(),
+    }

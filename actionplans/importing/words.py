@@ -12,6 +12,10 @@ from spreadsheets.importing.rows import Line, words_of
 from spreadsheets.reading.columns import head_key
 
 YES, NO = ("بله", "بلی", "دارد", "yes", "true", "1", "✓", "✔"), ("خیر", "ندارد", "no", "false", "0")
+DIRECTIONS = {
+    Indicator.Direction.UP: ("افزایشی", "افزایش", "صعودی", "higher", "increase"),
+    Indicator.Direction.DOWN: ("کاهشی", "کاهش", "نزولی", "lower", "decrease"),
+}
 
 
 class Words:
@@ -47,7 +51,8 @@ class Words:
         return one_of(line, "level", Indicator.Level)
 
     def direction(self, line: Line) -> str:
-        return one_of(line, "direction", Indicator.Direction)
+        synonyms = {head_key(word): str(key) for key, words in DIRECTIONS.items() for word in words}
+        return one_of(line, "direction", Indicator.Direction, synonyms)
 
     def funding_kind(self, line: Line) -> str:
         return one_of(line, "funding_kind", Funding.Kind)

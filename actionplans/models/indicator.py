@@ -8,7 +8,10 @@ from core.db.constraints import once
 from council.models.cluster import in_language
 from persian.digits import localised
 from persian.fields import NormalisedCharField, optional_link, required_link
+from persian.numbers import number
 from persian.wording import gettext_lazy as _
+
+VALUE_HINT = _("Enter the total or level so far, not the increase since the last report.")
 
 
 class IndicatorQuerySet(models.QuerySet["Indicator"]):
@@ -76,3 +79,12 @@ class Indicator(models.Model):
     @property
     def key(self) -> str:
         return f"{self.plan.key}/i{self.number}"
+
+    @property
+    def shown_target(self) -> str:
+        return describe_target(number(self.target), self.direction)
+
+
+def describe_target(target: str, direction: str) -> str:
+    """Return a formatted target, with “at most” where lower is better."""
+    return _("at most %(target)s") % {"target": target} if direction == Indicator.Direction.DOWN else target

@@ -64,7 +64,7 @@ def test_a_refused_row_keeps_its_text_and_file_while_the_others_are_recorded(cli
     page = send(client, plan, row(activity, "70") | reading)
 
     assert (entries(activity), IndicatorReading.objects.count()) == ([70], 0)
-    assert [text for text in ("Enter the new value.", "Two more", "list.pdf") if text not in page.text] == []
+    assert [text for text in ("Enter the value so far.", "Two more", "list.pdf") if text not in page.text] == []
 
 
 def test_a_plan_approved_today_opens_on_today_and_refuses_other_dates_without_loss(client, plan):

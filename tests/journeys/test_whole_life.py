@@ -59,7 +59,7 @@ def draft_first_plan(staff):
     page = press(staff.admin("actionplans_edit", ActionPlan.objects.get().pk), "*activity")
     plan = {"activities-0-title": "Order wool", "activities-0-weight": 100}
     plan |= {"activities-0-start": today(), "activities-0-finish": today() + dt.timedelta(days=300)}
-    indicator = {"title": "Orders", "unit": "orders", "target": 10, "is_yearly": "on"}
+    indicator = {"title": "Orders", "unit": "orders", "target": 10, "direction": "up", "is_yearly": "on"}
     page = press(page, "*indicator", plan)
     press(page, "Save", {f"indicators-0-{name}": value for name, value in indicator.items()})
 

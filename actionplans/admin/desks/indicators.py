@@ -16,11 +16,13 @@ from actionplans.admin.desks.sent import refuse_answered
 from actionplans.domain.indicators.indicator_results import share_of_target
 from actionplans.forms.desks.forms import FigureField, ManyFiles, Refusable, figure_box, row_text
 from actionplans.models import ActionPlan, Indicator, IndicatorReading, LeadReport, Verification
+from actionplans.models.indicator import VALUE_HINT
 from actionplans.services import record_reading, take_over
 from core.db.related import attach
 from filing.file_types import ACCEPTED
 from filing.idempotency import claim
 from filing.models import StoredFile
+from persian.numbers import number
 from persian.pairs import in_language
 
 
@@ -53,6 +55,11 @@ class IndicatorLine:
     def fill(self) -> Decimal | None:
         return share_of_target(self.value, self.indicator)
 
+    def is_drop(self, value: Decimal | None) -> bool:
+        """Whether a value that should rise has fallen, which often means that an increase was typed for the total."""
+        should_rise = self.indicator.direction == Indicator.Direction.UP
+        return should_rise and self.value is not None and value is not None and value < self.value
+
 
 def indicator_lines(plans: list[ActionPlan], day: dt.date, sent: Iterable[LeadReport] = ()) -> list[IndicatorLine]:
     """All of the plans' indicators, removed ones too, each with its reports among ``sent``. Two queries."""
@@ -81,13 +88,14 @@ class ReadingRowForm(Refusable):
 
     data: Any
     hides_optional = True
+    hint = VALUE_HINT
 
-    value = FigureField(widget=figure_box(24), error_messages={"required": _("Enter the new value.")})
+    value = FigureField(widget=figure_box(24), error_messages={"required": _("Enter the value so far.")})
     note = row_text("")
     evidence = forms.Field(required=False, widget=ManyFiles({"accept": ACCEPTED}))
 
     LABELS = {
-        "value": _("New value for %(title)s"),
+        "value": _("Value so far for %(title)s"),
         "note": _("Note on %(title)s"),
         "evidence": _("Evidence for %(title)s"),
     }
@@ -117,6 +125,9 @@ class ReadingRowForm(Refusable):
     def clean(self) -> dict[str, Any] | None:
         for problem in self.refused_files:
             self.add_error("evidence", problem)
+        if self.line.is_drop(self.cleaned_data.get("value")) and self.cleaned_data.get("note") == "":
+            text = _("This is below the last value, %(last)s. Enter the total so far, or explain the fall in a note.")
+            self.add_error("note", forms.ValidationError(text, code="drop", params={"last": number(self.line.value)}))
         return super().clean()
 
     @property

@@ -12,7 +12,7 @@ from django.utils.translation import ngettext
 from accounts.models import User
 from actionplans.domain.amendments.change_lines import share
 from actionplans.domain.budget.budget_lines import BudgetLine, group_lines
-from actionplans.domain.indicators.indicator_results import share_of_target, with_verified
+from actionplans.domain.indicators.indicator_results import Result, reported_value, share_of_target, with_verified
 from actionplans.domain.progress.arithmetic import PlanFigures
 from actionplans.domain.progress.facts import DisplayStatus
 from actionplans.domain.progress.figures import PlanProgress
@@ -116,15 +116,17 @@ def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone:
 
 
 def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
-    """Each indicator with its newest verified reading. One query."""
+    """Each indicator with its newest verified reading, or else its reported one. One query."""
     rows = []
-    for row in with_verified(plan.indicators.current()).order_by("number"):
+    indicators = plan.indicators.current().annotate(reported=reported_value(OuterRef("pk")))
+    for row in with_verified(indicators).order_by("number"):
         reached = share_of_target(row.verified, row)
         rows.append(
             {
                 "indicator": row,
                 "title": in_language(row.title, row.title_en),
                 "unit": in_language(row.unit, row.unit_en),
+                "value": Result(row, row.verified, row.target, reported=row.reported).text,
                 "fill": reached,
                 "reached": "" if reached is None else shown_percent(reached),
             }

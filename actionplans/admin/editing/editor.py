@@ -120,7 +120,10 @@ class Editor:
         return form
 
     def blank_form(self, kind: str, place: int | str) -> RowForm:
-        form = self.row_form(kind, f"{kind}:added{place}", values_of(kind, MODELS[kind]()), place, None)
+        row = values_of(kind, MODELS[kind]())
+        if kind == INDICATORS:
+            row["direction"] = ""  # it decides what “Met” means, so the model's default is no answer
+        form = self.row_form(kind, f"{kind}:added{place}", row, place, None)
         form.empty_permitted = True
         return form
 

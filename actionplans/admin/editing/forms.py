@@ -39,10 +39,10 @@ from persian.forms import JalaliDateField, RialField, RialOrZeroField
 
 COLUMNS = {
     ACTIVITIES: {"title": "w-l", "start": "w-date", "finish": "w-date", "weight": "w-s"},
-    INDICATORS: {"title": "w-l", "unit": "w-m", "baseline_value": "w-m", "target": "w-m"},
+    INDICATORS: {"title": "w-l", "unit": "w-m", "baseline_value": "w-m", "target": "w-m", "direction": "w-date"},
     BUDGET: {"institution": "w-l", "kind": "w-m", "pledged": "w-date"},
 }  # with their CSS classes
-BELOW = ("done_when", "subject", PROPOSE, PLEDGE_ONLY)
+BELOW = ("done_when", "subject", "is_yearly", PROPOSE, PLEDGE_ONLY)
 PLAN_MAIN = ("year", "number", "title", "title_en", "objective", "objective_en", "lead", "contact")
 PLAN_DETAILS = [
     "objective", ("lead", "contact"), ("weight", "pillar"), ("short_title", "from_source"), "sections", "partners",
@@ -59,7 +59,9 @@ HELP = {
     "profile": _("Linear: progress is planned evenly from start to finish. Milestone: all of it is due on one day."),
     "responsible": _("Not shown on the public site."),
     "level": _("Output: what the plan delivers. Outcome: what changes for firms. Impact: the long-term effect."),
-    "is_yearly": _("When the plan is copied to the next year, this indicator starts from zero."),
+    "is_yearly": _(
+        "Tick it if the count starts from zero each year, such as orders. Next year’s copy then starts at 0."
+    ),
     "from_source": _("The study, report or decision that the plan comes from."),
 }
 
@@ -115,9 +117,7 @@ class RowForm(forms.Form):
             self.initial[name] = typed(kind, name, row.get(name))
         if "pledged" in self.fields and row.get(STATUS) == APPROVED:
             self.fields["pledged"] = RialOrZeroField(label=self.fields["pledged"].label)
-        if "measure" in self.fields:
-            measure: Any = self.fields["measure"]
-            measure.choices = measures.offered(row["measure"])
+        self.set_indicator_choices()
         if "start" in self.fields:
             self.fields["start"].required = False
         if self.has_defaults:
@@ -133,6 +133,15 @@ class RowForm(forms.Form):
             self.fields[PLEDGE_ONLY] = forms.BooleanField(label=label, required=False, initial=row.get(PLEDGE_ONLY))
         elif is_new_line and mode == Mode.DETAILS:
             self.row = row | {PLEDGE_ONLY: True}
+
+    def set_indicator_choices(self) -> None:
+        if "measure" in self.fields:
+            measure: Any = self.fields["measure"]
+            measure.choices = measures.offered(self.row["measure"])
+        if "direction" in self.fields and not self.row["direction"]:
+            direction: Any = self.fields["direction"]
+            direction.choices = [("", _("Choose…")), *direction.choices]
+            direction.error_messages["required"] = _("Choose whether a higher or a lower value is better.")
 
     def allow_blanks(self) -> None:
         for name in BLANK_HINTS.keys() & self.fields.keys():

@@ -58,8 +58,11 @@ class IdentityForm(forms.Form):
         ]
         for key, changes in self.changes.items():
             label = _("Does indicator %(number)s still measure the same thing?") % {"number": localised(id_of(key))}
+            direction = Describer().value(INDICATORS, "direction", changes[0].row["direction"])
+            hint = _("Its direction is “%(direction)s”. If that no longer fits, go back to editing.")
             field = forms.ChoiceField(
                 label=label,
+                help_text=hint % {"direction": direction},
                 choices=choices,
                 widget=forms.RadioSelect,
                 error_messages={"required": _("Choose yes or no.")},

@@ -2,23 +2,27 @@
 
 from collections.abc import Sequence
 from decimal import Decimal
+from typing import Any
 
+from django.db.models import F, OuterRef, QuerySet
 from django.utils.translation import gettext as _
 
 from actionplans.domain.defaults import plan_weights
-from actionplans.domain.indicators.next_indicators import is_reached
+from actionplans.domain.indicators.indicator_results import reported_value, verified_value
+from actionplans.domain.indicators.next_indicators import counts_per_year, is_reached
 from actionplans.domain.shares import FULL, sum_of
 from actionplans.models import ActionPlan, Activity, Indicator, PlanProposal
 from actionplans.models.undecided import undecided
 from actionplans.services.weights import activity_problems
 from council.models import ProgramYear
+from persian.jalali import year_name
 from persian.numbers import number
 
 
 def open_points(year: ProgramYear, plans: Sequence[ActionPlan], *, is_rebalanced: bool = False) -> list[str]:
     """The obstacles to approving these drafts together."""
     said = [text for plan in plans for text in activity_problems(plan)]
-    said += zero_weights(plans) + reached_targets(plans)
+    said += zero_weights(plans) + reached_targets(plans) + outdated_starts(plans)
     total = sum_with(year, plans)
     if total == FULL or is_rebalanced:
         return said
@@ -45,13 +49,39 @@ def zero_weights(plans: Sequence[ActionPlan]) -> list[str]:
 
 def reached_targets(plans: Sequence[ActionPlan]) -> list[str]:
     """One sentence for each indicator that starts at or beyond its target. One query."""
-    text = _("%(plan)s: “%(indicator)s” starts at %(start)s, so its target of %(target)s is already reached.")
+    text = _(
+        "%(plan)s: “%(indicator)s” starts at %(start)s and %(direction)s, so its target of %(target)s is already "
+        "reached."
+    )
     rows = Indicator.objects.current().filter(plan__in=[plan.pk for plan in plans]).select_related("plan")
     return [
-        text % {"plan": row.plan, "indicator": row, "start": number(row.baseline_value), "target": number(row.target)}
+        text % (start_facts(row) | {"direction": row.get_direction_display(), "target": number(row.target)})
         for row in rows.order_by("plan__number", "number")
         if is_reached(row)
     ]
+
+
+def outdated_starts(plans: Sequence[ActionPlan]) -> list[str]:
+    """One sentence for each copy that kept its old start because no reported value was verified. One query."""
+    text = _(
+        "%(plan)s: “%(indicator)s” still starts at %(start)s, although %(reported)s was reported in %(year)s and not "
+        "verified. Check the starting value and the target."
+    )
+    source = OuterRef("copied_from")
+    copies = Indicator.objects.current().filter(plan__in=plans, baseline_value=F("copied_from__baseline_value"))
+    rows: QuerySet[Any] = copies.annotate(
+        verified=verified_value(source), reported=reported_value(source), year=F("copied_from__plan__year__year")
+    )
+    rows = rows.filter(verified=None, reported__isnull=False).exclude(reported=F("baseline_value"))
+    return [
+        text % (start_facts(row) | {"reported": number(row.reported), "year": year_name(row.year)})
+        for row in rows.select_related("plan").order_by("plan__number", "number")
+        if not counts_per_year(row)
+    ]
+
+
+def start_facts(row: Indicator) -> dict[str, object]:
+    return {"plan": row.plan, "indicator": row, "start": number(row.baseline_value)}
 
 
 def weights_asked(year: ProgramYear) -> str:

@@ -1,4 +1,4 @@
-"""An indicator's verified value, whether and how far its target is met, and a plan's headline indicator.
+"""An indicator's verified or reported value, whether and how far its target is met, and a plan's headline indicator.
 
 Every page, document and export takes these from here.
 """
@@ -11,9 +11,11 @@ from typing import Any, TypeVar
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
-from actionplans.models import Indicator, Verification
+from actionplans.models import Indicator, IndicatorReading, Verification
 from persian.jalali import format_day
+from persian.numbers import number
 
 LEVELS: list[str] = [Indicator.Level.IMPACT, Indicator.Level.OUTCOME, Indicator.Level.OUTPUT]
 COLUMNS = {"verified": "value", "verified_as_of": "reading__as_of", "verified_at": "at", "verified_reading": "reading"}
@@ -33,6 +35,12 @@ def verdicts_in_force(indicator: Any, until: Any = None) -> QuerySet[Verificatio
 def verified_value(indicator: Any, until: Any = None) -> Subquery:
     """The supervisor's figure for the newest verified reading up to ``until``, as an SQL expression."""
     return Subquery(verdicts_in_force(indicator, until).values("value")[:1])
+
+
+def reported_value(indicator: Any, until: dt.date = dt.date.max) -> Subquery:
+    """The newest reading up to ``until`` that was not returned or withdrawn, as an SQL expression."""
+    readings = IndicatorReading.objects.counting().filter(indicator=indicator, as_of__lte=until)
+    return Subquery(readings.order_by("-as_of", "-pk").values("value")[:1])
 
 
 def with_verified(indicators: QuerySet[Any], until: dt.date | None = None, *more: str) -> QuerySet[Any]:
@@ -71,7 +79,10 @@ def target_is_met() -> Q:
 
 @dataclass(frozen=True)
 class Result:
-    """An indicator's verified value, the date of that reading, and the target in force."""
+    """An indicator's verified value, the date of that reading, and the target in force.
+
+    ``reported`` is shown in place of a missing verified value, and never meets or misses a target.
+    """
 
     indicator: Indicator
     value: Decimal | None
@@ -79,6 +90,18 @@ class Result:
     as_of: dt.date | None = field(default=None, kw_only=True)
     is_retired: bool = field(default=False, kw_only=True)
     lacks_final_report: bool = field(default=False, kw_only=True)  # its plan has no verified final report
+    reported: Decimal | None = field(default=None, kw_only=True)
+
+    @property
+    def is_reported_only(self) -> bool:
+        return self.value is None and self.reported is not None
+
+    @property
+    def text(self) -> str:
+        """“64”, “64 reported, not verified” or “No data”."""
+        if self.is_reported_only:
+            return _("%(share)s reported, not verified") % {"share": number(self.reported)}
+        return _("No data") if self.value is None else number(self.value)
 
     @property
     def is_met(self) -> bool:
@@ -102,6 +125,12 @@ class Result:
 
 
 AnyResult = TypeVar("AnyResult", bound=Result)
+
+
+def reported_count(results: Iterable[Result]) -> str:
+    """Return “3 reported, not verified” to follow a count of targets met; empty if there are none."""
+    count = sum(row.is_reported_only for row in results)
+    return pgettext("indicators", "%(count)s reported, not verified") % {"count": number(count)} if count else ""
 
 
 def headline_result(results: Iterable[AnyResult]) -> AnyResult | None:

@@ -47,5 +47,7 @@ def restart(copies: list[Indicator], indicator: Indicator) -> None:
 
 
 def is_reached(indicator: Indicator) -> bool:
-    """Whether the target is met before the plan has begun."""
+    """Whether the target is met before the plan has begun. A limit that starts at 0 still has to be kept."""
+    if indicator.direction == Indicator.Direction.DOWN and indicator.baseline_value == 0:
+        return False
     return meets_target(indicator.baseline_value, indicator.target, indicator.direction)

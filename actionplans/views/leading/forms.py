@@ -10,6 +10,7 @@ from actionplans.admin.desks.indicators import IndicatorLine
 from actionplans.admin.desks.money_forms import WithFile
 from actionplans.forms.desks.forms import TEXT_LENGTH, FigureField, PercentField, one_of_a_kind
 from actionplans.models import Activity
+from actionplans.models.indicator import VALUE_HINT
 from actionplans.services.leading import send_lead_report, send_lead_value
 from filing.file_types import ACCEPTED
 from persian.forms import NormalisedCharField
@@ -54,7 +55,9 @@ class LeadForm(LeadRowForm):
 class LeadValueForm(LeadRowForm):
     figure_name = "value"
 
-    value = FigureField(label=_("New value"), widget=forms.TextInput(FIGURE | {"maxlength": 24}))
+    value = FigureField(
+        label=_("Value so far"), help_text=VALUE_HINT, widget=forms.TextInput(FIGURE | {"maxlength": 24})
+    )
     text = NormalisedCharField(
         label=_("note"), max_length=TEXT_LENGTH, required=False, widget=forms.Textarea({"rows": 2})
     )

@@ -159,6 +159,7 @@ def everything():
         "indicators__1__title": "پروژه‌ها",
         "indicators__1__unit": "پروژه",
         "indicators__1__target": "8",
+        "indicators__1__direction": "up",
         "budget__0__institution": chamber().pk,
         "budget__0__pledged": "5,000,000",
     }

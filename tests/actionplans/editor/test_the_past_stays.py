@@ -93,6 +93,7 @@ def test_pages_of_an_earlier_day_are_the_same_after_two_amendments(editor, plan,
     ActionPlan.objects.filter(pk=plan.pk).update(short_title_en="Cooperation")
     before = pages()
     new = {"indicators__1__title": "صادرات", "indicators__1__unit": "ریال", "indicators__1__target": "3"}
+    new["indicators__1__direction"] = "up"
     amend(
         editor,
         plan,

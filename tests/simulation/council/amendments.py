@@ -104,7 +104,9 @@ class Amendments:
             row_fields("indicators", 0, title=self.unique("Indicator")),
             row_fields("indicators", 0, baseline_value=figure, baseline_on=plan.year.start, level="impact"),
             row_fields("indicators", 0, target=figure, direction=self.pick(["up", "down"])),
-            row_fields("indicators", count, title=self.unique("Indicator"), unit="firms", target=figure),
+            row_fields(
+                "indicators", count, title=self.unique("Indicator"), unit="firms", target=figure, direction="down"
+            ),
         ]
         return edits + [row_fields("indicators", 0, DELETE="on")] * (count > 1)
 

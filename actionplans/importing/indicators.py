@@ -1,0 +1,50 @@
+"""Fill in what a file leaves out of its indicators: from the draft that it replaces, by asking, or by default."""
+
+from collections import defaultdict, deque
+
+from django.utils.translation import gettext as _
+
+from actionplans.importing.plans import ReadPlan
+from actionplans.models import Indicator
+from persian.numbers import number
+from spreadsheets.importing.rows import Line
+from spreadsheets.reading.columns import head_key
+
+Direction = Indicator.Direction
+
+
+def complete_indicators(plan: ReadPlan) -> None:
+    """Rows are paired with the draft's by title and order, as ``write_drafts`` will pair them."""
+    by_title: dict[str, deque[Indicator]] = defaultdict(deque)
+    for row in plan.there.indicators.all() if plan.there else ():
+        by_title[head_key(row.title)].append(row)
+    for line, row in plan.indicators:
+        matches = by_title[head_key(row.title)]
+        stored = matches.popleft() if matches else None
+        fallback = stored or Indicator()
+        row.level = row.level or fallback.level
+        if row.baseline_value is None:
+            row.baseline_value = fallback.baseline_value
+        row.direction = row.direction or find_direction(line, row, stored)
+        if not row.direction:
+            line.bad.add("direction")  # the row already has a question or an error
+
+
+def find_direction(line: Line, row: Indicator, stored: Indicator | None) -> str:
+    """Return the direction of a row that states none, or '' while it is unknown.
+
+    A stored “higher” may have been assumed, so new figures that contradict it raise the question.
+    """
+    if row.target is None or (line.has("direction") and line.checked.unknown):
+        return ""
+    is_rising = row.target > row.baseline_value
+    if stored:
+        is_unchanged = (stored.baseline_value, stored.target) == (row.baseline_value, row.target)
+        if is_rising or is_unchanged or stored.direction == Direction.DOWN:
+            return stored.direction
+    if is_rising:
+        line.warn(_("No direction is given, so “higher is better” is assumed. For a limit, change it in the draft."))
+        return Direction.UP
+    question = _("“%(indicator)s” starts at %(start)s, and its target is %(target)s. Which way is better?")
+    facts = {"indicator": row.title[:200], "start": number(row.baseline_value), "target": number(row.target)}
+    return line.decide("direction", question % facts, dict(Direction.choices))
