@@ -9,7 +9,7 @@ import datetime as dt
 import pytest
 
 from accounts.models import User
-from actionplans.models import Funding
+from actionplans.models import Funding, Indicator
 from council.models import Institution
 from editions.services.verifying import faults
 from persian.jalali import to_gregorian, today
@@ -64,15 +64,16 @@ def set_up(clerk):
 
 
 def draft_plans(clerk):
-    """Plans 1 and 2 have only a title. Plan 3 has dates, an indicator and a budget."""
+    """Plans 1 and 2 have only a title. Plan 3 has dates, a rising and a falling indicator, and a budget."""
     clerk.follow("Dashboard", "*Add a plan*")
     clerk.press("Save and add another", {"title": "Export fair"})
     clerk.press("Save and add another", {"title": "Design training"})
     clerk.press("Save", {"title": "Joint purchasing"})
-    for row in ("an activity", "an indicator", "a funder"):
+    for row in ("an activity", "an indicator", "an indicator", "a funder"):
         clerk.press(f"+ Add {row}")
     values = in_row("activities-0", title="Order wool", start="1406/02/01", finish="1406/06/31")
-    values |= in_row("indicators-0", title="Orders", unit="orders", target="10")
+    values |= in_row("indicators-0", title="Orders", unit="orders", target="10", direction="up", is_yearly="on")
+    values |= in_row("indicators-1", title="Defects", unit="percent", baseline_value="12", target="5", direction="down")
     clerk.press("Save", values | in_row("budget-0", institution_new=FUNDER, pledged="300000000"))
 
 
@@ -145,7 +146,8 @@ def report_final_figures(clerk):
     """Plans 2 and 3 are finished, and plan 4 is not."""
     clerk.follow("Dashboard", "Record progress", "Start recording")
     clerk.press("Send and go to plan 3", DONE)
-    clerk.press("Send and go to plan 4", DONE | {"i*-value": "12"})
+    orders, defects = Indicator.objects.order_by("number")
+    clerk.press("Send and go to plan 4", DONE | {f"i{orders.pk}-value": "12", f"i{defects.pk}-value": "15"})
     clerk.press("Send", in_row("a*", percent="40", narrative="No hall yet."))
     assert "verdue" not in section(public("progress/1406/plans/").response, "plans").text
 
@@ -173,6 +175,9 @@ def open_next_year(clerk):
     assert clerk.text.count("If adopted: 25") == 4
     clerk.press("Propose to the council")
     clerk.press("Propose", new_meeting())
+    assert "“2. Defects” still starts at 12, although 15 was reported" in clerk.text
+    assert "Orders" not in clerk.text
+    clerk.press("Propose them anyway")
     clerk.follow("Reports", "Propose to the council*")
     clerk.press("Propose to the council")
     hold_meeting(clerk)
@@ -185,11 +190,15 @@ def check_public_pages():
     report = public("progress/1406/editions/1/")
     delays = [url for _text, url in section(report.response, "behind").links() if url.startswith("#plan")]
     assert delays == ["#plan-1", "#plan-4"]
-    assert "8 reports were not verified." in report.text
+    assert "9 reports were not verified." in report.text
     for path in ("report.csv", "editions/1/report.csv"):
         rows = csv.DictReader(public(f"progress/1406/{path}").content.decode("utf-8-sig").splitlines())
         assert [row["Status"] for row in rows if row["Action plan"] and not row["Activity"]] == ["Stopped", "", "", ""]
-    assert "target met" not in public("progress/1406/").text
+    assert "targets met" not in public("progress/1406/").text
+    achieved = section(public("progress/1406/").response, "achieved").text
+    assert "Orders 12 reported, not verified (target 10 orders)" in achieved
+    assert "Defects 15 reported, not verified (from 12; target at most 5 percent)" in achieved
+    assert "Met" not in achieved
     assert "awaiting the supervisor" not in public("progress/1406/plans/3/history/").text
     assert "Decision 1407/01-02" in section(public("").response, "decisions").text
     assert list(faults()) == []

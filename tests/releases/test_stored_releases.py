@@ -14,6 +14,7 @@ from accounts.domain import roles
 from accounts.models import User
 from filing.models import StateChange
 from tests.releases import stored
+from tests.reports.shown import section
 from tests.support.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
@@ -177,6 +178,7 @@ def check_ended_office(visitor):
     check_desks(User.objects.get(email="clerk@cluster.example"), DESKS["admin"])
     plans = [f"/progress/1403/plans/{number}/" for number in range(1, 10)]
     assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    assert "64 reported, not verified" in section(Client().get("/en/progress/1403/"), "achieved").text
     assert "رایانه نمونه دز" in Client().get("/members/").text
 
 

@@ -106,7 +106,7 @@ def test_indicator_states(client):
 
     assert [card.text.removeprefix("Jobs ").removesuffix(" 1. Plan") for card in found] == [
         "22 jobs (from 5; target 20) Met",
-        "No data (target 20) Not verified",
+        "No data (target 20 jobs)",
         "0 jobs (target 20) 20 short",
         "6 jobs (from 9; target at most 5) 1 over Lower is better",
         "0 jobs (target at most 0) Met Lower is better",
@@ -115,7 +115,7 @@ def test_indicator_states(client):
     empty = {"track": "80%", "target": "80%"}
     assert [[bar_of(bar) for bar in card.all(class_="meter")] for card in found] == [
         [empty | {"fill": "88%", "baseline": "20%"}],
-        [empty],
+        [],
         [empty],
         [empty | {"fill": "96%"}],
         [],

@@ -67,7 +67,7 @@ def test_every_year_shows_all_approved_years_with_their_verified_values(client, 
     ]
     assert table(response) == [["2024/25", "17", "20"], ["2025/26", "21", "20"], ["2026/27", "3", "20"]]
     assert table(page(client, 1403)) == table(page(client, 1405)) == table(response)
-    assert table(page(client, 1404, "?as_of=1404-02-01")) == [["2024/25", "17", "20"], ["2025/26", "—", "20"]]
+    assert table(page(client, 1404, "?as_of=1404-02-01")) == [["2024/25", "17", "20"], ["2025/26", "No data", "20"]]
 
 
 def test_reused_facts_give_the_same_years(client, monkeypatch):
@@ -114,7 +114,7 @@ def test_a_new_indicator_was_not_measured_before_and_lower_can_be_better(client)
     build.year(1404, state="closed")
     plan_of(1404, plan_of(1403, value=17), value=-2, copied_from=None, direction="down")
 
-    assert table(page(client, 1404)) == [["2025/26", "−2", "20"]]
+    assert table(page(client, 1404)) == [["2025/26", "−2", "at most 20"]]
     assert "(target at most 20) Met" in section(client.get("/en/progress/1404/plans/1/"), "indicators").text
 
 

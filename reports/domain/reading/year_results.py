@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from django.db.models import Exists, F, OuterRef, QuerySet
 from django.utils import timezone
 
-from actionplans.domain.indicators.indicator_results import Result, with_verified
+from actionplans.domain.indicators.indicator_results import Result, reported_value, with_verified
 from actionplans.domain.progress.figures import PlanProgress, YearProgress
 from actionplans.models import ActionPlan, Indicator, IndicatorReading
 
@@ -42,6 +42,7 @@ def read_plan_results(progress: Iterable[PlanProgress], day: dt.date) -> list[Ye
     rows: QuerySet[Any] = Indicator.objects.filter(plan__in=list(plans)).order_by("plan__number", "number")
     readings = IndicatorReading.objects.filter(indicator=OuterRef("pk"), as_of__lte=day)
     rows = with_verified(rows, day, "verified_at").annotate(has_readings=Exists(readings))
+    rows = rows.annotate(reported=reported_value(OuterRef("pk"), day))
     targets: defaultdict[Indicator, dict[int, Decimal]] = defaultdict(dict)
     for row in rows.annotate(version=F("baseline_rows__baseline__version"), approved=F("baseline_rows__target")):
         targets[row][row.version] = row.approved
@@ -62,6 +63,7 @@ def result(indicator: Any, plan: PlanProgress, targets: dict[int, Decimal]) -> Y
     return YearResult(
         indicator=indicator,
         value=indicator.verified,
+        reported=indicator.reported,
         as_of=indicator.verified_as_of,
         target=targets.get(version, indicator.target),
         plan=plan.plan,

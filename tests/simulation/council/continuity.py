@@ -1,7 +1,5 @@
 """Plans across years."""
 
-from decimal import Decimal
-
 from actionplans.models import ActionPlan
 from tests.simulation.browser import words_of
 from tests.simulation.council.records import baseline_on, counting
@@ -26,20 +24,38 @@ class ContinuityInvariants:
                 continue
             history = self.browser().open(f"{url}history/")
             rows = history.tree.xpath("//tr[th/a/@href=$url]", url=f"{earlier_url}#indicators")
-            shown = {tuple(figure_in(cell) for cell in row.xpath("td")) for row in rows}
+            shown = {tuple(words_of(cell) for cell in row.xpath("td")) for row in rows}
             assert shown <= self.results_of(earlier), f"Plan {plan.key} misreports {earlier.key}"
             if shown:
                 self.reach("an indicator over two years")
+
+    @invariant(every=15)
+    def only_verified_values_meet_targets(self):
+        """Without one, the plan's page shows what was reported."""
+        for plan in ActionPlan.objects.filter(approved_by__isnull=False).order_by("pk")[:2]:
+            page = self.browser().open(f"/en/progress/{plan.year.year}/plans/{plan.number}/")
+            for tile in page.tree.find_class("achievement"):
+                indicator = plan.indicators.get(number=tile.xpath("h3/a/@href")[0].rpartition("-")[2])
+                value = value_on(indicator, min(self.today, plan.year.end))
+                assert words_of(tile.find_class("figure")[0]).startswith(f"{value} "), f"{indicator.key} is not {value}"
+                assert value[-1].isdigit() or not tile.find_class("st--done"), f"{indicator.key} is met unverified"
 
     def results_of(self, plan):
         baseline = baseline_on(plan, max(plan.year.start, min(self.today, plan.year.end)))
         results = set()
         for row in baseline.targets.all() if baseline else ():
-            _reading, verdict = counting(row.indicator.readings.all(), self.today, verified=True)
-            results.add((verdict and verdict.value, row.target))
+            limit = "at most " if row.indicator.direction == "down" else ""
+            results.add((value_on(row.indicator, self.today), limit + figure(row.target)))
         return results
 
 
-def figure_in(cell):
-    text = words_of(cell).replace(",", "")
-    return None if text == "—" else Decimal(text)
+def value_on(indicator, day):
+    _reading, verdict = counting(indicator.readings.all(), day, verified=True)
+    if verdict:
+        return figure(verdict.value)
+    reading, _verdict = counting(indicator.readings.all(), day, verified=False)
+    return f"{figure(reading.value)} reported, not verified" if reading else "No data"
+
+
+def figure(value):
+    return f"{value.normalize():,f}"

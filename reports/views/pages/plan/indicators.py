@@ -5,6 +5,7 @@ from collections import defaultdict
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from actionplans.models.indicator import describe_target
 from reports.domain.wording.units import unit_for
 from reports.views.pages.plan.evidence import evidence_of
 from reports.views.pages.plan.records import RETURNED, readable, recorded, verdict_lines, view
@@ -28,9 +29,9 @@ def indicator_row(result, readings, words):
         "level": indicator.get_level_display(),
         "unit": words.name(indicator.unit, unit_for(result.target, indicator.unit_en)),
         "direction": indicator.get_direction_display(),
-        "start": words.figure(indicator.baseline_value),
+        "start": words.figure(indicator.baseline_value) if indicator.baseline_value or indicator.baseline_on else "",
         "start_on": words.day(indicator.baseline_on) if indicator.baseline_on else "",
-        "target": words.figure(result.target),
+        "target": describe_target(words.figure(result.target), indicator.direction),
         "readings": readings,
         "has_files": any(reading["evidence"] for reading in readings),
         "count": count % {"count": words.figure(len(readings))} if readings else "",

@@ -2,16 +2,14 @@
 
 from typing import Any
 
-from django.utils.html import format_html
-
 from actionplans.domain.budget.money import Sums
 from actionplans.domain.progress.facts import Status
 from actionplans.domain.progress.figures import PlanProgress
 from actionplans.domain.progress.headline import headline_of
+from council.models import Decision
 from persian.jalali import today
 from reports.domain.reading.plan_summary import PlanSummary
 from reports.domain.wording.addresses import Addresses, open_graph
-from reports.domain.wording.units import unit_for
 from reports.domain.wording.words import Words
 from reports.views.pages.money import paid_of_budget
 from reports.views.pages.plan.activities import activity_rows
@@ -57,13 +55,15 @@ def plan_context(rows: PlanSummary) -> Block:
     if figures is None:
         return context
     activities = activity_rows(rows, figures, words)
+    is_stopped = figures.status == Status.STOPPED
     return context | {
         "headline": headline_of(figures),
         "stopped": stopped_by(progress),
         "finished": finished(figures.activities, words, is_final=figures.is_final),
         "money": paid_of_budget(Sums.of(rows.money), words) if rows.money else None,
-        "reason": rows.reason and reason(rows.reason, words),
-        "has_ended": figures.is_final or figures.status == Status.STOPPED,
+        "reason": rows.reason and not is_stopped and reason(rows.reason, words),
+        "stop_decision": is_stopped and public_text(plan.stopped_by, words),
+        "has_ended": figures.is_final or is_stopped,
         "activities": activities,
         "columns": columns(activities),
     }
@@ -76,15 +76,16 @@ def reason(report: Block, words: Words) -> Block:
     }
 
 
+def public_text(decision: Decision | None, words: Words) -> str:
+    return words.text(decision.text, decision.text_en) if decision and not decision.is_confidential else ""
+
+
 def results(rows: PlanSummary, addresses: Addresses, words: Words) -> list[Block]:
     """As on a closed year's page. Until the year is closed, no target is missed."""
     figures, found = rows.progress.figures, []
     for result in rows.results:
         row = card(result, addresses, words) | {"plan": "", "stopped_on": ""}
         row["url"] = addresses.history(result.plan.number, f"#indicator-{result.indicator.number}")
-        if result.value is None:
-            unit = words.name(result.indicator.unit, unit_for(result.target, result.indicator.unit_en))
-            row["goal"] = format_html("{} {}", row["goal"], unit)
         found.append(row if result.is_met or (figures and figures.is_final) else row | {"status": ""})
     return found
 

@@ -1,4 +1,4 @@
-"""A plan across years: the strip of years, and each indicator's verified values against its targets. No query here."""
+"""A plan across years: the strip of years, and each indicator's values against its targets. No query here."""
 
 from decimal import Decimal
 from typing import Any
@@ -8,9 +8,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.domain.indicators.indicator_links import reads_alike
+from actionplans.domain.indicators.indicator_results import reported_count
 from actionplans.domain.progress.arithmetic import PlanFigures
 from actionplans.domain.progress.headline import headline_of
 from actionplans.models import Indicator
+from actionplans.models.indicator import describe_target
 from persian.numbers import BILLION, MILLION, rial_in_words
 from reports.domain.reading.plan_reading import PlanRows
 from reports.domain.reading.plan_years import PlanYear
@@ -44,6 +46,8 @@ def year_card(year: PlanYear, figures: PlanFigures, words: Words) -> Block:
             )
         met = sum(result.is_met for result in year.results)
         facts.append(text % {"met": words.figure(met), "all": words.figure(len(year.results))})
+        if reported := reported_count(year.results):
+            facts.append(reported)
     if year.paid:
         facts.append(_("%(amount)s paid") % {"amount": rial_in_words(year.paid)})
     return year_link(year, words) | {
@@ -60,7 +64,8 @@ def trend(row: Block, rows: PlanRows, years: list[PlanYear], words: Words) -> Bl
     ids, is_cut = rows.other_years.series(row["result"].indicator)
     points = [(year, next((one for one in year.results if one.indicator.pk in ids), None)) for year in years]
     table = [
-        year_link(year, words) | {"verified": words.figure(result.value), "target": words.figure(result.target)}
+        year_link(year, words)
+        | {"value": result.text, "target": describe_target(words.figure(result.target), result.indicator.direction)}
         for year, result in points
         if result
     ]

@@ -9,7 +9,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext, pgettext
 
-from actionplans.domain.indicators.indicator_results import headline_result
+from actionplans.domain.indicators.indicator_results import headline_result, reported_count
 from actionplans.models import Indicator
 from actionplans.registries.measures import note_of
 from core.charts.bars import meter, segments
@@ -39,7 +39,8 @@ def achievements(results: Sequence[YearResult], addresses: Addresses, words: Wor
         "others": [card(row, addresses, words) for row in others],
         "others_title": sentence(title % {"count": words.count(len(others))}),
         "misses": misses(others, words),
-        "has_baselines": any(drawn_baseline(row) for row in results),
+        "has_bars": any(map(has_bar, results)),
+        "has_baselines": any(drawn_baseline(row) for row in results if has_bar(row)),
         "sample": any(row.plan.is_sample for row in results),
     }
 
@@ -50,7 +51,7 @@ def one_per_plan(results: Sequence[YearResult]) -> list[YearResult]:
 
 
 def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
-    """The count for the top of the page, once any is verified. One without data is neither met nor missed."""
+    """The count for the top of the page, once any is verified. An unverified one is neither met nor missed."""
     counted = [row for row in results if not row.is_retired]
     if all(row.value is None for row in counted):
         return None
@@ -60,14 +61,17 @@ def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
     notes = [
         (_("%(count)s missed"), missed),
         (_("%(count)s not reached at the last reading"), unfinished),
-        (_("%(count)s with no data"), unknown - unfinished),
+        (_("%(count)s with no data"), sum(row.value is None and row.reported is None for row in counted)),
     ]
+    texts = [text % {"count": words.figure(count)} for text, count in notes if count]
+    if reported := reported_count(counted):
+        texts.append(reported)
     count_met = _("%(share)s of %(weight)s") % {"share": words.figure(met), "weight": words.figure(len(counted))}
     return {
         "figure": count_met,
         "title": npgettext("key figure", "target met", "targets met", len(counted)),
         "bar": segments([("fill", met), ("missed", missed), ("track", unknown)]),
-        "notes": [text % {"count": words.figure(count)} for text, count in notes if count],
+        "notes": texts,
     }
 
 
@@ -95,9 +99,7 @@ def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
     return {
         "name": words.name(indicator.title, indicator.title_en),
         "url": addresses.plan(plan.number, "#indicators"),
-        "value": "" if result.value is None else figure(result.value, result, words),
-        "unit": words.name(indicator.unit, unit_for(result.value, indicator.unit_en)),
-        "goal": goal(result, words),
+        **figure_line(result, words),
         "note": note_of(indicator),
         "status": status,
         "word": word,
@@ -111,6 +113,19 @@ def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
     }
 
 
+def figure_line(result: YearResult, words: Words) -> Block:
+    """“64 people (target 60)”, or without a verified value “64 reported, not verified (target 60 people)”."""
+    counted = result.target if result.value is None else result.value
+    unit = words.name(result.indicator.unit, unit_for(counted, result.indicator.unit_en))
+    if result.value is not None:
+        return {"value": figure(result.value, result, words), "suffix": unit, "goal": goal(result, words)}
+    return {
+        "value": figure(result.reported, result, words) if result.is_reported_only else "",
+        "suffix": _("reported, not verified") if result.is_reported_only else "",
+        "goal": format_html("{} {}", goal(result, words), unit),
+    }
+
+
 def figure(number: Decimal | None, result: YearResult, words: Words) -> str:
     """One of a result's numbers, shortened unless two of them would then look equal.
 
@@ -118,7 +133,8 @@ def figure(number: Decimal | None, result: YearResult, words: Words) -> str:
     """
     if number is not None and number < 0:
         return f"\N{LEFT-TO-RIGHT ISOLATE}{words.figure(number)}\N{POP DIRECTIONAL ISOLATE}"
-    numbers = {result.value, result.target, result.amendment.original if result.amendment else None}
+    value = result.reported if result.is_reported_only else result.value
+    numbers = {value, result.target, result.amendment.original if result.amendment else None}
     are_distinct = len({short(other, words) for other in numbers}) == len(numbers)
     return short(number, words) if are_distinct else str(words.figure(number))
 
@@ -132,7 +148,7 @@ def verdict(result: YearResult, words: Words) -> tuple[str, str]:
     if result.is_retired:
         return "stopped", pgettext("indicator", "Retired")
     if result.value is None:
-        return "unverified", _("Not verified")
+        return "", ""
     if result.is_met:
         return "done", pgettext("target", "Met")
     if result.not_reached_by:
@@ -156,9 +172,13 @@ def drawn_baseline(result: YearResult) -> Decimal | None:
     return None if is_lower_better(result) or min(baseline, result.target) <= 0 else baseline
 
 
+def has_bar(result: YearResult) -> bool:
+    return result.value is not None and result.target > 0
+
+
 def bar(result: YearResult) -> str:
     target = result.target
-    if target <= 0:
+    if not has_bar(result):
         return ""
     scale = target / TARGET_POSITION
     return meter(result.value, scale=scale, target=target, track=target, baseline=drawn_baseline(result))
