@@ -106,6 +106,7 @@ def indicator_result(row: Row, plan: Row) -> Result:
         Indicator(number=row["number"], level=row["level"], direction=row["direction"]),
         _decimal(row["verified"]),
         _decimal(row["target"]),
+        reported=_decimal(row["reported"]),
         as_of=dt.date.fromisoformat(day) if day else None,
         is_retired=row.get("is_retired", False),
         lacks_final_report=plan.get("lacks_final_report", False),

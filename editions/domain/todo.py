@@ -112,10 +112,14 @@ def predates_portal(year):
 
 
 def plans_far_behind(edition):
-    """Plans that are more than ten points short, with what their reports say of it."""
+    """Plans that are more than ten points short, with what their reports say of it.
+
+    An obstacle is not proposed for a stopped plan, which the council may have stopped for another reason.
+    """
     progress = year_progress(edition.year, user=AnonymousUser(), day=edition.as_of)
     behind = far_behind(progress)
-    told = read_obstacles([row.plan.pk for row in behind], edition.as_of)
+    not_stopped = [row.plan.pk for row in behind if row.figures.status != Status.STOPPED]
+    told = read_obstacles(not_stopped, edition.as_of)
     withheld = Withheld()
     told = {plan: row for plan, row in told.items() if not withheld.text_notice(ProgressEntry, row["pk"])}
     is_optional = bool(behind) and predates_portal(edition.year)

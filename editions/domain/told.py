@@ -9,7 +9,7 @@ from actionplans.models import Verification
 from council.models import Seat
 from council.models.decision import chair_words, paper_note
 from editions.domain.headlines import has_headlines
-from editions.domain.labels import is_before_schema_8, label
+from editions.domain.labels import is_before_schema_8, is_before_schema_9, label
 from editions.domain.progress import comparable, display_status, expected
 from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
@@ -57,10 +57,24 @@ def institution_names(*documents):
 
 
 def english_notices(document):
-    """The English of each notice that stands in place of a withheld text, by its Persian."""
+    """The English of each notice that stands in place of a withheld text, and of each stop, by its Persian."""
     reports = [*document["entries"], *document["readings"]]
     rows = reports + [verdict for report in reports for verdict in report["verifications"]]
-    return {notice["fa"]: notice["en"] for row in rows if (notice := row.get("withheld"))}
+    texts = [*(row.get("withheld") for row in rows), *stop_quotes(document).values()]
+    return {text["fa"]: text["en"] for text in texts if text and text["en"]}
+
+
+def stop_quotes(document: dict) -> dict[str, dict[str, str]]:
+    """By stopped plan, its decision in quotation marks; empty texts unless that is public. Since schema 9."""
+    if is_before_schema_9(document):
+        return {}
+    quotes = {
+        row["number"]: {"fa": f"«{text['fa']}»", "en": text["en"] and f"“{text['en']}”"}
+        for row in document["decisions"]
+        if (text := row["text"])
+    }
+    stopped = [plan for plan in document["plans"] if plan["stopped_by"]]
+    return {plan["key"]: quotes.get(plan["stopped_by"], {"fa": "", "en": ""}) for plan in stopped}
 
 
 def name_of(key, names):
@@ -128,12 +142,14 @@ class Said:
     reason: str = ""
     action: str = ""
     report: dict | None = None
+    is_quote: bool = False  # of a stopping decision, which gives its reason last
 
 
 def late_plans(document):
     """Pairs of a plan that is late, or that a note of the edition is about, and what was said of it; the worst first.
 
-    A report of an obstacle counts as long as it was not returned, and only where the edition has no note.
+    A report of an obstacle counts as long as it was not returned, and only where the edition has no note. Since
+    schema 9, a stopped plan has its decision instead.
     """
     notes = {row["subject"]: row for row in document["notes"] if row["about"] == "behind"}
     told = told_by_plan(document)
@@ -141,7 +157,8 @@ def late_plans(document):
     explained = notes.keys() | (unrated & told.keys() if is_before_schema_8(document) else set())
     late = [plan for plan in document["plans"] if is_late(plan) or plan["key"] in explained]
     late.sort(key=lambda plan: (exact_gap(plan), plan["number"]))
-    return [(plan, said_of(notes.get(plan["key"]), told.get(plan["key"]))) for plan in late]
+    stops = stop_quotes(document)
+    return [(plan, said_of(notes.get(plan["key"]), told.get(plan["key"]), stops.get(plan["key"]))) for plan in late]
 
 
 def explained_delays(document):
@@ -170,9 +187,11 @@ def is_late(plan):
     return display_status(plan) == "update_overdue" or (display_status(plan) in LATE and exact_gap(plan) < 0)
 
 
-def said_of(note, report):
+def said_of(note, report, stop=None):
     if note:
         return Said(note["reason"], note["corrective_action"])
+    if stop:
+        return Said(stop["fa"], is_quote=True)
     return Said(report["obstacle"], report["corrective_action"], report) if report else Said()
 
 

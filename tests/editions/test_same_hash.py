@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "3a5739db0fb94a192cd2e5d7db6e49c3dac744a13b897948b0b7287521a44af9"
+PINNED = "d7634ff80af7a8d8ecc2a6f1242f292d26cfdc487af342809294f1b66631e6b2"
 
 
 def full_year(*, backwards=False):

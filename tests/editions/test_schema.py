@@ -13,7 +13,17 @@ from actionplans.services.earlier_approval import record_earlier_approval
 from council.models import Meeting
 from council.services.paper_decisions import Paper
 from editions.domain import told
-from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8
+from editions.domain.document import (
+    SCHEMA,
+    SCHEMA_2,
+    SCHEMA_3,
+    SCHEMA_4,
+    SCHEMA_5,
+    SCHEMA_6,
+    SCHEMA_7,
+    SCHEMA_8,
+    SCHEMA_9,
+)
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
 from editions.services.verifying import faults
@@ -28,7 +38,7 @@ def validator(number):
     return Draft202012Validator(json.loads(schema_text(number)))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, LATEST = map(validator, range(1, 9))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, LATEST = map(validator, range(1, 10))
 
 
 def objects(part):
@@ -53,7 +63,8 @@ def objects(part):
         (FIFTH, SCHEMA_5),
         (SIXTH, SCHEMA_6),
         (SEVENTH, SCHEMA_7),
-        (LATEST, SCHEMA_8),
+        (EIGHTH, SCHEMA_8),
+        (LATEST, SCHEMA_9),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -115,7 +126,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-8.json" in page
+    assert "/progress/editions/schema-9.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -129,7 +140,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-8.json" in page
+    assert "/progress/editions/schema-9.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

@@ -16,7 +16,7 @@ from editions.documents.outputs.report.findings import findings, purchase_cards,
 from editions.documents.outputs.report.parts import chapter, empty, heading, nothing, table, words
 from editions.documents.outputs.report.pruning import is_blank, pruned
 from editions.documents.outputs.report.results import Block, verdict_table
-from editions.documents.outputs.report.summary import indicator_cell, indicators_in_force, targets_met
+from editions.documents.outputs.report.summary import indicator_cell, indicators_in_force, result_heading, targets_met
 from editions.domain.closing import figures
 from editions.domain.closing.figures import Figure, year_of
 from editions.domain.document.results import stored_results
@@ -50,6 +50,7 @@ class Content:
         self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
         self.is_format_1 = stored["format"] == 1  # of release 0.4.0, whose text must not change
         self.is_before_format_3 = stored["format"] < 3
+        self.reader.has_old_indicator_wording = stored["format"] < 4  # whatever the annual reports' schemas
         self.cards = year_cards(self.results, as_released=True) if self.is_format_1 else programme_cards(self.results)
 
     def blocks(self) -> list[Block]:
@@ -72,9 +73,11 @@ class Content:
 
     def summary(self) -> Iterator[Block]:
         yield chapter(_("Summary"), new_page=False)
+        if self.stored.get("missing_years"):
+            yield words(sentences(self.missing_reports(), _("Plans and money cover only the years that have one.")))
         if lead := survey_cards.summary(self.cards, self.words):
             yield words(lead)
-        if sentence := handover_sentence(self.stored, self.words):
+        if sentence := self.handover_text():
             yield words(sentence)
         plans = [plan for document in self.documents for plan in document["plans"]]
         if text := self.plan_counts():
@@ -91,6 +94,25 @@ class Content:
             )
             finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."), partial)
             yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
+
+    def missing_reports(self) -> str:
+        """Name the years without an annual report. Before format 4, only those before the last report are known."""
+        years = [year_of(document) for document in self.documents]
+        began = years[0] - self.documents[0]["year"]["ordinal"] + 1
+        missing = self.stored.get("missing_years", [year for year in range(began, years[-1]) if year not in years])
+        if not missing:
+            return ""
+        names = self.words.listed([self.words.year_name(year) for year in missing])
+        return _("No annual report has been published for %(years)s.") % {"years": names}
+
+    def handover_text(self) -> str:
+        sentence, counts = handover_sentence(self.stored, self.words), self.stored.get("sign_off_exception")
+        if not counts:
+            return sentence
+        text = _("It was signed off by exception, with %(met)s of %(required)s required criteria met.")
+        if not counts["required"]:
+            text = _("It was signed off by exception, with no required criteria set.")
+        return sentences(sentence, text % {name: self.words.figure(count) for name, count in counts.items()})
 
     def is_running(self, document: Document) -> bool:
         return not self.is_before_format_3 and bool(document["plans"]) and not covers_whole_year(document)
@@ -199,7 +221,8 @@ class Content:
         ]
         funded = self.funded
         totals = [self.cell(figures.total(read, funded), self.amount) for _title, read in amounts]
-        foot = [_("All years") if len(funded) == len(self.documents) else _("Years with data"), *totals, "", ""]
+        is_complete = len(funded) == len(self.documents) and not self.stored.get("missing_years")
+        foot = [_("All years") if is_complete else _("Years with data"), *totals, "", ""]
         columns: list[Column] = [(title, read, self.amount) for title, read in amounts]
         columns.append(
             (_("Price index"), lambda document: self.prices.levels.get(year_of(document)), self.words.figure)
@@ -211,7 +234,7 @@ class Content:
 
     def plans(self) -> Iterator[Block]:
         yield heading(_("Money and results by plan"))
-        head = [_("Action plan"), _("Verified (%)"), *parts.amount_heads(self.unit_name), _("Verified result")]
+        head = [_("Action plan"), _("Verified (%)"), *parts.amount_heads(self.unit_name), result_heading(self.reader)]
         for document in self.documents:
             budgets = figures.plan_budgets(document)
             rows = [self.plan_row(plan, budgets.get(plan["key"], {}), document) for plan in document["plans"]]
@@ -268,7 +291,7 @@ class Content:
         if "handed_over" in self.stored:  # earlier versions say nothing either way
             pending = _("The handover had not been signed off when this report was issued.")
             yield heading(_("Handover"))
-            yield words(handover_sentence(self.stored, self.words) or pending)
+            yield words(self.handover_text() or pending)
 
     def evaluation(self) -> Iterator[Block]:
         yield chapter(_("Evaluation"), new_page=False)
@@ -308,10 +331,8 @@ class Content:
         )
         if self.results.surveyed and not self.is_format_1:
             yield _("Changes over several years chain the yearly changes in the firms that responded in both years.")
-        years = [year_of(document) for document in self.documents]
-        began = years[0] - self.documents[0]["year"]["ordinal"] + 1
-        if missing := [self.words.year_name(year) for year in range(began, years[-1]) if year not in years]:
-            yield _("No annual report has been published for %(years)s.") % {"years": self.words.listed(missing)}
+        if missing := self.missing_reports():
+            yield missing
         yield _(
             "The council approved each annual report. This closing report is issued by staff, without a council vote."
         )

@@ -14,6 +14,7 @@ from editions.documents.interim.reading import Document
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report.parts import heading, plan_name, table, words
 from editions.documents.outputs.report.plans import headline_table
+from editions.documents.outputs.report.summary import QUOTE
 from editions.domain.progress import note
 from editions.domain.told import Said, date_of, explained_delays
 from persian.jalali import format_day
@@ -46,7 +47,7 @@ def late(reader: Reader) -> Iterator[Block]:
     yield heading(_("Delays and their causes"))
     if rows:
         yield table(
-            [_("Action plan"), _("Obstacles"), _("Corrective action")],
+            [_("Action plan"), _("Reason"), _("Corrective action")],
             [2, 3, 3],
             [late_line(plan, said, overdue[plan["key"]], reader) for plan, said in rows],
         )
@@ -69,15 +70,15 @@ def late_line(plan: Document, said: Said, overdue: int, reader: Reader) -> list[
     told = text % {"count": reader.words.figure(overdue)} if overdue else ""
     return [
         stacked(plan_name(plan | {"title": short(plan["title"])}, reader), quiet(stopped or told)),
-        typed(said.reason, reader),
+        typed(said.reason, reader, QUOTE if said.is_quote else LONGEST),
         typed(said.action, reader),
     ]
 
 
-def typed(text: str, reader: Reader) -> Cell:
+def typed(text: str, reader: Reader, length: int = LONGEST) -> Cell:
     """The shortened text, in English if it has a translation."""
     english = reader.document["in_english"].get(text) if reader.words.is_english else ""
-    return cut(english) if english else reader.persian(cut(text))
+    return cut(english, length) if english else reader.persian(cut(text, length))
 
 
 def overdue_activities(document: Document) -> Iterator[Document]:
@@ -151,5 +152,5 @@ def short(pair: Document) -> Document:
     return {language: cut(text) for language, text in pair.items()}
 
 
-def cut(text: str | None) -> str:
-    return Truncator(text or "").chars(LONGEST)
+def cut(text: str | None, length: int = LONGEST) -> str:
+    return Truncator(text or "").chars(length)

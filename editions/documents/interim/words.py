@@ -46,7 +46,9 @@ def late_words(plan: Document, said: Said, reader: Reader) -> str:
     if plan["stopped_by"]:
         text = _("Plan %(number)s, “%(title)s”, was stopped by the council on %(day)s.")
     told = [text % names, plan_headline(plan).row_note if plan["reported"] else ""]
-    if said.reason:
+    if said.is_quote:
+        told.append(" ".join(reader.typed(said.reason).split()))
+    elif said.reason:
         told.append(_("Reason: %(text)s") % {"text": ended(said.reason)})
     if said.action:
         told.append(_("Corrective action: %(text)s") % {"text": ended(said.action)})

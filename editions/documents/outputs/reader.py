@@ -1,8 +1,9 @@
 """A document as a reader of one language sees it: texts, days, words for its keys. It is asked for nothing else."""
 
+from actionplans.models.indicator import describe_target
 from council.models.decision import closed_words
 from editions.domain.headlines import has_headlines
-from editions.domain.labels import label, status_label
+from editions.domain.labels import is_before_schema_9, label, status_label
 from editions.domain.progress import display_status
 from editions.domain.told import actor, date_of, english_notices, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
@@ -24,6 +25,7 @@ class Reader:
         self.institutions = institution_names(document)
         self.reports = {row["key"]: row for row in (*document["entries"], *document["readings"])}
         self.plans = {row["key"]: row for row in document["plans"]}
+        self.has_old_indicator_wording = is_before_schema_9(document)  # no “at most”, and only verified results
 
     def text(self, pair):
         """A text of two languages: English where it is read and there is one. Empty for none."""
@@ -87,6 +89,10 @@ class Reader:
 
     def status_cell(self, plan):
         return ["s", display_status(plan), self.status(display_status(plan))]
+
+    def target(self, indicator: dict) -> str:
+        target = self.words.figure(indicator["target"])
+        return target if self.has_old_indicator_wording else describe_target(target, indicator["direction"])
 
     def who(self, facts):
         """The seat with its institution, or the role."""

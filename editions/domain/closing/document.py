@@ -4,20 +4,22 @@
 page's figures for the same years, because each annual report has its price index on the base of its own day.
 Format 2 adds how many firms each survey asked, and its findings cover the whole programme.
 Format 3 adds the counts of purchases, marks running years, and leaves out what is empty.
+Format 4 adds the years without a report and the criteria met at a sign-off by exception, and prints reported values.
 """
 
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import QuerySet
 
 from core import modules
-from council.models import ProgramYear
+from council.models import Cluster, ProgramYear
 from editions.domain.document.building import holds_sample
-from editions.domain.document.handover import sign_off
+from editions.domain.document.handover import exception_counts, sign_off
 from editions.domain.document.results import purchase_facts, year_rows
 from editions.domain.document.values import texts
 from editions.domain.result_lines import Document
 from editions.models import ClosingReport, YearEdition
 from editions.models.closing import CRITERIA
+from persian.jalali import today, year_of
 from reports.domain.reading.reading import read_years, round_of
 
 
@@ -25,6 +27,13 @@ def programme_reports() -> QuerySet[YearEdition]:
     """The published annual reports of the programme's years, oldest first."""
     rows = YearEdition.objects.filter(state=YearEdition.State.PUBLISHED, year__in=ProgramYear.objects.of_programme())
     return rows.select_related("year", "decision").defer("document").order_by("year__year")
+
+
+def begun_years() -> range:
+    """The programme's years that had begun by the sign-off, or else by today, whether or not they were opened."""
+    cluster = Cluster.objects.get()
+    last = min(cluster.first_year + cluster.years - 1, year_of(cluster.handed_over_on or today()))
+    return range(cluster.first_year, last + 1)
 
 
 def closing_document(report: ClosingReport) -> Document | None:
@@ -40,7 +49,9 @@ def closing_document(report: ClosingReport) -> Document | None:
     handed_over = sign_off()
     is_sample = report.is_sample or any(row.is_sample for row in editions) or holds_sample([results, handed_over])
     return {
-        "format": 3,
+        "format": 4,
+        "missing_years": sorted(set(begun_years()) - {edition.year.year for edition in editions}),
+        "sign_off_exception": exception_counts(),
         "purchases": purchase_facts(editions[-1].year.year, is_sample),
         "reports": [{"sha256": edition.sha256, "decision": edition.decision.number} for edition in editions],
         "results": results,

@@ -9,5 +9,6 @@ from editions.domain.document.building import (
     SCHEMA_6,
     SCHEMA_7,
     SCHEMA_8,
+    SCHEMA_9,
     edition_document,
 )

@@ -41,7 +41,7 @@ from editions.domain.withheld import masked_note
 from editions.models import EditionNote
 from reports.domain.reading.reading import read_year, read_years
 
-SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8 = map(schema_id, range(1, 9))
+SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8, SCHEMA_9 = map(schema_id, range(1, 10))
 FACTS, SAMPLE = "facts", "sample"
 
 
@@ -60,7 +60,7 @@ def edition_document(edition, tail_of):
     with cluster_settings.read_from(lambda: cluster):
         names, is_network = governance.names_on(edition.as_of), year.is_network_year
     document = {
-        "schema": SCHEMA_8,
+        "schema": SCHEMA_9,
         "cluster": cluster_facts(cluster),
         "governance": asdict(names),
         "year": year_facts(year) | {"is_network": is_network},

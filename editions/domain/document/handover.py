@@ -5,7 +5,7 @@ from typing import Any
 
 from council.models import Cluster, ProgramYear
 from editions.domain.document.values import day, texts
-from handover.models import Duty, HandoverClosing
+from handover.models import Criterion, Duty, HandoverClosing
 from members.models import Network
 
 
@@ -25,6 +25,16 @@ def sign_off(until: dt.date = dt.date.max) -> dict[str, Any] | None:
         "is_sample": closing.decision.is_sample,
         "paper": closing.decision.paper,
     }
+
+
+def exception_counts() -> dict[str, int] | None:
+    """The required criteria at a sign-off that needed an exception, whose own words may be confidential."""
+    closing = HandoverClosing.objects.filter(state=HandoverClosing.State.CLOSED).first()
+    if closing is None or not closing.snapshot.get("missing"):
+        return None
+    required = [row for row in closing.snapshot["criteria"] if row["must_have"]]
+    met = sum(Criterion(threshold=row["threshold"]).is_met_by(row["score"]) for row in required)
+    return {"met": met, "required": len(required)}
 
 
 def sign_off_for(year: ProgramYear, as_of: dt.date, cluster: Cluster | None) -> dict[str, Any] | None:

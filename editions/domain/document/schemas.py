@@ -1,4 +1,4 @@
-"""The JSON Schemas of annual reports. Those up to 7 are files; 8 only adds fields to 7."""
+"""The JSON Schemas of annual reports. Those up to 7 are files; each later one is derived from the one before."""
 
 import json
 from pathlib import Path
@@ -12,8 +12,8 @@ def schema_id(number: int) -> str:
 
 
 def schema_text(number: int) -> bytes:
-    if number == 8:
-        return json.dumps(schema_8(), ensure_ascii=False, indent=1).encode()
+    if derive := {8: schema_8, 9: schema_9}.get(number):
+        return json.dumps(derive(), ensure_ascii=False, indent=1).encode()
     return Path(__file__).with_name(f"schema-{number}.json").read_bytes()
 
 
@@ -44,6 +44,13 @@ def schema_8() -> Schema:
         missed_deadline=flag("Whether all of it was expected, and it is neither verified nor reported as complete."),
     )
     add_fields(parts["verdict"], withdrawn=flag("Whether the office withdrew the report. The verdict is “returned”."))
+    return schema
+
+
+def schema_9() -> Schema:
+    """The fields of schema 8. The number selects the wording of pages and files that are rendered on request."""
+    schema = schema_8()
+    schema["$id"] = schema["properties"]["schema"]["const"] = schema_id(9)
     return schema
 
 

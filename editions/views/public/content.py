@@ -6,6 +6,7 @@ from datetime import date as Day  # noqa: N812  (a type beside the function of t
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from actionplans.models.indicator import describe_target
 from core.charts.bars import meter
 from editions.domain.headlines import (
     has_headlines,
@@ -16,7 +17,7 @@ from editions.domain.headlines import (
     plans_sentence,
     year_headline,
 )
-from editions.domain.labels import covers_whole_year, label, no_reason, status_label
+from editions.domain.labels import covers_whole_year, is_before_schema_9, label, no_reason, status_label
 from editions.domain.progress import (
     comparable,
     display_status,
@@ -56,7 +57,7 @@ def content(document, words):
     context = {
         "sample": document["edition"]["is_sample"],
         "plans": [
-            plan_row(comparable(plan), reports, words)
+            plan_row(comparable(plan), reports, words, marks_limits=not is_before_schema_9(document))
             | {"status_word": status_label(document, display_status(plan)), "is_undated": is_undated(plan, document)}
             for plan in document["plans"]
         ],
@@ -113,7 +114,7 @@ def bar(figures, *, thick=False):
     return meter(verified, pending=reported, target=planned, thick=thick)
 
 
-def plan_row(plan, reports, words):
+def plan_row(plan, reports, words, *, marks_limits=False):
     return {
         "anchor": f"plan-{plan['number']}",
         "number": words.digits(plan["number"]),
@@ -140,18 +141,23 @@ def plan_row(plan, reports, words):
             for row in plan["baselines"]
         ],
         "activities": [activity_row(comparable(row), reports, words) for row in plan["activities"]],
-        "indicators": [indicator_row(row, words) | {"note": indicator_note(row, plan)} for row in plan["indicators"]],
+        "indicators": [
+            indicator_row(row, words, marks_limits=marks_limits) | {"note": indicator_note(row, plan)}
+            for row in plan["indicators"]
+        ],
         "is_sample": plan["is_sample"],
     }
 
 
-def indicator_row(row, words):
+def indicator_row(row, words, *, marks_limits=False):
+    target = words.figure(exact(row["target"]))
     return {
         "anchor": f"indicator-{anchor(row['key'])}",
         "name": name(row["title"], words),
         "is_retired": row.get("is_retired", False),
         "unit": name(row["unit"], words),
-        **{kind: words.figure(exact(row[kind])) for kind in ("start", "target", "reported", "verified")},
+        **{kind: words.figure(exact(row[kind])) for kind in ("start", "reported", "verified")},
+        "target": describe_target(target, row["direction"]) if marks_limits else target,
     }
 
 

@@ -5,8 +5,9 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from editions.domain.document import SCHEMA, SCHEMA_2, SCHEMA_3, SCHEMA_4, SCHEMA_5, SCHEMA_6, SCHEMA_7, SCHEMA_8
+from editions.domain.document import SCHEMA
 from editions.domain.document.results import report_results
+from editions.domain.document.schemas import schema_id
 from editions.domain.labels import is_before_schema_5
 from editions.domain.sums import sha256_of
 from editions.models import YearEdition
@@ -26,16 +27,7 @@ FORMATS = {
     "csv": (gettext_lazy("Progress for the year, its plans and activities, one row each"), "report_csv"),
     "json": (gettext_lazy("Final data"), "snapshot"),
 }
-SCHEMA_PAGES = {
-    SCHEMA: "editions:schema",
-    SCHEMA_2: "editions:schema_2",
-    SCHEMA_3: "editions:schema_3",
-    SCHEMA_4: "editions:schema_4",
-    SCHEMA_5: "editions:schema_5",
-    SCHEMA_6: "editions:schema_6",
-    SCHEMA_7: "editions:schema_7",
-    SCHEMA_8: "editions:schema_8",
-}
+SCHEMA_PAGES = {SCHEMA: "editions:schema"} | {schema_id(number): f"editions:schema_{number}" for number in range(2, 10)}
 
 
 def edition_context(rows):

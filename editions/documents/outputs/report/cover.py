@@ -2,6 +2,7 @@
 
 from decimal import Decimal
 
+from actionplans.domain.indicators.indicator_results import reported_count
 from actionplans.domain.progress.status_legend import legend
 from core.governance import gettext as _
 from editions.documents.outputs.checking import check_address, check_lines
@@ -106,6 +107,8 @@ def headline_tiles(reader):
     if any(row.value is not None for row in results):
         title = _("Targets met") if covers_whole_year(reader.document) else _("Targets met so far")
         total = _("of %(count)s") % {"count": reader.words.figure(len(results))}
+        if not reader.has_old_indicator_wording and (reported := reported_count(results)):
+            total = _("; ").join([total, reported])
         yield [title, reader.words.figure(sum(row.is_met for row in results)), total]
 
 

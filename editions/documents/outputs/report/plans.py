@@ -214,10 +214,12 @@ def indicator_table(plan, reader):
 
 def indicator_line(row, plan, reader):
     remark = _("No longer measured") if row.get("is_retired") else indicator_note(row, plan)
+    target = reader.target(row)
     return [
         stacked(reader.said(row["title"]), quiet(remark)),
         reader.said(row["unit"]),
-        *(figure(reader.words.figure(row[name])) for name in ("start", "target")),
+        figure(reader.words.figure(row["start"])),
+        figure(target) if target == reader.words.figure(row["target"]) else target,  # words follow the page's direction
         *(reading_cell(row, name, reader) for name in ("reported", "verified")),
     ]
 

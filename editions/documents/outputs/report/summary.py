@@ -6,15 +6,15 @@ from decimal import Decimal
 
 from django.utils.text import Truncator
 
-from actionplans.domain.indicators.indicator_results import headline_result
+from actionplans.domain.indicators.indicator_results import headline_result, reported_count
 from documents.cells import Cell, beside, figure, quiet, stacked
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import parts
 from editions.documents.outputs.report.findings import Block, findings, purchase_cards, year_cards
 from editions.documents.outputs.report.parts import chapter, empty, heading, nothing, table, words
 from editions.domain.document.results import report_results
-from editions.domain.headlines import indicator_note, indicator_results, plan_headline
-from editions.domain.labels import is_before_schema_6
+from editions.domain.headlines import indicator_note, indicator_result, indicator_results, plan_headline
+from editions.domain.labels import is_before_schema_6, is_before_schema_9
 from editions.domain.result_lines import Document
 from editions.domain.told import is_late, late_plans
 from persian.wording import gettext as _
@@ -24,7 +24,7 @@ from reports.domain.wording.units import unit_for as unit_after
 from reports.views.pages.money import unit_for
 
 MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 4, 4, 3
-TITLE, SENTENCE = 80, 130  # characters
+TITLE, SENTENCE, QUOTE = 80, 130, 260  # characters
 
 
 def summary(reader: Reader) -> Iterator[Block]:
@@ -50,23 +50,43 @@ def indicators_in_force(plan: Document) -> list[Document]:
 def targets_met(plans: list[Document], reader: Reader, *, so_far: bool = False) -> str:
     """A sentence; empty without indicators."""
     rows = indicator_results(*plans)
+    if not rows:
+        return ""
     counts = {"met": reader.words.figure(sum(row.is_met for row in rows)), "all": reader.words.figure(len(rows))}
+    text = _("Indicator targets verified as met: %(met)s of %(all)s.") % counts
     if so_far:
-        return _("Indicator targets verified as met so far: %(met)s of %(all)s.") % counts if rows else ""
-    return _("Indicator targets verified as met: %(met)s of %(all)s.") % counts if rows else ""
+        text = _("Indicator targets verified as met so far: %(met)s of %(all)s.") % counts
+    if reader.has_old_indicator_wording:
+        return text
+    if all(row.value is None for row in rows):
+        return _("No indicator value was verified, so targets are not counted.")
+    reported = reported_count(rows)
+    return _("; ").join([text.removesuffix("."), f"{reported}."]) if reported else text
 
 
 def indicator_cell(row: Document, plan: Document, reader: Reader) -> Cell:
     facts = {name: reader.words.figure(row[name]) if row[name] else _("No data") for name in ("verified", "target")}
     facts["unit"] = unit_after(row["target"] and Decimal(row["target"]), reader.text(row["unit"]))
+    if row["target"]:
+        facts["target"] = reader.target(row)
+    if not reader.has_old_indicator_wording and indicator_result(row, plan).is_reported_only:
+        facts["verified"] = _("Reported %(value)s") % {"value": reader.words.figure(row["reported"])}
     result = _("%(verified)s (target: %(target)s %(unit)s)") % facts
     return stacked(reader.said(row["title"]), quiet(result), quiet(indicator_note(row, plan)))
+
+
+def result_heading(reader: Reader) -> str:
+    return _("Verified result") if reader.has_old_indicator_wording else _("Result")
 
 
 def achieved(reader: Reader) -> Iterator[Block]:
     plans = reader.document["plans"]
     advanced = [plan for plan in plans if Decimal(plan["verified"] or 0)]
     advanced.sort(key=lambda plan: (-Decimal(plan["verified"]), -Decimal(plan["weight"])))
+    lead = _("These plans got furthest:")
+    if not advanced and not is_before_schema_9(reader.document):
+        advanced = _reported_plans(plans)
+        lead = _("These plans got furthest according to their progress reports, which were not verified:")
     yield heading(_("What was achieved"))
     if not advanced:
         yield empty(
@@ -74,13 +94,23 @@ def achieved(reader: Reader) -> Iterator[Block]:
         )
         return
     so_far = reader.document["progress"].get("is_final") is False
-    yield words(beside(targets_met(plans, reader, so_far=so_far), _("These plans got furthest:")))
+    yield words(beside(targets_met(plans, reader, so_far=so_far), lead))
     if reader.has_headlines:
         rows = [[*_headline_cells(plan, reader), _headline_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
-        yield table([_("Action plan"), _("Status"), _("Verified result")], [1, 0.7, 1], rows)
+        yield table([_("Action plan"), _("Status"), result_heading(reader)], [1, 0.7, 1], rows)
         return
     rows = [[_plan_cell(plan, reader), _main_result(plan, reader)] for plan in advanced[:MOST_ADVANCED]]
     yield table([_("Action plan"), _("Verified result")], [1, 1], rows)
+
+
+def _reported_plans(plans: list[Document]) -> list[Document]:
+    """The unverified plans that reported any progress or indicator value, furthest first."""
+
+    def reported(plan: Document) -> tuple[Decimal, bool]:
+        return Decimal(plan["reported"] or 0), any(row["reported"] for row in indicators_in_force(plan))
+
+    found = [plan for plan in plans if plan["verified"] is None and any(reported(plan))]
+    return sorted(found, key=lambda plan: (*reported(plan), Decimal(plan["weight"])), reverse=True)
 
 
 def _headline_cells(plan: Document, reader: Reader) -> list[Cell]:
@@ -119,7 +149,8 @@ def fell_behind(reader: Reader) -> Iterator[Block]:
         [
             *(_headline_cells(plan, reader) if is_new else [_plan_cell(plan, reader)]),
             *(
-                reader.in_persian(_cut(reader.typed(text), SENTENCE)) or quiet("" if is_new else _("not stated"))
+                reader.in_persian(_cut(reader.typed(text), QUOTE if said.is_quote else SENTENCE))
+                or quiet("" if is_new else _("not stated"))
                 for text in (said.reason, said.action)
             ),
         ]
