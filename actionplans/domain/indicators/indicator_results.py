@@ -100,7 +100,7 @@ class Result:
     def text(self) -> str:
         """“64”, “64 reported, not verified” or “No data”."""
         if self.is_reported_only:
-            return _("%(share)s reported, not verified") % {"share": number(self.reported)}
+            return " ".join([number(self.reported), _("reported, not verified")])
         return _("No data") if self.value is None else number(self.value)
 
     @property
