@@ -136,7 +136,9 @@ INDICATOR = {
     "level": Column("level", _("Level"), ("سطح شاخص", "نوع شاخص")),
     "direction": Column("direction", _("Direction"), ("جهت مطلوب", "جهت شاخص")),
     "from_value": Column(
-        "from_value", _("Set out from"), ("مقدار پایه", "وضع موجود", "وضعیت موجود", "مقدار اولیه", "Baseline")
+        "from_value",
+        _("Set out from"),
+        ("مقدار پایه", "وضع موجود", "وضعیت موجود", "مقدار اولیه", "Baseline", "Baseline value", "Starting value"),
     ),
     "target": Column(
         "target",

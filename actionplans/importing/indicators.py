@@ -1,6 +1,7 @@
 """Fill in what a file leaves out of its indicators: from the draft that it replaces, by asking, or by default."""
 
 from collections import defaultdict, deque
+from decimal import Decimal
 
 from django.utils.translation import gettext as _
 
@@ -21,13 +22,22 @@ def complete_indicators(plan: ReadPlan) -> None:
     for line, row in plan.indicators:
         matches = by_title[head_key(row.title)]
         stored = matches.popleft() if matches else None
-        fallback = stored or Indicator()
-        row.level = row.level or fallback.level
+        row.level = row.level or (stored or Indicator()).level
         if row.baseline_value is None:
-            row.baseline_value = fallback.baseline_value
+            row.baseline_value = find_start(line, row, stored)
         row.direction = row.direction or find_direction(line, row, stored)
         if not row.direction:
             line.bad.add("direction")  # the row already has a question or an error
+
+
+def find_start(line: Line, row: Indicator, stored: Indicator | None) -> Decimal:
+    """Return the start of a row that states none. A stored one is kept, but may not suit a new unit."""
+    if stored is None:
+        return Decimal(0)
+    if stored.baseline_value and head_key(stored.unit) != head_key(row.unit):
+        text = _("The unit changes, but the starting value stays %(start)s, which was in “%(unit)s”. Check it.")
+        line.warn(text % {"start": number(stored.baseline_value), "unit": stored.unit})
+    return stored.baseline_value
 
 
 def find_direction(line: Line, row: Indicator, stored: Indicator | None) -> str:

@@ -13,8 +13,8 @@ from spreadsheets.reading.columns import head_key
 
 YES, NO = ("بله", "بلی", "دارد", "yes", "true", "1", "✓", "✔"), ("خیر", "ندارد", "no", "false", "0")
 DIRECTIONS = {
-    Indicator.Direction.UP: ("افزایشی", "افزایش", "صعودی", "higher", "increase"),
-    Indicator.Direction.DOWN: ("کاهشی", "کاهش", "نزولی", "lower", "decrease"),
+    Indicator.Direction.UP: ("افزایشی", "افزایش", "صعودی", "بیشتر", "higher", "increase"),
+    Indicator.Direction.DOWN: ("کاهشی", "کاهش", "نزولی", "کمتر", "lower", "decrease"),
 }
 
 

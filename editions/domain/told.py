@@ -15,6 +15,7 @@ from filing.audit.labels import column_in_words
 from filing.corrections import value_in_words
 from persian.digits import localised
 from persian.direction import reference
+from persian.pairs import PERSIAN
 from persian.wording import gettext as _
 from persian.wording import ngettext
 
@@ -68,13 +69,15 @@ def stop_quotes(document: dict) -> dict[str, dict[str, str]]:
     """By stopped plan, its decision in quotation marks; empty texts unless that is public. Since schema 9."""
     if is_before_schema_9(document):
         return {}
-    quotes = {
-        row["number"]: {"fa": f"«{text['fa']}»", "en": text["en"] and f"“{text['en']}”"}
-        for row in document["decisions"]
-        if (text := row["text"])
-    }
+    quotes = {row["number"]: quoted(row["text"]) for row in document["decisions"] if row["text"]}
     stopped = [plan for plan in document["plans"] if plan["stopped_by"]]
     return {plan["key"]: quotes.get(plan["stopped_by"], {"fa": "", "en": ""}) for plan in stopped}
+
+
+def quoted(text: dict[str, str]) -> dict[str, str]:
+    """An English text around a Persian title or reason is left out, since a cell is set in one direction."""
+    is_translated = text["en"] and not PERSIAN.search(text["en"])
+    return {"fa": f"«{text['fa']}»", "en": f"“{text['en']}”" if is_translated else ""}
 
 
 def name_of(key, names):
@@ -166,7 +169,7 @@ def explained_delays(document):
     late = late_plans(document)
     if not has_headlines(document):
         return late, ""
-    explained = [(plan, said) for plan, said in late if said.reason or said.action]
+    explained = [(plan, said) for plan, said in late if said.reason or said.action or said.is_quote]
     count = len(late) - len(explained)
     text = ngettext("No reason was recorded for %(count)s plan.", "No reason was recorded for %(count)s plans.", count)
     return explained, text % {"count": localised(count)} if count else ""

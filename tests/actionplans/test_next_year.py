@@ -112,7 +112,7 @@ def test_a_later_verdict_does_not_change_what_is_under_ballot(admin, old, year, 
 def test_a_target_that_is_already_reached_is_flagged_before_the_plan_is_proposed(admin, old, year):
     build.reading(build.indicator(old, target=200, title_en="Firms"), Decimal(203), verified=Decimal(203))
     build.indicator(old, baseline_value=14, target=7, direction="down")
-    warning = f"{old}: “1. Firms” starts at 203 and higher is better, so its target of 200 is already reached."
+    warning = f"{old}: “1. Firms” starts at 203 (higher is better), so its target of 200 is already reached."
 
     assert "A target is already reached" in copy(admin).text
     data = {"decision": build_plans.proposed_decision(old.year).pk, "plans": [year.plans.get().pk]}

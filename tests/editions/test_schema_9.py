@@ -13,7 +13,7 @@ from editions.documents.interim.reading import state_document
 from editions.documents.interim.words import sentences
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import cover
-from editions.documents.outputs.report.summary import achieved
+from editions.documents.outputs.report.summary import achieved, fell_behind
 from editions.domain.closing.document import closing_document
 from editions.domain.document import SCHEMA_8
 from editions.domain.todo import tasks_of
@@ -46,9 +46,9 @@ def closed_plan(percent=95, verified=None):
     return plan
 
 
-def stop(plan, **fields):
+def stop(plan, text_en=STOP, **fields):
     item = build.agenda_item(plan.year.meetings.get())
-    decision = build.adopted_decision(item, text="میزبان لغو کرد.", text_en=STOP, **fields)
+    decision = build.adopted_decision(item, text="میزبان لغو کرد.", text_en=text_en, **fields)
     ActionPlan.objects.update(state="stopped", stopped_by=decision, stopped_on=END)
 
 
@@ -73,6 +73,8 @@ def closing_of(document):
 def reason_outputs(client):
     published_document()
     texts = {"report": section(client.get("/en/progress/1403/editions/1/"), "behind").text}
+    texts["plans"] = section(client.get("/en/progress/1403/plans/"), "slipped").text
+    texts["summary"] = str(list(fell_behind(current_reader())))
     texts["plan"] = shown(client.get("/en/progress/1403/plans/1/")).text
     for path in ("editions/1/report.docx", "state.docx"):
         texts[path] = Word(client.get(f"/en/progress/1403/{path}").getvalue()).text()
@@ -93,7 +95,14 @@ def test_confidential_stop_is_not_quoted(client):
 
     for name, text in reason_outputs(client).items():
         assert "host cancelled" not in text, name
+        assert "No reason was recorded" not in text, name
         assert OBSTACLE not in text.partition("Activities")[0], name
+
+
+def test_half_translated_stop_is_quoted_in_persian():
+    stop(closed_plan(), text_en="It is stopped. Reason: میزبان لغو کرد.")
+
+    assert "«میزبان لغو کرد.»" in str(list(fell_behind(current_reader())))
 
 
 def test_obstacle_is_not_proposed_for_a_stop():
@@ -129,6 +138,17 @@ def test_summary_lists_unverified_achievements(percent):
 
     assert "These plans got furthest according to their progress reports, which were not verified:" in text
     assert "Reported 64 (target: at most 100 cases)" in text
+
+
+def test_summary_starts_with_the_furthest_plan():
+    for title, percent in (("Slow", 20), ("Quick", 90)):
+        plan = build.plan(weight=50, title=title)
+        build.activity(plan, reported=percent)
+        build.approve(plan)
+
+    text = str(list(achieved(current_reader())))
+
+    assert text.index("Quick") < text.index("Slow")
 
 
 def test_work_verified_as_zero_is_no_achievement():
@@ -204,7 +224,7 @@ def test_only_begun_programme_years_are_missing(time_machine):
 @pytest.mark.parametrize(
     ("scores", "expected"),
     [
-        ([3, 2, None], "It was signed off by exception, with 1 of 3 required criteria met."),
+        ([3, 2, None], "It was signed off by exception. Required criteria met: 1 of 3."),
         ([], "It was signed off by exception, with no required criteria set."),
         ([3], None),
     ],

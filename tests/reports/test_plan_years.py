@@ -197,3 +197,16 @@ def test_an_indicator_without_a_reading_for_four_months_is_a_task(desk, supervis
     [task] = [item for item in desk.get("/en/admin/").context["waiting"] if "no reading" in item.title]
     assert (task.count, list(desk.get(task.url).context["indicators"])) == (2, [unread, returned])
     assert stale_indicators.waiting_items(supervisor) == []
+
+
+def test_other_years_show_reported_values(client):
+    first = plan_of(1403, is_draft=True)
+    build.reading(first.indicators.get(), 64)
+    build.reading(build.indicator(first), 100, verified=100)
+    build.approve(first)
+    plan_of(1404, first)
+
+    response = page(client, 1404)
+
+    assert table(response)[0] == ["2024/25", "64 reported, not verified", "20"]
+    assert "1 of 2 targets met so far · 1 reported, not verified" in section(response, "years").text

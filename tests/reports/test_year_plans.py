@@ -180,4 +180,4 @@ def test_a_stopped_plan_says_by_which_decision_and_keeps_its_values(client):
     assert card.one("span", class_="st").text == "متوقف"
     assert card.links()[1] == ("مصوبه شورا", "/council/decisions/1403-02-01/")
     assert page.one(id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
-    assert page.one("section", id="slipped").rows()[1][3] == "دو نشست دیگر متوقف‌شده طبق مصوبه ۱۴۰۳/۰۲-۰۱"
+    assert page.one("section", id="slipped").rows()[1][3] == "متوقف‌شده طبق مصوبه ۱۴۰۳/۰۲-۰۱"

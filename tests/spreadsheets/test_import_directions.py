@@ -3,12 +3,12 @@
 import pytest
 
 from actionplans.models import Indicator
-from tests.spreadsheets.importers import Wizard
+from tests.spreadsheets.importers import TRAINED, Wizard
 from tests.spreadsheets.importing_fixtures import desk
 
 __all__ = ["desk"]  # a fixture
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
-HEADS = ["Plan", "Activity", "Indicator", "Unit", "Baseline", "Target of the indicator", "Direction", "Level"]
+HEADS = ["Plan", "Activity", "Indicator", "Unit", "Starting value", "Target of the indicator", "Direction", "Level"]
 ASSUMED = "No direction is given, so “higher is better” is assumed."
 
 
@@ -96,3 +96,17 @@ def test_answer_is_not_reused_for_another_file(desk):
     wizard = Wizard(desk, "plans", [HEADS, ["Network", "Meet", "Members", "firms", 9, 9]])
 
     assert "Which way is better?" in wizard.text()
+
+
+def test_new_unit_warns_of_the_old_start(desk):
+    upload(desk, 500, 900, "up").write()
+
+    wizard = Wizard(desk, "plans", [HEADS, ["Quality", "Audit", "Defects", "percent", None, 1, "down"]])
+
+    assert "the starting value stays 500, which was in “cases”" in wizard.choose("replace").text()
+
+
+def test_preview_of_readings_asks_for_totals(desk):
+    wizard = Wizard(desk, "readings", [["Indicator", "As of", "Value"], [TRAINED, "1403/06/31", 40]])
+
+    assert "Enter the total or level so far, not the increase since the last report." in wizard.items("notes")

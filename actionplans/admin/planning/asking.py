@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import F, OuterRef, QuerySet
+from django.db.models import F, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from actionplans.domain.defaults import plan_weights
@@ -22,7 +22,7 @@ from persian.numbers import number
 def open_points(year: ProgramYear, plans: Sequence[ActionPlan], *, is_rebalanced: bool = False) -> list[str]:
     """The obstacles to approving these drafts together."""
     said = [text for plan in plans for text in activity_problems(plan)]
-    said += zero_weights(plans) + reached_targets(plans) + outdated_starts(plans)
+    said += zero_weights(plans) + reached_targets(plans) + outdated_starts(plans) + yearly_starts(plans)
     total = sum_with(year, plans)
     if total == FULL or is_rebalanced:
         return said
@@ -50,8 +50,7 @@ def zero_weights(plans: Sequence[ActionPlan]) -> list[str]:
 def reached_targets(plans: Sequence[ActionPlan]) -> list[str]:
     """One sentence for each indicator that starts at or beyond its target. One query."""
     text = _(
-        "%(plan)s: “%(indicator)s” starts at %(start)s and %(direction)s, so its target of %(target)s is already "
-        "reached."
+        "%(plan)s: “%(indicator)s” starts at %(start)s (%(direction)s), so its target of %(target)s is already reached."
     )
     rows = Indicator.objects.current().filter(plan__in=[plan.pk for plan in plans]).select_related("plan")
     return [
@@ -78,6 +77,14 @@ def outdated_starts(plans: Sequence[ActionPlan]) -> list[str]:
         for row in rows.select_related("plan").order_by("plan__number", "number")
         if not counts_per_year(row)
     ]
+
+
+def yearly_starts(plans: Sequence[ActionPlan]) -> list[str]:
+    """One sentence for each yearly count that was copied before it was marked as one. One query."""
+    text = _("%(plan)s: “%(indicator)s” is counted per year, but starts at %(start)s instead of 0.")
+    copies = Indicator.objects.current().filter(plan__in=plans, copied_from__isnull=False).exclude(baseline_value=0)
+    rows = copies.filter(Q(is_yearly=True) | Q(copied_from__is_yearly=True))
+    return [text % start_facts(row) for row in rows.select_related("plan").order_by("plan__number", "number")]
 
 
 def start_facts(row: Indicator) -> dict[str, object]:

@@ -33,6 +33,7 @@ PLAN_COLUMNS = [
     "year_id", "number", "title", "title_en", "pillar", "weight", "state", "stopped_on", "is_sample",
     "approved_by__number", "approved_by__adopted_on", "stopped_by__number", "lead__key", "lead__name", "lead__name_en",
     "lead__short_name", "lead__is_sample", "short_title", "short_title_en", "stopped_by__adopted_on",
+    "stopped_by__text", "stopped_by__text_en", "stopped_by__confidential_until",
 ]  # fmt: skip
 
 

@@ -74,7 +74,9 @@ class Content:
     def summary(self) -> Iterator[Block]:
         yield chapter(_("Summary"), new_page=False)
         if self.stored.get("missing_years"):
-            yield words(sentences(self.missing_reports(), _("Plans and money cover only the years that have one.")))
+            yield words(
+                sentences(self.missing_reports(), _("Figures on plans and money cover only years with a report."))
+            )
         if lead := survey_cards.summary(self.cards, self.words):
             yield words(lead)
         if sentence := self.handover_text():
@@ -109,7 +111,7 @@ class Content:
         sentence, counts = handover_sentence(self.stored, self.words), self.stored.get("sign_off_exception")
         if not counts:
             return sentence
-        text = _("It was signed off by exception, with %(met)s of %(required)s required criteria met.")
+        text = _("It was signed off by exception. Required criteria met: %(met)s of %(required)s.")
         if not counts["required"]:
             text = _("It was signed off by exception, with no required criteria set.")
         return sentences(sentence, text % {name: self.words.figure(count) for name, count in counts.items()})

@@ -1,19 +1,23 @@
 """The editor asks which way is better, and doubtful directions and starts are pointed out."""
 
+import datetime as dt
+
 import pytest
 import time_machine
 from django.urls import reverse
+from lxml import html
 
 from actionplans.admin.planning.asking import open_points
 from actionplans.models import ActionPlan, Indicator, Verification
 from actionplans.services.opening import take_along
-from council.models import ProgramYear
+from council.models import Cluster, ProgramYear
 from filing.data_checks import open_findings
 from tests.actionplans.approved_plan import adopt
 from tests.actionplans.editing import amend, edit, elements, submit, text_of, url
 from tests.support import build
 from tests.support.forms import submit_form
 from tests.support.page_forms import form_with
+from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("meeting")]
 NEW = {"indicators__1__title": "Complaints", "indicators__1__unit": "cases", "indicators__1__target": "5"}
@@ -52,12 +56,14 @@ def test_answer_survives_going_back(editor, plan):
     assert form_with(back, "seen")["indicators-1-direction"] == ["down"]
 
 
-def test_answer_survives_revision_and_copy(editor, plan, facilitator):
+def test_answer_survives_revision_and_copy(editor, plan, facilitator, clock):
     amend(editor, plan, **NEW, **DOWN)
     amend(editor, plan, indicators__1__target="4")
     adopt(facilitator)
+    clock.move_to("2024-11-24T15:00Z")
 
     assert plan.indicators.get(target=4).direction == "down"
+    assert "at most 4" in text_of(editor.get("/en/progress/1403/plans/1/history/"), "#baseline-2")
     assert copy_of(plan).indicators.get(target=4).direction == "down"
 
 
@@ -111,8 +117,8 @@ def test_finding_says_when_it_is_too_late(plan, meeting, english, cause):
 @pytest.mark.parametrize(
     ("direction", "start", "expected"),
     [
-        ("up", 12, ["starts at 12 and higher is better, so its target of 5 is already reached."]),
-        ("down", 3, ["starts at 3 and lower is better, so its target of 5 is already reached."]),
+        ("up", 12, ["starts at 12 (higher is better), so its target of 5 is already reached."]),
+        ("down", 3, ["starts at 3 (lower is better), so its target of 5 is already reached."]),
         ("down", 0, []),
     ],
 )
@@ -142,7 +148,7 @@ def test_copy_with_old_start_is_flagged(plan, english, case):
     for name, cure in cures.items():
         with case(cure=name):
             cure()
-            assert warnings_for(draft) == []
+            assert "still starts" not in str(warnings_for(draft))
 
 
 @pytest.mark.parametrize(
@@ -175,3 +181,37 @@ def test_every_form_asks_for_the_total(editor, plan, facilitator):
         reverse("admin:actionplans_indicatorreading_import"),
     ):
         assert "Enter the total or level so far, not the increase" in editor.get(page).text, page
+
+
+@pytest.mark.parametrize("ticked_year", [1403, 1404])
+def test_late_yearly_tick_is_flagged(plan, english, ticked_year):
+    build.reading(plan.indicators.get(), 3, verified=3)
+    draft = copy_of(plan)
+    Indicator.objects.filter(plan__year__year=ticked_year).update(is_yearly=True)
+
+    assert warnings_for(draft) == ["is counted per year, but starts at 3 instead of 0."]
+
+
+def test_paper_entry_of_an_ended_year_can_be_corrected(staff, english):
+    Cluster.objects.update(set_up_on=build.APPROVAL_DAY)
+    year = build.year(1402, "planning")
+    build.indicator(drafts(year, 100)[0], target=0)
+    approve_on_paper(year, staff, dt.date(2023, 5, 1))
+
+    [finding] = open_findings(CHECK)
+
+    assert finding.problem.endswith("edit the plan to change the direction.")
+
+
+def test_working_pages_show_a_limit(editor, plan, facilitator, supervisor):
+    plan.lead.agents.create(user=facilitator)
+    plan.indicators.update(direction="down", baseline_value=30, measure="active-networks")
+    build.reading(plan.indicators.get(), 25)
+
+    for page in (url(plan, "actionplan_progress"), "/en/progress/own/"):
+        [last] = html.fromstring(editor.get(page).text).xpath("//div[p/small='Target at most 20']")
+        assert last.xpath("svg") == [], page
+    for name in ("live", "indicator_changelist"):
+        assert "at most 20" in editor.get(reverse(f"admin:actionplans_{name}")).text, name
+    editor.force_login(supervisor)
+    assert "Target at most 20" in editor.get(reverse("admin:actionplans_verify_desk")).text

@@ -3,6 +3,8 @@
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
+from actionplans.models.indicator import describe_target
+
 
 def baseline_changes(before, now, words):
     """One line per difference between two (facts, targets by indicator id)."""
@@ -58,7 +60,8 @@ def target_changes(old, new, words):
         name = words.name(row.indicator.title, row.indicator.title_en)
         if key not in old:
             pattern = _("Target for {name}: {new}")
-            lines.append(format_html(pattern, name=name, new=words.figure(row.target)))
+            target = describe_target(words.figure(row.target), row.indicator.direction)
+            lines.append(format_html(pattern, name=name, new=target))
         elif old[key].target != row.target:
             pattern = _("Target for {name}: changed from {old} to {new}")
             was = words.figure(old[key].target)

@@ -6,14 +6,13 @@ from actionplans.domain.budget.money import Sums
 from actionplans.domain.progress.facts import Status
 from actionplans.domain.progress.figures import PlanProgress
 from actionplans.domain.progress.headline import headline_of
-from council.models import Decision
 from persian.jalali import today
 from reports.domain.reading.plan_summary import PlanSummary
 from reports.domain.wording.addresses import Addresses, open_graph
 from reports.domain.wording.words import Words
 from reports.views.pages.money import paid_of_budget
 from reports.views.pages.plan.activities import activity_rows
-from reports.views.pages.plan.plan_list import columns, finished, stopped_by
+from reports.views.pages.plan.plan_list import columns, finished, public_text, stopped_by
 from reports.views.pages.plan.records import readable
 from reports.views.pages.year.achievements import card
 
@@ -74,10 +73,6 @@ def reason(report: Block, words: Words) -> Block:
         name: words.text(readable(report[name], report["withheld"]), report[f"{name}_en"])
         for name in ("obstacle", "corrective_action")
     }
-
-
-def public_text(decision: Decision | None, words: Words) -> str:
-    return words.text(decision.text, decision.text_en) if decision and not decision.is_confidential else ""
 
 
 def results(rows: PlanSummary, addresses: Addresses, words: Words) -> list[Block]:

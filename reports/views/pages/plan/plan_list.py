@@ -11,13 +11,14 @@ from actionplans.domain.progress.figures import PlanProgress
 from actionplans.domain.progress.headline import LOOKS, count_text, headline_of, shown_day, status_counts
 from core.charts.bars import meter
 from core.governance import gettext as _
+from council.models import Decision
 from reports.domain.reading.reading import YearRows, needs_reason
 from reports.domain.wording.addresses import Addresses, decision_url
 from reports.domain.wording.words import Words
 
 MOST_ROWS = 12
 FIRST = [Status.BEHIND, Status.AT_RISK, Unrated.UPDATE_OVERDUE]
-# These rows explain their status by a date or a decision. The last obstacle is on the plan's page.
+# These rows explain their status by a date or a decision. The plan's page says more.
 WITHOUT_OBSTACLE = (Unrated.UPDATE_OVERDUE, Unrated.AWAITING, Status.STOPPED)
 Block = dict[str, Any]
 
@@ -38,6 +39,10 @@ def plan_row(row: PlanProgress, addresses: Addresses, words: Words) -> Block:
         "history_url": addresses.history(plan.number),
         "stopped": stopped_by(row),
     }
+
+
+def public_text(decision: Decision | None, words: Words) -> str:
+    return words.text(decision.text, decision.text_en) if decision and not decision.is_confidential else ""
 
 
 def stopped_by(row: PlanProgress) -> str:

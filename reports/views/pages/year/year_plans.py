@@ -18,7 +18,7 @@ from reports.domain.wording.badge import year_embedding
 from reports.domain.wording.words import Words, geometry
 from reports.views.pages import sums
 from reports.views.pages.cards import plan_cards
-from reports.views.pages.plan.plan_list import columns
+from reports.views.pages.plan.plan_list import columns, public_text
 from reports.views.pages.year.year import known_note, plans_title, year_frame
 
 
@@ -115,9 +115,11 @@ def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, wor
 
 
 def reasons(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: Words) -> dict[str, Any]:
-    """Why a plan is late: its latest report that names an obstacle, and the decision that stopped it."""
+    """Why a plan is late: its latest report that names an obstacle, or the decision that stopped it."""
     stopped_by = row.plan.stopped_by if row.figures.status == Status.STOPPED else None
+    told = None if stopped_by else told
     return {
+        "stop_decision": public_text(stopped_by, words),
         "obstacle": words.text(told["obstacle"], told["obstacle_en"]) if told else "",
         "remedy": words.text(told["corrective_action"], told["corrective_action_en"]) if told else "",
         "entry": addresses.history(row.plan.number, f"#entry-{told['pk']}") if told else "",
