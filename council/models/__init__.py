@@ -3,7 +3,7 @@
 from council.models.agent import InstitutionAgent
 from council.models.ballot import Ballot, BallotPaper, MailRule
 from council.models.brand import BrandVersion
-from council.models.cluster import Cluster, ProgramYear, Section, Source, Statement
+from council.models.cluster import Cluster, ProgramYear, Section
 from council.models.decision import Decision
 from council.models.followup import ActionItem, Agreement
 from council.models.institution import CouncilRule, Institution, Seat
@@ -14,5 +14,6 @@ from council.models.office import SitePage
 from council.models.paper import MeetingFile
 from council.models.paper_minutes import PaperMinutes
 from council.models.revocation import Revocation
+from council.models.source import Source, Statement
 from council.models.voting import SeatElection, Vote
 from council.models.words import DecisionWords

@@ -6,8 +6,9 @@ from django.db.models import Exists, OuterRef, Q, Value
 from django.utils import timezone
 
 from core.db.constraints import always
-from council.models.cluster import Source, in_language
+from council.models.cluster import in_language
 from council.models.meeting import AgendaItem, Meeting
+from council.models.source import Source
 from persian.direction import reference
 from persian.fields import NormalisedTextField, optional_link, required_link, user_link
 from persian.jalali import format_day, today

@@ -8,8 +8,9 @@ from django.utils.functional import cached_property
 from simple_history.models import HistoricalRecords
 
 from core.db.constraints import always, once
-from council.models.cluster import ProgramYear, Source
+from council.models.cluster import ProgramYear
 from council.models.institution import Institution, Seat
+from council.models.source import Source
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of
 from persian.jalali import today
