@@ -1,4 +1,4 @@
-"""Approve a year's plans and budget by a decision that was taken before the portal was set up."""
+"""Approve a year's plans and budget by a decision that was taken outside the portal, up to the day of setup."""
 
 import datetime as dt
 import hashlib

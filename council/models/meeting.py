@@ -38,7 +38,7 @@ class MeetingManager(models.Manager.from_queryset(MeetingQuerySet)):
 
 
 class Meeting(models.Model):
-    """Number 0 of a year is none: under it stands what the council decided by mail, or before the portal was set up."""
+    """Number 0 of a year is none: under it stands what the council decided by mail, or outside the portal."""
 
     BETWEEN = 0
 

@@ -1,4 +1,4 @@
-"""The scan behind a decision that was taken before the portal was set up."""
+"""The scan behind a decision that was taken outside the portal, up to the day of setup."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

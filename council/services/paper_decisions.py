@@ -1,4 +1,4 @@
-"""Decisions that the council took before the portal was set up, entered from paper minutes.
+"""Decisions that the council took up to the day of setup, entered from paper minutes.
 
 They are numbered under the year's placeholder meeting, like decisions by correspondence. A decision is created and
 adopted in one transaction, so nothing but what the caller links can ever be attached to it.
@@ -89,11 +89,11 @@ def adopt_paper(
 
 
 def require_before_setup(day: dt.date) -> None:
-    """Once the portal exists, a decision needs its attendance and votes, so that paper cannot bypass the quorum."""
+    """After the day of setup, a decision needs its attendance and votes, so that paper cannot bypass the quorum."""
     set_up_on = Cluster.objects.get().set_up_on
-    if set_up_on is None or day >= set_up_on:
+    if set_up_on is None or day > set_up_on:
         text = _(
-            "The date must be before the portal was set up, on %(day)s. For a decision from that day on, hold a "
+            "Paper minutes are accepted up to the day of setup, %(day)s. For a later decision, hold a "
             "meeting in the portal: give it the paper’s date, mark it as held, and record the attendance and the vote."
         )
         raise ValidationError({"decided_on": text % {"day": format_day(set_up_on)}})

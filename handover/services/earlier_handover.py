@@ -1,4 +1,4 @@
-"""Record a handover that took place before the portal was set up."""
+"""Record a handover that took place outside the portal, up to the day of setup."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction

@@ -154,7 +154,7 @@ def test_bad_input_is_refused(plan, staff_client, case):
     Cluster.objects.update(set_up_on=DAY + dt.timedelta(days=1))
     seen = staff_client.get(URL).context["seen"]
     for values, error in [
-        ({"decided_on": "1403/02/27"}, "from that day on, hold a meeting"),
+        ({"decided_on": "1403/02/28"}, "For a later decision, hold a meeting"),
         ({"decided_on": "1401/12/29"}, "must be between"),
         ({"decided_on": "1404/01/01"}, "must be between"),
         ({"scan": SimpleUploadedFile("minutes.csv", b"a,b\n1,2\n")}, "must be a PDF or a photo"),
@@ -165,6 +165,16 @@ def test_bad_input_is_refused(plan, staff_client, case):
             assert error in str(response.context["form"].errors)
             assert "۱۲/۳۴۵" in response.text
             assert not Decision.objects.exists()
+
+
+def test_day_of_setup_is_accepted(plan, staff_client, client):
+    Cluster.objects.update(set_up_on=DAY)
+    meeting = build.meeting(held_on=DAY, state="published")
+
+    submit_form(staff_client, URL, typed()).accepted()
+
+    assert "decided this outside the portal" in client.get("/en/council/decisions/1403-00-01/").text
+    assert "/decisions/1403-00-01/" in client.get(f"/en/council/meetings/{meeting.key}/").text
 
 
 def test_changed_budget_is_refused(plan, staff_client):
@@ -256,7 +266,7 @@ def test_reports_do_not_hold_a_handover(staff, supervisor):
 def test_handover_limits(staff, case):
     for stage, day, error in [
         ("running", DAY, "did not declare"),
-        ("handed_over", today(), "before the portal was set up"),
+        ("handed_over", today() + dt.timedelta(days=1), "up to the day of setup"),
         ("handed_over", dt.date(2020, 1, 1), "first day"),
     ]:
         with case(error=error), translation.override("en"):

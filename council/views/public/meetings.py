@@ -68,9 +68,9 @@ def meeting_detail(request, slug):
 
 
 def paper_decisions(meeting, user):
-    """Decisions of the meeting's date that were entered from paper. No query for a meeting since the setup."""
+    """Decisions of the meeting's date that were entered from paper. No query for a meeting after the day of setup."""
     set_up_on = getattr(cluster_settings.cluster(), "set_up_on", None)
-    if set_up_on is None or meeting.held_on >= set_up_on or meeting.state == Meeting.State.CANCELLED:
+    if set_up_on is None or meeting.held_on > set_up_on or meeting.state == Meeting.State.CANCELLED:
         return []
     rows = Decision.objects.visible_to(user).adopted().without_corrections().for_rows()
     return list(rows.filter(adopted_on=meeting.held_on, paper_minutes__isnull=False).order_by("pk"))
