@@ -11,10 +11,9 @@ from actionplans.admin.planning.years import planning_url
 from actionplans.models import ActionPlan, Funding
 from core.governance import gettext as _
 from council.models import Cluster, ProgramYear
+from council.models.cluster import LEAD_TIME
 from persian.digits import localised
 from persian.jalali import format_day, today
-
-BEFORE = dt.timedelta(days=90)
 
 
 def next_steps(user: User) -> list[WaitingItem]:
@@ -62,12 +61,12 @@ def waiting_items(user: User) -> list[WaitingItem]:
     """At most three queries; nothing while the programme has no further year."""
     if not user.has_perm("actionplans.add_actionplan"):
         return []
-    last = ProgramYear.objects.order_by("-year").first()
+    last = ProgramYear.objects.plannable().order_by("-year").first()
     if last is None:
         return []
     is_open = last.state == ProgramYear.State.PLANNING
     begins = last.start if is_open else last.end + dt.timedelta(days=1)
-    if today() < begins - BEFORE or is_on_its_way(last, is_open=is_open):
+    if today() < begins - LEAD_TIME or is_on_its_way(last, is_open=is_open):
         return []
     year = last.year if is_open else last.year + 1
     return [

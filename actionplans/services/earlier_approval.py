@@ -13,7 +13,7 @@ from actionplans.domain.shares import FULL, sum_of
 from actionplans.models import ActionPlan, Activity, Funding, PlanProposal
 from actionplans.registries import year_guards
 from actionplans.services.funding import propose_funding
-from actionplans.services.proposals import propose_plans
+from actionplans.services.proposals import after_programme_text, propose_plans
 from actionplans.services.taking_back import unapprove, unstart
 from actionplans.services.weights import activity_problems
 from actionplans.services.year_rows import held_year
@@ -42,6 +42,8 @@ def obstacle(year: ProgramYear) -> str:
         return _("This year had not begun when the portal was set up, so the council decides on it here.")
     if year.state != State.PLANNING:
         return _("This year is already approved.")
+    if not year.is_plannable:
+        return after_programme_text(year)
     if year.plans.approved().exists() or was_put_to_council(year):
         return _("Plans of this year have been put to the council here, so the council decides on them.")
     return ""

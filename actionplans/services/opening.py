@@ -16,8 +16,7 @@ from actionplans.registries.beginnings import inherit
 from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.services.weights import make_room
 from council.models import Cluster, ProgramYear
-from council.services.programme import add_year, unopened_years
-from filing.services import record_change
+from council.services.programme import add_year, record_length, unopened_years
 from persian.digits import localised
 from persian.jalali import today, year_of, years_later
 
@@ -31,26 +30,32 @@ OF_INDICATOR = ("title", "title_en", "level", "unit", "unit_en", "direction", "t
 def open_year(*, by: User, expected: int | None = None, extend: bool = False) -> ProgramYear:
     """Open the year ``expected``, by default the one after the last. Idempotent. Raises ValidationError.
 
-    With ``extend``, the programme is lengthened to include the year.
+    With ``extend``, the programme is lengthened to include the year, by default one that a meeting opened after it.
     """
     cluster = Cluster.objects.select_for_update().first()  # serialises concurrent calls
     if cluster is None:
         raise ValidationError(_("Name your cluster before you plan a year."))
-    if expected and (opened := ProgramYear.objects.filter(year=expected).first()):
-        return opened
-    last = ProgramYear.objects.order_by("-year").first()
-    number = expected or (last.year + 1 if last else first_year_to_open(cluster))
-    year = next((year for year in unopened_years(cluster) if year.year == number), None)
+    opened = list(ProgramYear.objects.order_by("year"))
+    number = expected or next_year_to_open(cluster, opened, extend=extend)
+    year = next((year for year in [*opened, *unopened_years(cluster)] if year.year == number), None)
     if year is None:
         raise ValidationError(_("%(year)s is not one of this cluster’s programme years.") % {"year": localised(number)})
     if extend and not cluster.allows_year(year.ordinal):
-        why, cluster.years = f"{cluster.years} → {year.ordinal}", year.ordinal
+        old, cluster.years = cluster.years, year.ordinal
         cluster.validate_constraints()
         cluster.save(update_fields=["years"])
-        record_change(cluster, by=by, old="", new="extended", why=why)
-    if last:
-        year.verification_interval = last.verification_interval
-    return add_year(year, by=by)
+        record_length(cluster=cluster, old=old, by=by)
+    if not expected:
+        cluster.require_year(year.ordinal)
+    return year if year.pk else add_year(year, by=by)
+
+
+def next_year_to_open(cluster: Cluster, opened: Sequence[ProgramYear], *, extend: bool = False) -> int:
+    """A year that a meeting opened after the programme is still to be opened for planning."""
+    after = [year.year for year in opened if not cluster.allows_year(year.ordinal)]
+    if extend and after:
+        return min(after)
+    return max((year.year + 1 for year in opened if year.year not in after), default=first_year_to_open(cluster))
 
 
 def first_year_to_open(cluster: Cluster) -> int:

@@ -4,6 +4,7 @@ from contextlib import nullcontext
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from actionplans.domain.amendments.amendment_texts import following_amendments
@@ -14,10 +15,12 @@ from actionplans.models.undecided import undecided
 from actionplans.services.funding import propose_funding
 from actionplans.services.weights import activity_problems
 from actionplans.services.year_rows import held_year
+from core.refusals import BlockedError
 from council.models import Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import move_row
 from persian import clock
+from persian.digits import localised
 
 State, Act = ActionPlan.State, PlanProposal.Act
 STATES_FOR = {
@@ -44,6 +47,7 @@ def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None, reason=
     if act == Act.APPROVE:
         years = ProgramYear.objects.filter(pk__in={plan.year_id for plan in plans})
         for year in years.select_for_update().order_by("pk"):
+            require_plannable(year)
             share_weights(year, proposing=keys)
     held = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").filter(pk__in=keys)
     held = list(held.order_by("number"))
@@ -55,6 +59,18 @@ def propose_plans(*, decision, plans, act=Act.APPROVE, by, payload=None, reason=
         raise ValidationError(problems)
     raise_version(meeting)
     return [propose_plan(decision, plan, act, payload or {}, by, reason) for plan in held]
+
+
+def require_plannable(year: ProgramYear) -> None:
+    """Lock the year first. The cluster is read again, since the request's copy may predate a sign-off or revocation."""
+    if not ProgramYear.objects.plannable().contains(year):
+        url = reverse("admin:actionplans_year", args=[year.year])
+        raise BlockedError(after_programme_text(year), url=url, code="after programme")
+
+
+def after_programme_text(year: ProgramYear) -> str:
+    text = _("%(year)s is after the programme. Its plans can be approved only after the handover or an extension.")
+    return text % {"year": localised(year.year)}
 
 
 def propose_plan(decision, plan, act, payload, by, reason=""):

@@ -47,7 +47,9 @@ def read_facts() -> Facts | None:
         "has_seats": Seat.objects.overlapping(today()).filter(is_voting=True),
         "has_quorum": CouncilRule.objects.all(),
         "has_sectors": Section.objects.all(),
-        "has_earlier_years": ProgramYear.objects.filter(end__lt=OuterRef("set_up_on")).exclude(state=State.CLOSED),
+        "has_earlier_years": ProgramYear.objects.plannable()
+        .filter(end__lt=OuterRef("set_up_on"))
+        .exclude(state=State.CLOSED),
     }
     found = Cluster.objects.values(**{name: Exists(queryset) for name, queryset in rows.items()}).first()
     return Facts(**found) if found else None
@@ -60,6 +62,6 @@ def working_year() -> tuple[ProgramYear | None, int]:
         year, count = pair
         return not count, year.state == State.PLANNING, year.start > today(), abs((today() - year.start).days)
 
-    years = ProgramYear.objects.exclude(state=State.CLOSED).annotate(plan_count=Count("plans"))
+    years = ProgramYear.objects.plannable().exclude(state=State.CLOSED).annotate(plan_count=Count("plans"))
     pairs = [(year, year.plan_count) for year in years]
     return min(pairs, key=rank) if pairs else (None, 0)

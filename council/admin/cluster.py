@@ -15,7 +15,14 @@ from council.admin.governance_names import governance_names
 from council.models import Cluster, Meeting, ProgramYear, Section, Source, Statement
 from council.registries import section_changes
 from council.services.brand import record_brand
-from council.services.programme import add_year, align_years, has_council_decided, is_stage_final, surplus_years
+from council.services.programme import (
+    add_year,
+    align_years,
+    check_programme,
+    has_council_decided,
+    is_stage_final,
+    record_length,
+)
 from filing.admin import ReadOnlyAdmin, ReadOnlyInline
 from filing.picture_forms import PictureForm, thumbnail
 from filing.public_images import image_field
@@ -50,7 +57,7 @@ class ClusterForm(PictureForm):
 
     @property
     def moves_years(self):
-        return bool({"stage", "first_year"} & set(self.changed_data))
+        return bool({"stage", "first_year", "years"} & set(self.changed_data))
 
     def clean_stage(self):
         """A portal from an earlier release was never asked, and its late answer must not replace a vote."""
@@ -68,12 +75,16 @@ class ClusterForm(PictureForm):
                 self.add_error("first_year", _("A programme that has begun cannot have a first year in the future."))
             elif (
                 "stage" in cleaned
+                and {"stage", "first_year"}.intersection(self.changed_data)
                 and cluster.stage == Cluster.Stage.NEW
                 and cluster.first_year < year_of(self.instance.set_up_on or today())
             ):
                 self.add_error("stage", _("The first year is in the past, so the programme is not new."))
             else:
-                surplus_years(cluster)
+                try:
+                    check_programme(cluster)
+                except forms.ValidationError as refusal:
+                    self.add_error("years" if "years" in self.changed_data else None, refusal)
         return cleaned
 
     def clean_accent(self):
@@ -115,8 +126,7 @@ class ClusterAdmin(UploadingAdmin):
     own_pages = [path("names/", governance_names, name="council_names")]
 
     def get_readonly_fields(self, request, obj=None):
-        """The programme's length is history after the sign-off: it decides which years the closing report covers."""
-        final = ["first_year", "years"] if obj and obj.handed_over_on else []
+        final = ["first_year"] if obj and obj.handed_over_on else []
         return [*super().get_readonly_fields(request, obj), *final, *(["stage"] if obj and is_stage_final(obj) else [])]
 
     def record_actions(self, request, obj):
@@ -148,6 +158,8 @@ class ClusterAdmin(UploadingAdmin):
             obj.modules = modules.all_off()
         super().save_model(request, obj, form, change)
         record_brand(cluster=obj)
+        if change and "years" in form.changed_data:
+            record_length(cluster=obj, old=form.initial["years"], by=request.user)
         if form.moves_years:
             align_years(cluster=obj, by=request.user)
         if not change and not ProgramYear.objects.exists():
@@ -210,7 +222,10 @@ class ProgramYearAdmin(CouncilAdmin, admin.ModelAdmin):
         return is_planned and super().has_delete_permission(request, obj)
 
     shown_year = column(_("year"), "year", localised)
-    shown_ordinal = column(_("number in the programme"), "ordinal", localised)
+
+    @admin.display(description=_("number in the programme"), ordering="ordinal")
+    def shown_ordinal(self, year):
+        return _("After the programme") if year.is_after_programme else localised(year.ordinal)
 
 
 class StatementInline(ReadOnlyInline):

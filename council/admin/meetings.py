@@ -26,6 +26,8 @@ from council.admin.pages import board_url, meeting_link
 from council.domain.proposal_links import item_url, proposal_url
 from council.forms import GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark
+from council.services.meeting_years import is_after_programme
+from council.services.programme import insert_year
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
 from persian.jalali import today
@@ -107,6 +109,8 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
 
     def save_model(self, request, obj, form, change):
         """Whoever was invited is told at once that the meeting has moved, with a new calendar entry."""
+        if obj.year.pk is None:
+            insert_year(obj.year, by=request.user)
         super().save_model(request, obj, form, change)
         if obj.state == Meeting.State.CALLED and WHEN_AND_WHERE.intersection(form.changed_data):
             try:
@@ -134,7 +138,7 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
     def record_notes(self, request, obj):
         if obj:
             return [] if obj.is_open else [READ_ONLY]
-        if ProgramYear.objects.filter(end__gte=today()).exists():
+        if is_after_programme(today()) or ProgramYear.objects.filter(end__gte=today()).exists():
             return []
         note = _("A meeting belongs to a programme year, and the current year has not been opened yet.")
         link = format_html('<a href="{}?open">{}</a>', reverse("admin:actionplans_planning"), pgettext("menu", "Plans"))

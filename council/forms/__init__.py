@@ -5,8 +5,9 @@ from django.core.exceptions import ValidationError
 from django.db.models import F
 from django.utils.translation import gettext_lazy as _
 
+from core.forms.errors import add_refusal
 from council.models import Attendance, Decision, Meeting, SeatElection
-from council.services.tabling import hold_year_of, next_number
+from council.services.tabling import next_number, require_meeting_year
 from filing.versions import FIELD, RowChanged, VersionedModelForm
 from persian.amounts import read_whole
 from persian.digits import localised
@@ -92,9 +93,9 @@ class MeetingForm(MeetingPartForm):
         day = cleaned.get("held_on")
         if day and "number" in cleaned:
             try:
-                self.count_in(hold_year_of(day), cleaned)
+                self.count_in(require_meeting_year(day), cleaned)
             except ValidationError as refusal:
-                self.add_error(None, refusal)
+                add_refusal(self, refusal)
         return cleaned
 
     def count_in(self, year, cleaned):
@@ -115,7 +116,7 @@ class MeetingForm(MeetingPartForm):
             raise ValidationError(
                 {"number": _("This number cannot be changed because it appears in the invitation and calendar entry.")}
             )
-        same = Meeting.objects.filter(year=meeting.year, number=cleaned["number"]).exclude(pk=meeting.pk)
+        same = Meeting.objects.filter(year=meeting.year_id, number=cleaned["number"]).exclude(pk=meeting.pk)
         if same.exists():
             raise ValidationError({"number": _("The year already has a meeting with this number.")})
 

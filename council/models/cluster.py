@@ -1,5 +1,6 @@
 """The cluster itself, its sections and programme years."""
 
+import datetime as dt
 from collections.abc import Collection
 
 from django.core.exceptions import ValidationError
@@ -14,8 +15,10 @@ from core.palette import validate_accent
 from council.models.source import Source, Statement  # noqa: F401  (released names)
 from persian.digits import localised
 from persian.fields import EmailField, NormalisedCharField, NormalisedTextField, PhoneField, optional_link
-from persian.jalali import MAX_YEAR, MIN_YEAR, today, year_bounds
+from persian.jalali import MAX_YEAR, MIN_YEAR, today, year_bounds, year_of
 from persian.pairs import in_language, shown
+
+LEAD_TIME = dt.timedelta(days=90)  # how long before a new year the portal prepares for it
 
 
 class Cluster(models.Model):
@@ -147,8 +150,26 @@ class Cluster(models.Model):
         """Whether a year is the network's own: it begins after the sign-off, or lies beyond a finished programme."""
         return self.handed_over_on is not None and (year.start > self.handed_over_on or year.ordinal > self.years)
 
+    @property
+    def last_year(self) -> int:
+        """The programme's last Jalali year. An early sign-off makes its own year the last."""
+        last = self.first_year + self.years - 1
+        return min(last, year_of(self.handed_over_on)) if self.handed_over_on else last
+
+    @property
+    def ending_starts_on(self) -> dt.date:
+        """The day from which the end of the programme is prepared."""
+        day = year_bounds(self.last_year)[1] - LEAD_TIME
+        return min(day, self.handed_over_on or day)
+
     def allows_year(self, ordinal: int) -> bool:
+        """Whether the year can have approved plans. The council can also meet in a year that cannot."""
         return self.handed_over_on is not None or self.stage == self.Stage.HANDED_OVER or ordinal <= self.years
+
+    def require_year(self, ordinal: int) -> None:
+        if not self.allows_year(ordinal):
+            text = _("This cluster’s programme lasts %(years)s years. Staff can change this in “Cluster profile”.")
+            raise ValidationError({"ordinal": text % {"years": localised(self.years)}})
 
     @property
     def started_late(self) -> bool:
@@ -211,25 +232,35 @@ class ProgramYearQuerySet(models.QuerySet):
         return self
 
     def of_programme(self):
-        """Without the network's own years; the counterpart of ``Cluster.is_network_year``."""
+        """Without the years after the programme, whether or not they are the network's."""
         ended = Q(handed_over_on__lt=models.OuterRef("start")) | Q(years__lt=models.OuterRef("ordinal"))
-        return self.filter(~models.Exists(Cluster.objects.filter(ended, handed_over_on__isnull=False)))
+        return self.filter(~models.Exists(Cluster.objects.filter(ended)))
+
+    def plannable(self):
+        """The counterpart of ``Cluster.allows_year``."""
+        ended = Cluster.objects.filter(years__lt=models.OuterRef("ordinal"), handed_over_on=None)
+        return self.filter(~models.Exists(ended.exclude(stage=Cluster.Stage.HANDED_OVER)))
+
+    def with_approved_plans(self):
+        return self.filter(plans__approved_by__isnull=False).distinct()
 
     def current(self):
         """The year that the home page is about. One query."""
         return self.in_turn().first()
 
     def in_turn(self):
-        """That year first: the newest running one, else approved or closed, else reported, else the first.
+        """That year first: the newest running one, else approved or closed, else with approved plans, else reported.
 
         Never the clock's year: a programme that is only planned begins with its first. A reopened year ranks as closed.
         """
-        planned = models.Q(state=ProgramYear.State.PLANNING, reported_plan_count=None)
+        has_plans = models.Q(pk__in=ProgramYear.objects.with_approved_plans())
+        planned = models.Q(state=ProgramYear.State.PLANNING, reported_plan_count=None) & ~has_plans
         rank = models.Case(
             models.When(state=ProgramYear.State.RUNNING, reopened_at=None, then=0),
             models.When(~models.Q(state=ProgramYear.State.PLANNING), then=1),
-            models.When(reported_plan_count__isnull=False, then=2),
-            default=3,
+            models.When(has_plans, then=2),
+            models.When(reported_plan_count__isnull=False, then=3),
+            default=4,
             output_field=models.SmallIntegerField(),
         )
         order = models.Case(
@@ -309,15 +340,9 @@ class ProgramYear(models.Model):
         if self.year and MIN_YEAR <= self.year <= MAX_YEAR:
             self.start, self.end = year_bounds(self.year)
         cluster = Cluster.objects.only("years", "stage", "handed_over_on").first()
-        if cluster and self.ordinal and not cluster.allows_year(self.ordinal):
-            raise ValidationError(
-                {
-                    "ordinal": _(
-                        "This cluster’s programme lasts %(years)s years. Staff can change this in “Cluster profile”."
-                    )
-                    % {"years": localised(cluster.years)}
-                }
-            )
+        is_unchanged = self.pk and ProgramYear.objects.filter(pk=self.pk, ordinal=self.ordinal).exists()
+        if cluster and self.ordinal and not is_unchanged:
+            cluster.require_year(self.ordinal)
 
     @property
     def key(self):
@@ -337,3 +362,25 @@ class ProgramYear(models.Model):
         """No query in a request."""
         cluster = cluster_settings.cluster()
         return isinstance(cluster, Cluster) and cluster.is_network_year(self)
+
+    @property
+    def is_after_programme(self) -> bool:
+        """Beyond the programme's length, with no sign-off by its last day. No query in a request."""
+        cluster = cluster_settings.cluster()
+        if not isinstance(cluster, Cluster) or self.ordinal <= cluster.years:
+            return False
+        return cluster.handed_over_on is None or cluster.handed_over_on > self.end
+
+    @property
+    def is_plannable(self) -> bool:
+        """No query in a request."""
+        cluster = cluster_settings.cluster()
+        return not isinstance(cluster, Cluster) or cluster.allows_year(self.ordinal)
+
+    @property
+    def is_for_meetings_only(self) -> bool:
+        return self.state == self.State.PLANNING and self.is_after_programme
+
+    @property
+    def status_label(self) -> str:
+        return str(_("After the programme")) if self.is_for_meetings_only else self.get_state_display()

@@ -13,7 +13,7 @@ from council.models.institution import Institution, Seat
 from council.models.source import Source
 from persian.digits import localised
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, part_of
-from persian.jalali import today
+from persian.jalali import today, year_of
 from persian.pairs import shown
 from persian.wording import gettext_lazy as _
 from post.outcome import Outcome
@@ -98,10 +98,13 @@ class Meeting(models.Model):
         ]
 
     def __str__(self):
+        try:
+            year = localised(self.year.year)
+        except ProgramYear.DoesNotExist:  # an earlier version of a meeting that moved out of a since deleted year
+            year = localised(year_of(self.held_on))
         if self.is_between:
-            return _("by correspondence, %(year)s") % {"year": localised(self.year.year)}
-        words = _("Meeting %(number)s of %(year)s")
-        return words % {"number": localised(self.number), "year": localised(self.year.year)}
+            return _("by correspondence, %(year)s") % {"year": year}
+        return _("Meeting %(number)s of %(year)s") % {"number": localised(self.number), "year": year}
 
     def clean(self):
         if self.ends_at and self.starts_at is None:

@@ -31,7 +31,6 @@ from council.models import (
     Decision,
     MailRule,
     Meeting,
-    ProgramYear,
     Vote,
 )
 from council.notifications import ballot_messages
@@ -39,7 +38,9 @@ from council.registries import effects, subjects
 from council.services.agendas import next_order
 from council.services.decisions import freeze, require_proposed, settle_decision
 from council.services.locks import hold_meeting, lock, raise_version
+from council.services.meeting_years import lock_meeting_year
 from council.services.moving import BALLOT_ENDED, move_unfinished
+from council.services.programme import insert_year
 from filing.models import StateChange
 from filing.services import record_change
 from persian.jalali import format_day, today
@@ -52,10 +53,12 @@ write_to = ballot_messages.write_to  # its name in release 0.2.0
 
 def row_between(day: dt.date) -> Meeting:
     """Get or create the placeholder meeting for decisions by mail in the year of ``day``."""
-    year = ProgramYear.objects.select_for_update().filter(start__lte=day, end__gte=day).first()
+    year = lock_meeting_year(day)
     if year is None:
         text = _("%(day)s is not in any programme year. Open the year first, under “Plans” in the admin.")
         raise ValidationError(text % {"day": format_day(day)})
+    if year.pk is None:
+        insert_year(year)
     values = {"held_on": year.start, "is_sample": year.is_sample}
     return Meeting.rows.get_or_create(year=year, number=Meeting.BETWEEN, defaults=values)[0]
 

@@ -4,7 +4,7 @@ import datetime as dt
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import DO_NOTHING, F, ManyToOneRel, QuerySet
+from django.db.models import DO_NOTHING, F, ManyToOneRel, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from accounts.models import User
@@ -20,17 +20,27 @@ def first_day() -> dt.date:
     return min(year_bounds(cluster.first_year if cluster else year_of(today()))[0], today())
 
 
-def unopened_years(cluster: Cluster) -> list[ProgramYear]:
-    """Unsaved years, from the programme's first to the current one or the one after the last open year."""
-    opened = dict(ProgramYear.objects.values_list("year", "ordinal"))
+def unopened_years(cluster: Cluster, *, until: int = 0) -> list[ProgramYear]:
+    """Unsaved years, from the programme's first to the current one, the one after the last open year, or ``until``.
+
+    They inherit the verification interval of the last open year.
+    """
+    opened = {year.year: year for year in ProgramYear.objects.all()}
     last = max(opened, default=0)
-    first = last - opened[last] + 1 if opened else cluster.first_year
-    numbers = range(first, max(first, last + 1, year_of(today())) + 1)
-    return [ProgramYear(year=number, ordinal=number - first + 1) for number in numbers if number not in opened]
+    first = last - opened[last].ordinal + 1 if opened else cluster.first_year
+    numbers = range(first, max(first, last + 1, year_of(today()), until) + 1)
+    inherited = {"verification_interval": opened[last].verification_interval} if opened else {}
+    return [
+        ProgramYear(year=number, ordinal=number - first + 1, **inherited) for number in numbers if number not in opened
+    ]
 
 
 def add_year(year: ProgramYear, *, by: User) -> ProgramYear:
     year.full_clean()
+    return insert_year(year, by=by)
+
+
+def insert_year(year: ProgramYear, *, by: User | None = None) -> ProgramYear:
     year.save(force_insert=True)
     record_change(year, by=by, old="", new=year.state)
     return year
@@ -56,16 +66,57 @@ def is_used(year: ProgramYear) -> bool:
 
 
 def surplus_years(cluster: Cluster) -> list[ProgramYear]:
-    """The open years that lie outside this programme. Raises ValidationError if one has records."""
-    surplus = [
-        year
-        for year in ProgramYear.objects.all()
-        if year.year < cluster.first_year or not cluster.allows_year(year.year - cluster.first_year + 1)
-    ]
-    for year in filter(is_used, surplus):
+    """The unused open years outside this programme. Raises ValidationError if a year must not be left out.
+
+    A year after the programme can keep its meetings and drafts, but not plans that the programme approved.
+    """
+    years, stored = list(ProgramYear.objects.all()), Cluster.objects.first() or cluster
+    earlier = [year for year in years if year.year < cluster.first_year]
+    later = [year for year in years if year.year >= cluster.first_year + cluster.years]
+    unplannable = [year for year in later if not cluster.allows_year(year.year - cluster.first_year + 1)]
+    for year in filter(is_used, earlier):
         text = _("The year %(year)s has records, so the programme must include it. Check its first year and length.")
         raise ValidationError(text % {"year": localised(year.year)}, code="year in use")
-    return surplus
+    for year in later:
+        if (year.ordinal <= stored.years or year in unplannable) and was_approved_before_sign_off(year):
+            text = _("Plans for %(year)s were approved as part of the programme, so it must include that year.")
+            raise ValidationError(text % {"year": localised(year.year)}, code="year in use")
+    return earlier + [year for year in unplannable if not is_used(year)]
+
+
+def was_approved_before_sign_off(year: ProgramYear) -> bool:
+    """Whether a plan of the year was. Decisions of one day count in the order in which they were recorded."""
+    approvals = Decision.objects.filter(pk__in=year.plans.values("approved_by"))
+    sign_off = Decision.objects.filter(handover_closing__closed_on__isnull=False).first()
+    if sign_off:
+        same_day = Q(adopted_on=sign_off.adopted_on, recorded_at__lte=sign_off.recorded_at)
+        approvals = approvals.filter(Q(adopted_on__lt=sign_off.adopted_on) | same_day)
+    elif year.state != ProgramYear.State.PLANNING:
+        return True
+    return bool(year.reported_plan_count) or approvals.exists()
+
+
+def check_programme(cluster: Cluster) -> None:
+    """Check a new first year, length or stage, in the transaction that saves it. Raises ValidationError."""
+    stored = lock_programme()
+    if stored and stored.handed_over_on:
+        last = year_of(stored.handed_over_on)
+        if cluster.years > max(stored.years, last - cluster.first_year + 1):
+            text = _("The handover was signed off in %(year)s, so the programme cannot be extended beyond that year.")
+            raise ValidationError(text % {"year": localised(last)}, code="signed off")
+    surplus_years(cluster)
+
+
+def lock_programme() -> Cluster | None:
+    """Lock the cluster and its years, so that no plan is approved while the programme's end moves."""
+    cluster = Cluster.objects.select_for_update().first()
+    list(ProgramYear.objects.select_for_update(no_key=True).order_by("pk").values_list("pk"))
+    return cluster
+
+
+def record_length(*, cluster: Cluster, old: int, by: User) -> None:
+    change = "extended" if cluster.years > old else "shortened"
+    record_change(cluster, by=by, old="", new=change, why=f"{old} → {cluster.years}")
 
 
 @transaction.atomic

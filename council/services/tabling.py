@@ -14,6 +14,8 @@ from council.registries import subjects
 from council.services.agendas import drop_item, next_order
 from council.services.decisions import settle_decision
 from council.services.locks import hold_meeting, lock, raise_version, require_open
+from council.services.meeting_years import lock_meeting_year
+from council.services.programme import insert_year
 from persian.jalali import format_day
 from persian.text import normalise
 
@@ -29,8 +31,14 @@ def add_meeting(*, held_on: dt.date) -> Meeting:
 
 
 def hold_year_of(held_on: dt.date) -> ProgramYear:
-    """Lock the programme year of a date, so that meeting numbers are unique. Raises ValidationError."""
-    year = ProgramYear.objects.select_for_update().filter(start__lte=held_on, end__gte=held_on).first()
+    """Lock or open the year of a date, so that meeting numbers are unique. Raises ValidationError."""
+    year = require_meeting_year(held_on)
+    return year if year.pk else insert_year(year)
+
+
+def require_meeting_year(held_on: dt.date) -> ProgramYear:
+    """The locked year of a date, which is unsaved if the meeting would open it. Raises ValidationError."""
+    year = lock_meeting_year(held_on)
     if year is None:
         text = _(
             "%(day)s is not in any programme year. Choose another date, or first open that year under “Plans” "
@@ -41,6 +49,8 @@ def hold_year_of(held_on: dt.date) -> ProgramYear:
 
 
 def next_number(year: ProgramYear) -> int:
+    if year.pk is None:
+        return 1
     return (year.meetings.aggregate(last=Max("number"))["last"] or 0) + 1
 
 

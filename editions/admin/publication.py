@@ -18,7 +18,8 @@ from core.admin.cells import Link
 from core.admin.confirmation import refusals_from
 from core.governance import gettext as _
 from council.domain.proposal_links import proposal_url, proposal_url_for
-from council.models import Cluster, Decision, Meeting, ProgramYear
+from council.models import Decision, Meeting, ProgramYear
+from council.services.meeting_years import is_after_programme
 from editions.models import YearEdition
 from editions.services.preparing import require_decided
 from editions.services.publishing import propose_publication
@@ -76,13 +77,13 @@ def publication_context(request: HttpRequest, edition: YearEdition) -> dict[str,
 
 
 def meeting_links(user: User, back: str) -> list[Link]:
-    """Where to get a meeting. It needs a programme year, which may have to be opened first."""
+    """Where to get a meeting. During the programme, its year may have to be opened first."""
     last, links = ProgramYear.objects.latest("year"), []
-    if last.end >= today() and user.has_perm("council.add_meeting"):
+    tomorrow = today() + dt.timedelta(days=1)
+    has_ended = is_after_programme(tomorrow)
+    if (has_ended or last.end >= today()) and user.has_perm("council.add_meeting"):
         links.append(Link(_("Add a meeting"), reverse("admin:council_meeting_add", query={"next": back})))
-    if last.end <= today() and user.has_perm("actionplans.add_actionplan"):
-        year = year_of(today() + dt.timedelta(days=1))
-        label = _("Open the year %(year)s") % {"year": localised(year)}
-        is_in_programme = Cluster.objects.get().allows_year(last.ordinal + year - last.year)
-        links.append(Link(label if is_in_programme else _("Extend the programme"), planning_url(year)))
+    if not has_ended and last.end <= today() and user.has_perm("actionplans.add_actionplan"):
+        year = year_of(tomorrow)
+        links.append(Link(_("Open the year %(year)s") % {"year": localised(year)}, planning_url(year)))
     return links

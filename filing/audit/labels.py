@@ -104,6 +104,7 @@ WORDS: dict[str, Any] = {
     "sent again": _("resent"),
     "feedback closed": _("feedback closed"),
     "extended": _("extended"),
+    "shortened": _("shortened"),
     "asked": _("asked"),
     "answered": _("answered"),
     "vote removed": _("vote removed"),

@@ -9,6 +9,7 @@ from actionplans.models.undecided import undecided
 from core.refusals import BlockedError
 from council.models import Cluster, Decision, ProgramYear
 from council.services import lock, raise_version
+from council.services.programme import lock_programme
 from filing.services import record_change
 from handover.domain.standing import missing_of
 from handover.models import Criterion, Duty, HandoverClosing, RoleTransfer
@@ -86,16 +87,17 @@ def run_closing(decision, by):
 
 
 def undo_closing(decision, by, why):
-    """Reopen the handover, unless a role has passed on or the network has opened a year. Raises ValidationError."""
+    """Reopen the handover, unless a role has passed on or the network has approved plans. Raises ValidationError."""
     closing = HandoverClosing.objects.select_for_update().filter(decision=decision, state=State.CLOSED).first()
     if closing is None:
         return
     if RoleTransfer.objects.filter(at__gte=decision.recorded_at).exists():
         text = _("Roles have been transferred since the handover was signed off, so it cannot be reopened.")
         raise BlockedError(text, url=reverse("handover:scorecard"), code="passed on")
-    cluster = Cluster.objects.select_for_update().first()
-    if cluster and not decision.paper and (year := ProgramYear.objects.filter(ordinal__gt=cluster.years).first()):
-        text = _("The network has opened a year of its own, so the handover cannot be reopened.")
+    cluster = lock_programme()
+    planned = ProgramYear.objects.with_approved_plans()
+    if cluster and not decision.paper and (year := planned.filter(ordinal__gt=cluster.years).first()):
+        text = _("The network has approved plans for a year of its own, so the handover cannot be reopened.")
         raise BlockedError(text, url=reverse("admin:actionplans_year", args=[year.year]), code="network year")
     record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
     closing.delete()  # the database refuses to update a closed row, and a revoked decision is never adopted again

@@ -42,11 +42,15 @@ SOURCE = code(
 YEARS = Table(
     name="years",
     title=gettext_noop("Programme years"),
-    about=gettext_noop("The Jalali years of the cluster’s programme, from planning to closure."),
+    about=gettext_noop("The Jalali years of the cluster’s programme and after it, from planning to closure."),
     key=(YEAR_PART,),
     fields=(
         YEAR_FIELD,
-        whole("ordinal", gettext_noop("The year’s number within the programme."), 3),
+        whole(
+            "ordinal",
+            gettext_noop("The year’s number, counted from the programme’s first. The count goes on after its end."),
+            3,
+        ),
         *day("start", gettext_noop("The start date."), "2024-03-20"),
         *day("end", gettext_noop("The end date."), "2025-03-20"),
         word(

@@ -74,7 +74,8 @@ def remove_sample() -> list[int]:
     record = demo_record()
     if record is not None:
         cluster, before = Cluster.objects.get(), json.loads(record.why)
-        last = ProgramYear.objects.filter(is_sample=False).aggregate(last=Max("ordinal"))["last"]
+        real_years = ProgramYear.objects.filter(is_sample=False, ordinal__lte=cluster.years)
+        last = real_years.aggregate(last=Max("ordinal"))["last"]
         cluster.years, cluster.handover_due_year = max(before["years"], last), before["handover_due_year"]
         cluster.save(update_fields=["years", "handover_due_year"])
         record_change(cluster, by=None, old=DEMO_CREATED, new=DEMO_REMOVED)

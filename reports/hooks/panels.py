@@ -83,6 +83,8 @@ def proposal_plans(decision, user):
         return None
     groups = [(act, [plan_line(row.plan, words) for row in found if row.act == act]) for act in ACTS]
     context = {"groups": [{"act": act.value, "plans": plans} for act, plans in groups if plans]}
+    years = [row.plan.year for row in found if row.plan.is_draft]
+    context["missing"] = next((year for year in years if not year.is_plannable), None)
     return {"template": "reports/proposal_plans.html", "context": context}
 
 

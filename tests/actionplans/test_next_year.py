@@ -34,6 +34,7 @@ def old(facilitator):
 
 @pytest.fixture
 def year(old):
+    Cluster.objects.update(years=4)
     return build_plans.planning_year(1404)
 
 

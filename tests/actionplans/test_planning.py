@@ -50,10 +50,10 @@ def test_the_facilitator_opens_the_next_year_and_chooses_where_it_begins(desk, r
 def test_a_number_of_years_that_is_reached_says_where_to_change_it(desk, running, client, staff):
     row = cluster(years=running.year.ordinal)
 
-    assert desk.get(reverse(PLANNING)).context["is_reached"]
+    assert desk.get(reverse(PLANNING), {"year": 1404}).context["is_reached"]
     assert "مشخصات خوشه" in told(desk.post(reverse(PLANNING), follow=True))[0]
     client.force_login(staff)
-    assert reverse("admin:council_cluster_change", args=[row.pk]) in client.get(reverse(PLANNING)).content.decode()
+    assert reverse("admin:council_cluster_change", args=[row.pk]) in client.get(reverse(PLANNING), {"year": 1404}).text
     assert ProgramYear.objects.count() == 1
 
 
@@ -194,6 +194,7 @@ def test_the_next_year_waits_to_be_planned(running, facilitator, monkeypatch, da
 
 
 def test_a_year_on_the_councils_table_waits_for_nobody(running, facilitator, supervisor):
+    cluster(years=4)
     year = build_plans.planning_year(1404)
     plan = build_plans.draft(year, "100")
     assert len(queues.waiting_items(facilitator)) == 1

@@ -6,7 +6,7 @@ import pytest
 
 from actionplans import services
 from actionplans.models import ActionPlan
-from council.models import Meeting
+from council.models import Cluster, Meeting
 from persian.jalali import today
 from tests.actionplans import build_plans
 from tests.actionplans.build_ballots import by_mail, send
@@ -20,6 +20,7 @@ def test_their_pages_are_accessible(look_over, person_in):
     running = build_plans.running_plan(by=staff)
     ActionPlan.objects.update(state="stopped", stopped_by=running.approved_by, stopped_on=today() + dt.timedelta(30))
     year = build_plans.planning_year(1404)
+    Cluster.objects.update(years=4)
     stranded, locked = (build_plans.draft(year, "50") for _one in range(2))
     pledge, cancelled, ballot = build.funding(stranded), build_plans.proposed_decision(running.year), by_mail()
     services.propose_plans(decision=cancelled, plans=[stranded], by=staff)

@@ -35,6 +35,7 @@ def last_year(person_in):
 
 @pytest.fixture
 def next_year():
+    build.cluster(years=4)
     return build_plans.planning_year(1404)
 
 

@@ -192,6 +192,7 @@ def test_nothing_moves_a_published_version_and_a_change_is_a_new_one(client, sta
     client.force_login(staff)
 
     PriceIndex.objects.update(value=999)
+    Cluster.objects.update(years=4)
     published(build.year(1404), 2, edition.decision)
     save(client, impact_en="Second thoughts")
 

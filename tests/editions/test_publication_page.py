@@ -102,16 +102,19 @@ def test_new_meeting_stays_in_the_portal(client, meeting, target):
     assert answer.url.endswith("/board/")
 
 
-@pytest.mark.parametrize(
-    ("years", "link", "button"),
-    [(4, "Open the year 1404", "Open the year 1404"), (3, "Extend the programme", "Extend and open 1404")],
-)
-def test_next_year_comes_first(client, edition, years, link, button):
-    Cluster.objects.update(years=years)
+def test_last_year_needs_no_extension(client, edition):
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+    assert filled_buttons(client.get(PAGE)) == ["Add a meeting"]
+    assert "Open the year 1404" not in offered(client)
+
+
+def test_next_year_comes_first(client, edition):
+    link = "Open the year 1404"
+    Cluster.objects.update(years=4)
     client.force_login(build.user(is_staff=True, is_superuser=True))
     assert filled_buttons(client.get(PAGE)) == [link]
 
-    submit_form(client, offered(client)[link], button=button).accepted()
+    submit_form(client, offered(client)[link], button=link).accepted()
 
     assert filled_buttons(client.get(PAGE)) == ["Add a meeting"]
 

@@ -47,14 +47,12 @@ def test_years_open_without_a_limit_only_after_the_sign_off(staff):
     build.year()
     with pytest.raises(ValidationError, match="lasts 3 years"):
         open_year(by=staff)
-    decision = sign_off(staff)
+    sign_off(staff)
 
     opened = [open_year(by=staff) for _year in range(9)]
 
     assert (opened[-1].ordinal, {year.is_network_year for year in opened}) == (12, {True})
     assert [(year.year, year.is_network_year) for year in ProgramYear.objects.of_programme()] == [(1403, False)]
-    with pytest.raises(ValidationError, match="opened a year of its own"):
-        revoke_decision(decision=decision, by=staff, why="A mistake")
 
 
 def test_a_year_of_an_extended_programme_is_the_networks_if_it_begins_after_the_sign_off(staff_client, staff):
@@ -62,7 +60,7 @@ def test_a_year_of_an_extended_programme_is_the_networks_if_it_begins_after_the_
     decision = sign_off(staff)
     profile = staff_client.get(reverse("admin:council_cluster_change", args=[cluster.pk]))
     assert (later.is_network_year, ProgramYear.objects.of_programme().count()) == (True, 1)
-    assert "years" not in form_with(profile, "province")
+    assert "first_year" not in form_with(profile, "province")
 
     revoke_decision(decision=decision, by=staff, why="A mistake")
 

@@ -67,7 +67,7 @@ def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
         "read": is_running and user.has_perm("actionplans.add_indicatorreading"),
         "return": returnable_plans(user).contains(plan),
         "correct_paper": may_correct(plan, user),
-        "propose": may_propose and plan.is_draft and not pending,
+        "propose": may_propose and plan.is_draft and not pending and plan.year.is_plannable,
         "stop": mode == Mode.AMEND and not pending and not plan.stopped_on and council_can_amend(plan),
         "withdraw": user.has_perm("actionplans.propose_plan") and not plan.is_under_ballot,
         "copy_to": copy_target(plan.year, user) if plan.approved_by_id else None,

@@ -62,7 +62,8 @@ frame = framed(ActionPlan)
 def plan_add(request: HttpRequest) -> HttpResponse:
     years = ProgramYear.objects.exclude(state=ProgramYear.State.CLOSED).order_by("-year")
     asked = years.filter(pk=sent_number(request.GET.get("year", "")))
-    year = asked.first() or years.filter(start__lte=today(), end__gte=today()).first() or years.first()
+    plannable = years.plannable()
+    year = asked.first() or plannable.filter(start__lte=today(), end__gte=today()).first() or plannable.first()
     if year is None:
         reason = _("A plan belongs to a year. Open the year first.")
         if request.method == "POST":

@@ -44,7 +44,7 @@ def planning(request: HttpRequest) -> HttpResponse:
     asked = sent_number(request.GET.get("year", "")[:4])
     year = ProgramYear.objects.filter(year=asked).first() if asked else default_year()
     if not may_plan:
-        year = year or ProgramYear.objects.order_by("-year").first()
+        year = year or ProgramYear.objects.plannable().order_by("-year").first()
         return redirect("admin:actionplans_year", year.year) if year else redirect(ALL_PLANS)
     if year is not None and "open" not in request.GET:
         return redirect("admin:actionplans_year", year.year)

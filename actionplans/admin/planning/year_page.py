@@ -189,7 +189,7 @@ def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> Htt
         may_add=may_add,
         may_amend=may_amend,
         may_reweigh=may_amend and bool(approved),
-        may_propose=may_amend and bool(drafts) and year.plans.proposable().exists(),
+        may_propose=may_amend and bool(drafts) and year.is_plannable and year.plans.proposable().exists(),
         may_take_back=may_take_back(year, user),
         may_record_earlier=bool(rows) and may_record_for(year, user),
         may_import_progress=year.state == State.RUNNING and user.has_perm("actionplans.record_progress"),

@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from accounts.models import User
-from actionplans.services.opening import first_year_to_open
+from actionplans.services.opening import next_year_to_open
+from core import cluster_settings
 from council.models import Cluster, ProgramYear
 from council.services.programme import unopened_years
 from persian.jalali import today, year_of
@@ -31,8 +32,14 @@ class YearSwitch:
 
 
 def default_year() -> ProgramYear | None:
-    """The current year; without one, the year in planning that is nearest to it. One query."""
-    current, years = year_of(today()), list(ProgramYear.objects.all())
+    """The current year; without one, the year in planning that is nearest to it. One query.
+
+    From the programme's end until the sign-off, its last year counts as the current one.
+    """
+    current, years = year_of(today()), list(ProgramYear.objects.plannable().order_by("-year"))
+    cluster = cluster_settings.cluster()
+    if cluster and years and not cluster.allows_year(years[0].ordinal + 1):
+        current = min(current, years[0].year)
     candidates = [year for year in years if year.year == current or year.state == State.PLANNING]
     return min(candidates, key=lambda year: (abs(year.year - current), -year.year), default=None)
 
@@ -50,15 +57,17 @@ def year_switch(user: User, chosen: ProgramYear | None) -> YearSwitch:
         for year in years
     ]
     may_open = chosen is not None and may_plan and user.has_perm("council.add_programyear")
-    return YearSwitch(links, chosen, planning_url(years[-1].year + 1) if may_open else "")
+    cluster = cluster_settings.cluster() if may_open else None
+    following = next_year_to_open(cluster, years) if cluster else None
+    is_open = any(year.year == following for year in years)
+    return YearSwitch(links, chosen, planning_url(following) if following and not is_open else "")
 
 
 def years_to_open(cluster: Cluster, asked: int | None) -> dict[str, object]:
     """The year to suggest, the others that can be opened, and those that have begun after the programme's end."""
     years, current = unopened_years(cluster), year_of(today())
     allowed = [year.year for year in years if cluster.allows_year(year.ordinal)]
-    last = ProgramYear.objects.order_by("-year").first()
-    following = last.year + 1 if last else first_year_to_open(cluster)
+    following = next_year_to_open(cluster, list(ProgramYear.objects.all()))
     suggested = asked if asked in allowed else following
     return {
         "next_year": suggested,

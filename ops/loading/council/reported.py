@@ -164,7 +164,7 @@ def load_year(place, number, ordinal, context):
 
 def year_row(place, number):
     """The programme year with this number; refused when the programme has none."""
-    year = ProgramYear.objects.filter(year=number).first()
+    year = ProgramYear.objects.plannable().filter(year=number).first()
     if year is None:
         reason = _("%(year)s is not one of this cluster’s programme years.")
         raise place.refuse(reason % {"year": localised(number)})

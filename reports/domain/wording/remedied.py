@@ -43,8 +43,8 @@ def handover(standing, words):
 
 
 def readiness_at(year):
-    """The standing on the year's last day; None before the first assessment, in a future year and in the network's."""
-    if year.is_network_year or today() < year.start:
+    """The standing at the year's end; None before the first assessment, in a future year and after the programme."""
+    if year.is_network_year or year.is_after_programme or today() < year.start:
         return None
     rows = list(map(criterion, year.criteria or []))
     return readiness_of(rows) if any(row.score is not None for row in rows) else None

@@ -74,12 +74,18 @@ def year_cards(years, words):
         {
             "year": words.year_name(year.year),
             "url": Addresses(year, None).path,
-            "ordinal": _("The network’s year") if year.is_network_year else words.nth_year(year.ordinal),
-            "state": sentence(year_state(year)),
+            "ordinal": year_position(year, words),
+            "state": "" if year.is_for_meetings_only else sentence(year_state(year)),
             "reported": reported(year, words),
         }
         for year in years
     ]
+
+
+def year_position(year, words):
+    if year.is_after_programme:
+        return _("After the programme")
+    return _("The network’s year") if year.is_network_year else words.nth_year(year.ordinal)
 
 
 def reported(year, words):

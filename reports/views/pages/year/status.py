@@ -30,6 +30,8 @@ def awaits_closing(year: Any) -> bool:
 
 
 def year_state(year: Any) -> str:
+    if year.is_for_meetings_only:
+        return str(year.status_label)
     if year.is_reopened:
         return _("reopened for corrections")
     if year.state == ProgramYear.State.PLANNING and year.end < jalali.today():

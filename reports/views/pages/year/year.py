@@ -49,6 +49,7 @@ def head(rows, words):
         "subtitle": subtitle(rows, words),
         "ordinal": words.figure(year.ordinal),
         "is_network_year": year.is_network_year,
+        "is_after_programme": year.is_after_programme,
         "source": source,
         "decisions": [{"url": decision_url(number), "number": words.code(number)} for number in sorted(numbers)],
         "lead": summary(figures) if figures.has_roll_up and figures.plans else "",
@@ -59,11 +60,13 @@ def subtitle(rows, words):
     """“Third year of the programme. Ended, not yet closed.”"""
     year = rows.year
     first = _("%(nth_year)s of the programme.") % {"nth_year": words.nth_year(year.ordinal)}
-    if year.is_network_year:
+    if year.is_after_programme:
+        first = _("After the programme") + "."
+    elif year.is_network_year:
         first = _("One of the network’s own years.")
     if rows.day != default_day(year):
         return f"{first} " + _("Figures as of %(day)s.") % {"day": words.day(rows.day)}
-    return f"{first} {sentence(year_state(year))}."
+    return first if year.is_for_meetings_only else f"{first} {sentence(year_state(year))}."
 
 
 def reported_source(rows):
@@ -154,6 +157,8 @@ def nothing_yet(rows, words):
         }
     return {
         "title": _("No action plans have been published for this year yet."),
-        "text": _("Plans appear here as soon as the steering council approves them."),
+        "text": _("This year is not part of the programme.")
+        if year.is_after_programme
+        else _("Plans appear here as soon as the steering council approves them."),
         "reported": False,
     }
