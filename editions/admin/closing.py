@@ -21,6 +21,7 @@ from reports.domain.price_checks import PRICE_BREAKS
 
 
 class ClosingReportForm(VersionedModelForm):
+    hides_optional = CRITERIA  # a draft may lack them, but publishing needs all
     new_version = forms.BooleanField(
         label=_("Publish as a new version"),
         required=False,
