@@ -145,6 +145,15 @@ class DutyAdmin(ReplacedListAdmin, WorkingDaysAdmin, ClosingAdmin, CouncilAdmin)
     def get_queryset(self, request):
         return super().get_queryset(request).visible_to(request.user)
 
+    shown_owner = column(gettext_lazy("Current owner"), "owner_name", str)
+    shown_giver = column(gettext_lazy("Previous owner"), "giver_name", str)
+
+    def get_record_fieldsets(self, request, obj):
+        if obj.state != Duty.State.ACCEPTED:
+            return self.record_fieldsets
+        details = (gettext_lazy("Details"), {"fields": ["shown_owner", "shown_giver", "due_on"]})
+        return [details, *self.record_fieldsets[1:]]
+
     def record_actions(self, request: HttpRequest, obj: Duty) -> list[Action]:
         for name, (title, _service, before, _after) in STEPS.items():
             if obj.state == before:

@@ -91,7 +91,7 @@ def duty_row(duty):
     return {
         "number": number(duty.number),
         "title": str(duty),
-        "giver": duty.giver_name,
+        "giver": duty.owner_name,
         "receiver": str(duty.receiver),
         "due": format_day(duty.due_on),
         "state": duty.get_state_display(),

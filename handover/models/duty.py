@@ -166,6 +166,10 @@ class Duty(models.Model):
         return str(self.holder) if self.holder_id else self.holder_seat.get_role_display()
 
     @property
+    def owner_name(self):
+        return str(self.receiver) if self.state == self.State.ACCEPTED else self.giver_name
+
+    @property
     def is_open(self):
         """Whether its words may be edited: what was handed over stands as it was."""
         return self.state in (self.State.PLANNED, self.State.SHADOWING)
