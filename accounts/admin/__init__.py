@@ -21,7 +21,7 @@ from accounts import services
 from accounts.admin.erasure_page import confirm_erasure
 from accounts.admin.invitation_page import invitation_link
 from accounts.domain import roles
-from accounts.domain.access import assignable_groups, may_control
+from accounts.domain.access import assignable_groups, may_control, role_labels
 from accounts.domain.verified_addresses import proved_addresses
 from accounts.forms import GroupForm, PasswordByAdministratorForm, UserAddForm, UserForm
 from accounts.models import User
@@ -211,7 +211,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     @admin.display(description=_("Role"))
     def shown_roles(self, user):
-        return gettext(", ").join(str(roles.word(group.name)) for group in user.groups.all()) or "–"
+        return gettext(", ").join(role_labels(user)) or "–"
 
     def save_model(self, request, obj, form, change):
         """Saving vouches for nobody: an address that is typed here waits until its owner proves it."""

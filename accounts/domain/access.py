@@ -2,6 +2,7 @@
 
 from django.contrib.auth.models import Group
 from django.db.models import Q, QuerySet
+from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.domain.current_user import AnyUser
@@ -65,3 +66,9 @@ def may_control(by: User, user: User) -> bool:
         return False
     own = user.user_permissions.values_list("content_type__app_label", "codename")
     return bool(by.has_perms([f"{app}.{name}" for app, name in own]))
+
+
+def role_labels(user: User) -> list[str]:
+    """What the user holds, in words. The first account has its permissions without any role."""
+    labels = [str(roles.word(name)) for name in sorted(group.name for group in user.groups.all())]
+    return [_("full access"), *labels] if user.is_superuser else labels

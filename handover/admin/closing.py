@@ -17,6 +17,7 @@ from filing.admin import ReadOnlyAdmin
 from handover import services
 from handover.admin.forms import ClosingForm
 from handover.admin.next_steps import next_steps
+from handover.admin.sign_off import sign_off
 from handover.models import HandoverClosing
 from handover.services.closing import missing_for
 
@@ -66,6 +67,7 @@ class HandoverClosingAdmin(ReplacedListAdmin, ReadOnlyAdmin):
     fields = ["decision", "state", "exception", "closed_on", "proposed_by", "proposed_at"]
     own_pages = [
         path("propose/<int:pk>/", closing_propose, name="handover_closing"),
+        path("propose/", sign_off, name="handover_sign_off"),
         path("next-steps/", next_steps, name="handover_next_steps"),
     ]
 

@@ -4,7 +4,7 @@ import datetime as dt
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import Exists, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -17,11 +17,12 @@ from accounts.registries.waiting import Kind, WaitingItem
 from core import cluster_settings, governance
 from core.admin.pages import for_who_may, framed
 from council.models import CouncilRule, Institution, ProgramYear, Seat
+from handover.domain.successor import role_grants
 from handover.models import HandoverClosing, NetworkOfficer, RoleTransfer
 from persian.jalali import today
 
 TITLE = _("After the handover")
-NEEDED_ROLES = {roles.ADMINISTRATOR, roles.STAFF, roles.SUPERVISOR}
+NEEDED_ROLES = {roles.ADMINISTRATOR, roles.STAFF}
 
 
 @dataclass(frozen=True)
@@ -37,10 +38,11 @@ class Step:
 
 
 def has_own_people(since: dt.date) -> bool:
-    """The network's people: its officers, and whoever got a role by transfer, or a seat or an account since."""
+    """The network's people: its officers, and whoever got a role for the handover, or a seat or account since."""
     own = (
         Q(joined_at__date__gte=since)
         | Q(pk__in=NetworkOfficer.objects.in_force(today()).values("user"))
+        | Q(Exists(role_grants(NEEDED_ROLES)))
         | Q(pk__in=RoleTransfer.objects.values("arriving"))
         | Q(pk__in=Seat.objects.filter(valid_from__gte=since).values("user"))
     )
@@ -60,7 +62,7 @@ def has_own_year(since: dt.date) -> bool:
 STEPS = [
     Step(
         _("Give the network’s people their roles"),
-        _("You need an administrator, a staff member and someone to verify progress. Then close unused accounts."),
+        _("You need an administrator and a staff member; a verifier is optional. Then close unused accounts."),
         has_own_people,
         "admin:accounts_user_changelist",
         "accounts.change_user",

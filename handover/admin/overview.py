@@ -20,6 +20,7 @@ from council.models import Decision
 from handover.admin.criteria import is_under_ballot
 from handover.admin.duties import WAITS
 from handover.domain.standing import missing_of, readiness_of
+from handover.domain.successor import is_lone_first_account, successor_hint, successors
 from handover.models import BEST, Criterion, Duty, Export, HandoverClosing, RoleTransfer
 from handover.services import earlier_handover
 from handover.services.criteria import missing_defaults
@@ -102,11 +103,14 @@ def finish_context(user: User) -> dict[str, Any]:
     closing = closings.select_related("decision__agenda_item__meeting").order_by("state").first()
     cluster = cluster_settings.cluster()
     may_record = cluster is not None and user.has_perm("council.add_paperminutes")
+    is_alone = is_lone_first_account(user)
     return {
         "closing": closing,
         "proposal_url": proposal_url_for(closing.decision, user) if closing else "",
         "may_record_earlier": may_record and not earlier_handover.obstacle(cluster),
-        "has_transferred_roles": RoleTransfer.objects.exists(),
+        "has_transferred_roles": RoleTransfer.objects.exists() or (is_alone and successors().exists()),
+        "is_alone": is_alone,
+        "successor_hint": successor_hint(),
         "job": Export.objects.visible_to(user).select_related("file").first(),
     }
 

@@ -15,6 +15,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.domain import roles
+from accounts.domain.access import role_labels
 from accounts.registries import waiting
 from core.admin.admin import column
 from core.admin.confirmation import confirm_step
@@ -24,6 +25,7 @@ from council.models import ActionItem, Seat
 from filing.admin import ReadOnlyAdmin
 from handover.admin.forms import PeopleForm, RolesForm
 from handover.documents.checklist import checklist_pdf
+from handover.domain.successor import successor_hint
 from handover.models import NetworkOfficer, RoleTransfer
 from handover.services.pack.jobs import begin_export
 from handover.services.roles import TRANSFER_ROLE, move_roles
@@ -42,7 +44,7 @@ def person_facts(person, *, with_tasks=True):
     offices = NetworkOfficer.objects.in_force(day).filter(user=person).select_related("network")
     facts = {
         "person": person,
-        "roles": [roles.word(name) for name in person.groups.order_by("name").values_list("name", flat=True)],
+        "roles": role_labels(person),
         "factors": factors_of(person),
         "sessions": UserSession.objects.filter(user=person).count(),
         "seats": list(Seat.objects.in_force(day).filter(user=person).select_related("institution")),
@@ -115,7 +117,7 @@ def transfer_roles(request):
         save=lambda form: move_roles(**who, groups=form.cleaned_data["groups"], by=request.user),
         done=done,
         back=to_last_steps().url,
-        context=facts | {"step": 2},
+        context=facts | {"step": 2, "successor_hint": successor_hint()},
         template="admin/handover/roles.html",
     )
 

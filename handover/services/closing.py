@@ -1,14 +1,19 @@
 """Closing the hand-over: put to the council, refused while something is missing, recorded when it is adopted."""
 
+import datetime as dt
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
+from accounts.models import User
 from actionplans.models.undecided import undecided
 from core.refusals import BlockedError
-from council.models import Cluster, Decision, ProgramYear
-from council.services import lock, raise_version
+from council.models import Cluster, Decision, Meeting, ProgramYear
+from council.registries.subjects.values import in_both_languages
+from council.services import add_meeting, add_proposal, lock, raise_version
 from council.services.programme import lock_programme
 from filing.services import record_change
 from handover.domain.standing import missing_of
@@ -44,6 +49,19 @@ def propose_closing(*, decision, exception="", seen=None, by):
     raise_version(meeting)
     record_change(closing, by=by, old=old, new=State.PROPOSED, why=closing.exception)
     return closing
+
+
+@transaction.atomic
+def propose_sign_off(*, meeting: Meeting | None, held_on: dt.date, exception: str, by: User) -> Decision:
+    """Add a drafted sign-off to the agenda of ``meeting``, or of a new one on ``held_on``. Raises ValidationError."""
+    title = in_both_languages(gettext_lazy("Handover to the network"))
+    text = in_both_languages(gettext_lazy("The cluster is handed over to the network."))
+    meeting = meeting or add_meeting(held_on=held_on)
+    decision = add_proposal(
+        meeting=meeting, title=title["fa"], title_en=title["en"], text=text["fa"], text_en=text["en"]
+    )
+    propose_closing(decision=decision, exception=exception, by=by)
+    return decision
 
 
 @transaction.atomic

@@ -158,8 +158,8 @@ def test_confirmation_needs_an_adopted_decision(desk):
     [
         ("council_member", [], set()),
         ("supervisor", ["Assess"], {"Assess"}),
-        ("facilitator", [], {"Start working jointly", "Go to meetings"}),
-        ("staff", ["Record confirmation"], {"Start working jointly", "Go to meetings", "Checklist (PDF)"}),
+        ("facilitator", [], {"Start working jointly", "Propose the sign-off"}),
+        ("staff", ["Record confirmation"], {"Start working jointly", "Propose the sign-off", "Checklist (PDF)"}),
         ("administrator", [], {"Checklist (PDF)", "Transfer roles"}),
     ],
 )
@@ -168,7 +168,7 @@ def test_buttons_follow_permissions(client, person_in, role, filled, buttons):
     build_handover.criterion()
     build.adopted_decision()
     client.force_login(person_in(role))
-    restricted = {"Assess", "Start working jointly", "Go to meetings", "Checklist (PDF)", "Transfer roles"}
+    restricted = {"Assess", "Start working jointly", "Propose the sign-off", "Checklist (PDF)", "Transfer roles"}
 
     assert filled_buttons(client.get(PAGE)) == filled
     assert restricted & set(offered(client)) == buttons
@@ -191,7 +191,7 @@ def test_finish_unfolds_when_nothing_is_outstanding(desk):
     Criterion.objects.update(confirmed_by=build.adopted_decision())
 
     assert is_unfolded(desk)
-    assert filled_buttons(desk.get(PAGE)) == ["Go to meetings"]
+    assert filled_buttons(desk.get(PAGE)) == ["Propose the sign-off"]
 
 
 def test_only_an_open_proposal_is_linked(desk):
