@@ -77,6 +77,7 @@ class PortalAdminSite(admin.AdminSite):
     def get_urls(self):
         """The rooms' desks stand beside Django's own pages."""
         from actionplans.admin.desks.urls import desk_urls  # noqa: PLC0415  (models load after the site)
+        from cluster_portal.dashboard.ending import ending  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.search import find  # noqa: PLC0415  (models load after the site)
         from cluster_portal.dashboard.views import setup  # noqa: PLC0415  (models load after the site)
         from cluster_portal.data_review import review  # noqa: PLC0415  (models load after the site)
@@ -97,6 +98,7 @@ class PortalAdminSite(admin.AdminSite):
         own.append(path("reports/overview/", self.admin_view(reports_overview), name="reports_overview"))
         own.append(path("handover/overview/", self.admin_view(handover_overview), name="handover_overview"))
         own.append(path("setup/", self.admin_view(setup), name="setup"))
+        own.append(path("ending/", self.admin_view(ending), name="ending"))
         own.append(path("earlier-decision/", self.admin_view(earlier_decision), name="earlier_decision"))
         own.append(path("modules/", self.admin_view(choose_modules), name="modules"))
         return [*own, *help_urls(self), *list_urls(self), *watch_urls(self), *desk_urls(self), *super().get_urls()]

@@ -36,6 +36,7 @@ PAGES = {
     "handover": gettext_lazy("Handover to the network"),
     "closing": gettext_lazy("The new year and closing a year"),
     "edition": gettext_lazy("Finalising and publishing the annual report"),
+    "ending": gettext_lazy("Ending the programme"),
 }
 
 

@@ -14,6 +14,7 @@ from accounts.domain.current_user import signed_in_user
 from accounts.registries import waiting
 from accounts.registries.waiting import Kind
 from actionplans.models import ActionPlan
+from cluster_portal.dashboard.ending import pending_track
 from cluster_portal.dashboard.meetings import meeting_card
 from cluster_portal.dashboard.start import Start
 from cluster_portal.dashboard.years import budget_of, year_summaries
@@ -47,6 +48,7 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "start": start if shows_start else None,
         "has_hidden_start": start.is_pending and not shows_start,
         "is_setup": is_setup,
+        "ending": None if is_setup else pending_track(start.cluster, user),
         "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
         "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
         "own_pages": waiting.desks_for(user),

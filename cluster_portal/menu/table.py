@@ -1,5 +1,6 @@
 """The admin menu. Every registered list must appear here; a test checks it."""
 
+from cluster_portal.dashboard.ending import PERMISSIONS as ENDING_PERMISSIONS
 from cluster_portal.menu.items import Entry, Group, rows, view
 from core.governance import gettext_lazy as _
 from handover.admin.overview import PERMISSIONS as HANDOVER_PERMISSIONS
@@ -254,6 +255,7 @@ REPORTS = Group(
     "reports",
     Entry(
         view(_("Reports"), "admin:reports_overview"),
+        more=[view(_("Ending the programme"), "admin:ending", *ENDING_PERMISSIONS)],
         replaced=[
             view(pgettext_lazy("menu", "Status report"), "admin:status_report"),
             view(pgettext_lazy("menu", "Annual reports"), "admin:editions_years", "editions.view_yearedition"),

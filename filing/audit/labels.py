@@ -105,6 +105,8 @@ WORDS: dict[str, Any] = {
     "feedback closed": _("feedback closed"),
     "extended": _("extended"),
     "shortened": _("shortened"),
+    "ending hidden": _("last steps hidden"),
+    "ending shown": _("last steps shown"),
     "asked": _("asked"),
     "answered": _("answered"),
     "vote removed": _("vote removed"),

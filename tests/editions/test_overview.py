@@ -54,7 +54,7 @@ def propose(edition, by):
 
 
 def test_empty_portal(desk):
-    assert list(links(content(desk.get(PAGE)))) == ["Go to the plans"]
+    assert list(links(content(desk.get(PAGE)))) == ["Ending the programme", "Go to the plans"]
 
 
 def test_years_in_planning_are_left_out(desk):
