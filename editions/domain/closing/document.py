@@ -30,10 +30,9 @@ def programme_reports() -> QuerySet[YearEdition]:
 
 
 def begun_years() -> range:
-    """The programme's years that had begun by the sign-off, or else by today, whether or not they were opened."""
+    """The programme's years that have begun, whether or not they were opened."""
     cluster = Cluster.objects.get()
-    last = min(cluster.first_year + cluster.years - 1, year_of(cluster.handed_over_on or today()))
-    return range(cluster.first_year, last + 1)
+    return range(cluster.first_year, min(cluster.last_year, year_of(today())) + 1)
 
 
 def closing_document(report: ClosingReport) -> Document | None:
