@@ -57,6 +57,7 @@ WITH_MORE_ROWS = {
     "editions:schema_5",
     "editions:schema_6",
     "editions:schema_7",
+    "editions:schema_8",
     "ideas:call_list",
     "mfa_list_webauthn",
     "reports:year_firms_csv",

@@ -51,6 +51,8 @@ def schema_9() -> Schema:
     """The fields of schema 8. The number selects the wording of pages and files that are rendered on request."""
     schema = schema_8()
     schema["$id"] = schema["properties"]["schema"]["const"] = schema_id(9)
+    on_paper = schema["$defs"]["decision"]["properties"]["votes"]["anyOf"][1]
+    on_paper["description"] = "Taken outside the portal, and entered without attendance or votes."
     return schema
 
 
