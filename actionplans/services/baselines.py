@@ -49,7 +49,7 @@ from actionplans.models import (
     Indicator,
     PlanProposal,
 )
-from actionplans.services.proposals import move_plan, require_plannable
+from actionplans.services.proposals import move_plan, require_after_sign_off, require_plannable
 from actionplans.services.reductions import apply_reductions
 from actionplans.services.weights import activity_problems, check_activity_weights, check_plan_weights
 from core.db.validation import validate
@@ -98,6 +98,7 @@ def approve_plan(*, proposal, by):
     if plan.approved_by_id is not None:
         raise ValidationError(_("%(plan)s has already been approved by another decision.") % {"plan": plan})
     require_plannable(plan.year)
+    require_after_sign_off(plan.year, decision)
     activities = complete_activities(plan, decision.adopted_on)
     check_activity_weights(plan, activities)
     baseline = freeze(plan, decision, activities)

@@ -16,7 +16,7 @@ from actionplans.services.funding import propose_funding
 from actionplans.services.weights import activity_problems
 from actionplans.services.year_rows import held_year
 from core.refusals import BlockedError
-from council.models import Decision, ProgramYear
+from council.models import Cluster, Decision, ProgramYear
 from council.services import lock, raise_version
 from filing.services import move_row
 from persian import clock
@@ -66,6 +66,14 @@ def require_plannable(year: ProgramYear) -> None:
     if not ProgramYear.objects.plannable().contains(year):
         url = reverse("admin:actionplans_year", args=[year.year])
         raise BlockedError(after_programme_text(year), url=url, code="after programme")
+
+
+def require_after_sign_off(year: ProgramYear, decision: Decision) -> None:
+    """A meeting that is recorded late cannot approve plans that were not yet allowed on its date."""
+    signed_later = Cluster.objects.filter(years__lt=year.ordinal, handed_over_on__gt=decision.adopted_on)
+    if signed_later.exclude(stage=Cluster.Stage.HANDED_OVER).exists():
+        text = _("This decision is dated before the sign-off. Propose the plans of %(year)s to a later meeting.")
+        raise ValidationError(text % {"year": localised(year.year)}, code="before sign-off")
 
 
 def after_programme_text(year: ProgramYear) -> str:

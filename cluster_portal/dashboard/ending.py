@@ -42,7 +42,11 @@ class Ending:
         reports = YearEdition.objects.defer("document").select_related("taken_back").order_by("-number")
         found = year.prefetch_related(Prefetch("editions", reports)).first()
         self.row = YearRow(found, user) if found else None
-        self.reports = self.row.versions if self.row else []
+        self.final_reports = {
+            report.sha256
+            for report in (self.row.versions if self.row else [])
+            if report.state == YearEdition.State.PUBLISHED and report.as_of >= report.year.end
+        }
 
     def track(self) -> Track:
         steps = [
@@ -91,7 +95,7 @@ class Ending:
         step = self.row.next_step if self.row and not self.row.offers_closing else None
         button = Link(str(step.label), step.url) if step else Link(_("Reports"), reverse("admin:reports_overview"))
         hint = _("The council can meet after the last day. The programme needs no extension for that.")
-        is_done = any(report.state == YearEdition.State.PUBLISHED for report in self.reports)
+        is_done = bool(self.final_reports)
         return Step("annual-report", _("Publish the annual report"), hint, is_done, [button])
 
     def sign_off(self) -> Step:
@@ -113,18 +117,20 @@ class Ending:
             label, url = _("Write the text"), reverse("admin:editions_closingreport_add")
         hint = _("It must include the last annual report and any sign-off, so publish it after them.")
         if version:
-            hint = _("The published version does not match the last annual report or the sign-off. Publish a new one.")
+            hint = _("The published version is out of date. Publish a new one.")
         is_done = version is not None and self.is_complete(version)
         button = self.link(label, url, "editions.change_closingreport")
         return Step("closing-report", _("Publish the closing report"), hint, is_done, [button])
 
     def is_complete(self, version: ClosingVersion) -> bool:
-        """Whether it includes the last year, and states the sign-off that is in force."""
+        """Whether it ends with the whole last year, and states the sign-off that is in force."""
+        if any(year > self.cluster.last_year for year in version.document.get("missing_years", [])):
+            return False
         included = {row["sha256"] for row in version.document["reports"]}
         stated = version.document.get("handed_over") or {}
         sign_offs = HandoverClosing.objects.filter(state=HandoverClosing.State.CLOSED)
         decision = sign_offs.values_list("decision__number", flat=True).first()
-        return stated.get("decision") == decision and any(report.sha256 in included for report in self.reports)
+        return stated.get("decision") == decision and bool(included & self.final_reports)
 
     def access(self) -> Step:
         hint = successor.successor_hint()

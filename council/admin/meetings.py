@@ -26,7 +26,7 @@ from council.admin.pages import board_url, meeting_link
 from council.domain.proposal_links import item_url, proposal_url
 from council.forms import GuestForm, MeetingForm, item_label, newest_held
 from council.models import AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark
-from council.services.meeting_years import is_after_programme
+from council.services.meeting_years import delete_emptied_year, is_after_programme
 from council.services.programme import insert_year
 from filing.versions import VersionedAdmin, VersionedInlineMixin
 from persian.digits import localised
@@ -112,6 +112,8 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
         if obj.year.pk is None:
             insert_year(obj.year, by=request.user)
         super().save_model(request, obj, form, change)
+        if change and "held_on" in form.changed_data:
+            delete_emptied_year(form.initial["held_on"], by=request.user)
         if obj.state == Meeting.State.CALLED and WHEN_AND_WHERE.intersection(form.changed_data):
             try:
                 services.call_again(meeting=obj, by=request.user).outcome.report(request)

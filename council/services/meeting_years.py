@@ -5,10 +5,12 @@ import datetime as dt
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from accounts.models import User
 from core import cluster_settings
 from council.models import Cluster, ProgramYear
 from council.models.cluster import LEAD_TIME
-from council.services.programme import unopened_years
+from council.services.programme import is_used, unopened_years
+from filing.services import record_change
 from persian.jalali import format_day, today, year_bounds, year_of
 
 
@@ -38,3 +40,11 @@ def lock_meeting_year(day: dt.date) -> ProgramYear | None:
             year.validate_unique()
             return year
     return opened.first()  # a concurrent request opened it
+
+
+def delete_emptied_year(day: dt.date, *, by: User) -> None:
+    """After a meeting has moved away from ``day``, delete a year that was open only for it."""
+    year = ProgramYear.objects.select_for_update().filter(year=year_of(day)).first()
+    if year and not year.is_plannable and not is_used(year):
+        record_change(year, by=by, old=year.state, new="deleted")
+        year.delete()

@@ -38,13 +38,13 @@ class SignOffForm(forms.Form):
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         meetings = Meeting.objects.filter(state__in=Meeting.OPEN).select_related("year").order_by("held_on", "pk")
+        recent = meetings.filter(held_on__gte=today() - RECENT)
         self.fields["meeting"] = MeetingField(
             meetings,
             label=_("Add to the agenda of"),
             required=False,
             empty_label=_("a new meeting"),
-            initial=meetings.filter(held_on__gte=today()).first()
-            or meetings.filter(held_on__gte=today() - RECENT).last(),
+            initial=min(recent, key=lambda meeting: abs(meeting.held_on - today()), default=None),
             error_messages={"invalid_choice": _("That meeting is closed to new proposals. Choose another one.")},
         )
         self.fields["held_on"] = JalaliDateField(label=_("Date of the new meeting"), required=False, initial=today())
@@ -81,7 +81,7 @@ def sign_off(request: HttpRequest) -> HttpResponse:
         form_class=SignOffForm,
         check=require_open,
         perform=partial(propose_sign_off, by=signed_in_user(request)),
-        done=_("The handover will be signed off when the decision is adopted."),
+        done=_("The sign-off is on the agenda. Adopting it needs all requirements met, or a stated exception."),
         success_url=proposal_url,
         back=reverse("admin:handover_overview"),
         context={"help_page": "ending", "missing": missing_of(*standing_on(today()))},

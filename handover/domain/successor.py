@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from accounts.domain import roles
 from accounts.models import User
 from core import cluster_settings, governance
+from council.models.cluster import LEAD_TIME
 from filing.models import StateChange
 from handover.models import RoleTransfer
 from members.models import Network
@@ -34,12 +35,17 @@ def run_by(day: dt.date | None = None) -> RunBy | None:
 
 
 def role_grants(names: Collection[str]) -> QuerySet[StateChange]:
-    """A subquery: when somebody else gave the outer user one of these roles, since the programme began to end."""
+    """A subquery: when somebody else gave the outer user one of these roles, for the handover.
+
+    That is from 90 days before the last day or the sign-off, or earlier if the giver has left since then.
+    """
     cluster = cluster_settings.cluster()
     if cluster is None:
         return StateChange.objects.none()
     entries = StateChange.objects.filter(model=User._meta.label_lower, object_key=Cast(OuterRef("pk"), CharField()))
-    grants = entries.filter(new__in=names, by__isnull=False, at__date__gte=cluster.ending_starts_on)
+    start = min(cluster.ending_starts_on, (cluster.handed_over_on or dt.date.max) - LEAD_TIME)
+    giver_left = Q(by__is_active=False, by__last_login__date__gte=start)
+    grants = entries.filter(Q(at__date__gte=start) | giver_left, new__in=names, by__isnull=False)
     return grants.exclude(by=OuterRef("pk"))
 
 
@@ -60,7 +66,7 @@ def is_lone_first_account(user: User) -> bool:
     if not user.is_superuser or RoleTransfer.objects.exists():
         return False
     colleagues = User.objects.filter(is_active=True, groups__name__in=[roles.FACILITATOR, roles.STAFF])
-    return not colleagues.exclude(pk=user.pk).exclude(pk__in=successors()).exists()
+    return not colleagues.exclude(pk=user.pk).exclude(Exists(role_grants([roles.ADMINISTRATOR, roles.STAFF]))).exists()
 
 
 def successor_hint() -> str:

@@ -14,7 +14,7 @@ from core.refusals import BlockedError
 from council.models import Cluster, Decision, Meeting, ProgramYear
 from council.registries.subjects.values import in_both_languages
 from council.services import add_meeting, add_proposal, lock, raise_version
-from council.services.programme import lock_programme
+from council.services.programme import lock_programme, was_approved_before_sign_off
 from filing.services import record_change
 from handover.domain.standing import missing_of
 from handover.models import Criterion, Duty, HandoverClosing, RoleTransfer
@@ -113,13 +113,18 @@ def undo_closing(decision, by, why):
         text = _("Roles have been transferred since the handover was signed off, so it cannot be reopened.")
         raise BlockedError(text, url=reverse("handover:scorecard"), code="passed on")
     cluster = lock_programme()
-    planned = ProgramYear.objects.with_approved_plans()
-    if cluster and not decision.paper and (year := planned.filter(ordinal__gt=cluster.years).first()):
+    if cluster and not decision.paper and (year := year_planned_by_network(cluster)):
         text = _("The network has approved plans for a year of its own, so the handover cannot be reopened.")
         raise BlockedError(text, url=reverse("admin:actionplans_year", args=[year.year]), code="network year")
     record_change(closing, by=by, old=State.CLOSED, new="withdrawn", why=why)
     closing.delete()  # the database refuses to update a closed row, and a revoked decision is never adopted again
     copy_date_to_cluster()
+
+
+def year_planned_by_network(cluster: Cluster) -> ProgramYear | None:
+    """After an early sign-off, a later year of the programme may hold plans that the council approved before it."""
+    years = ProgramYear.objects.with_approved_plans().filter(year__gt=cluster.last_year)
+    return next((one for one in years if one.ordinal > cluster.years or not was_approved_before_sign_off(one)), None)
 
 
 def copy_date_to_cluster():

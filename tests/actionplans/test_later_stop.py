@@ -25,6 +25,7 @@ def days_left(request):
 @pytest.fixture
 def stopping(staff, days_left):
     """A running plan of this year, led by an institution. Its stop is written as a row: tomorrow may be next year."""
+    build.cluster(years=to_jalali(today())[0] - 1400)
     year = build_plans.planning_year(to_jalali(today())[0])
     [plan] = build_plans.approved(year, "100", by=staff, day=year.start)
     services.approve_year(year=year, by=staff)

@@ -113,7 +113,8 @@ def test_preparation_needs_every_score(staff):
 
 
 def test_closing_report_must_be_complete(staff, case):
-    build_editions.publish(build_editions.frozen())
+    made = build_editions.ready_year()
+    build_editions.publish(build_editions.frozen(made))
     ClosingReport.objects.create(is_published=True, **dict.fromkeys(CRITERIA, "Good."))
     publish_closing_report(by=staff)
     assert "closing-report" in ticked(staff)
@@ -123,10 +124,24 @@ def test_closing_report_must_be_complete(staff, case):
     with case(name="without the last year"):
         open_year(by=staff, extend=True)
         assert "closing-report" not in ticked(staff)
+    with case(name="published during a mistaken extension"):
+        Cluster.objects.update(years=4)
+        publish_closing_report(by=staff)
+        Cluster.objects.update(years=3)
+        assert "closing-report" not in ticked(staff)
+    with case(name="corrected annual report"):
+        build_editions.publish(build_editions.frozen(made, erratum="A miscount"))
+        assert "closing-report" not in ticked(staff)
     sign_off(staff)
     assert "closing-report" not in ticked(staff)
     publish_closing_report(by=staff)
     assert "closing-report" in ticked(staff)
+
+
+def test_interim_report_is_not_the_last(staff, time_machine, cheap_files):
+    time_machine.move_to(morning(1403, 11, 1))
+    build_editions.publish(build_editions.frozen())
+    assert "annual-report" not in ticked(staff)
 
 
 def test_judgements_are_not_called_optional(staff):

@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from actionplans.hooks import planning_queues
 from actionplans.models import ActionPlan
-from actionplans.services import earlier_approval
+from actionplans.services import earlier_approval, propose_plans
 from actionplans.services.opening import open_year
 from cluster_portal.dashboard.start_facts import read_facts, working_year
 from council import services
@@ -30,6 +30,7 @@ from tests.support.ending import (
     approve_plan,
     morning,
     profile_url,
+    proposal_today,
     propose_plan,
     save_profile,
     sign_off,
@@ -107,10 +108,9 @@ def test_corrected_date_opens_the_year(staff):
     assert years() == [1403, 1404]
 
 
-def test_year_of_moved_meeting_can_be_deleted(year, staff_client):
+def test_year_of_moved_meeting_is_deleted(year, staff_client):
     meeting = Meeting.objects.get()
     submit_form(staff_client, reverse("admin:council_meeting_change", args=[meeting.pk]), {"held_on": "1403/12/20"})
-    staff_client.post(reverse("admin:council_programyear_delete", args=[year.pk]), {"post": "yes"})
     assert years() == [1403]
     assert staff_client.get(reverse("admin:council_meeting_history", args=[meeting.pk])).status_code == 200
 
@@ -265,3 +265,48 @@ def test_misnumbered_year_gives_an_error(staff_client):
     build.year(1402, "planning", ordinal=4)
     assert "already" in submit_form(staff_client, ADD, {"held_on": "1404/01/20"}).text
     assert not Meeting.objects.exists()
+
+
+def test_moved_meeting_spares_other_years(staff_client):
+    build.year(1402, "planning")
+    meeting = services.add_meeting(held_on=to_gregorian(1402, 5, 1))
+    for day in ("1404/02/01", "1404/02/02"):
+        submit_form(
+            staff_client, reverse("admin:council_meeting_change", args=[meeting.pk]), {"held_on": day}
+        ).accepted()
+    assert sorted(years()) == [1402, 1403, 1404]
+
+
+def test_approval_cannot_predate_the_sign_off(staff, time_machine):
+    earlier = proposal_today()
+    time_machine.move_to(morning(1404, 3, 1))
+    sign_off(staff)
+    propose_plans(decision=earlier, plans=[build.plan(year=build.year(1404))], by=staff)
+    with pytest.raises(ValidationError, match="dated before the sign-off"):
+        services.adopt_decision(decision=earlier, by=staff)
+
+
+def test_networks_plans_secure_an_early_sign_off(staff, time_machine):
+    Cluster.objects.update(years=5)
+    time_machine.move_to(morning(1403, 6, 1))
+    decision = sign_off(staff)
+    time_machine.move_to(morning(1404, 1, 16))
+    approve_plan(staff)
+    with pytest.raises(ValidationError, match="The network has approved plans"):
+        services.revoke_decision(decision=decision, by=staff, why="A mistake")
+
+
+def test_councils_own_plans_do_not_block_revoking(staff, time_machine):
+    Cluster.objects.update(years=5)
+    time_machine.move_to(morning(1403, 12, 1))
+    approval = proposal_today()
+    propose_plans(decision=approval, plans=[build.plan(year=open_year(by=staff))], by=staff)
+    services.adopt_decision(decision=approval, by=staff)
+    services.revoke_decision(decision=sign_off(staff), by=staff, why="A mistake")
+    assert Cluster.objects.get().handed_over_on is None
+
+
+def test_new_plan_does_not_default_to_a_skipped_year(year, staff):
+    build.year(1402, "planning")
+    ProgramYear.objects.filter(year=1403).update(state="closed")
+    assert Person(staff).admin("actionplans_actionplan_add").form("title").values["year"] == [str(year.pk)]

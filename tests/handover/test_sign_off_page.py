@@ -74,3 +74,10 @@ def test_only_a_recent_meeting_is_the_default(staff_client, days_ago, meetings):
     services.add_meeting(held_on=today() - dt.timedelta(days=days_ago))
     submit_form(staff_client, URL, {"exception": "No criteria."}).accepted()
     assert Meeting.objects.count() == meetings
+
+
+def test_nearest_meeting_is_the_default(staff_client):
+    yesterday = services.add_meeting(held_on=today() - dt.timedelta(days=1))
+    services.add_meeting(held_on=today() + dt.timedelta(days=80))
+    submit_form(staff_client, URL, {"exception": "No criteria."}).accepted()
+    assert HandoverClosing.objects.get().decision.agenda_item.meeting == yesterday

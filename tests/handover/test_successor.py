@@ -109,3 +109,27 @@ def test_accepted_task_names_the_network(staff, state, owner):
 
 def test_first_account_with_colleagues_transfers_roles(clerk, facilitator):
     assert "Transfer roles" in Person(clerk).admin("ending").text
+
+
+@pytest.mark.parametrize(("month_of_leaving", "is_successor"), [(6, False), (12, True)])
+def test_early_appointment_counts_once_the_giver_leaves(clerk, member, time_machine, month_of_leaving, is_successor):
+    time_machine.move_to(morning(1403, 5, 1))
+    appoint(member, clerk)
+    User.objects.filter(pk=clerk.pk).update(is_active=False, last_login=morning(1403, month_of_leaving, 1))
+    time_machine.move_to(morning(1404, 1, 16))
+    sign_in(member)
+    assert has_successor_signed_in() == is_successor
+
+
+def test_appointment_before_an_early_sign_off_counts(clerk, member, time_machine):
+    time_machine.move_to(morning(1403, 5, 1))
+    appoint(member, clerk)
+    time_machine.move_to(morning(1403, 6, 1))
+    sign_off(clerk)
+    sign_in(member)
+    assert has_successor_signed_in()
+
+
+def test_half_appointment_keeps_the_hint(clerk, member):
+    appoint(member, clerk, [roles.STAFF])
+    assert "give your successor the roles" in Person(clerk).admin("ending").text

@@ -62,8 +62,9 @@ frame = framed(ActionPlan)
 def plan_add(request: HttpRequest) -> HttpResponse:
     years = ProgramYear.objects.exclude(state=ProgramYear.State.CLOSED).order_by("-year")
     asked = years.filter(pk=sent_number(request.GET.get("year", "")))
-    plannable = years.plannable()
-    year = asked.first() or plannable.filter(start__lte=today(), end__gte=today()).first() or plannable.first()
+    current = years.plannable().filter(start__lte=today(), end__gte=today())
+    newest = years.filter(pk__in=ProgramYear.objects.plannable().order_by("-year")[:1])
+    year = asked.first() or current.first() or newest.first() or years.first()
     if year is None:
         reason = _("A plan belongs to a year. Open the year first.")
         if request.method == "POST":
