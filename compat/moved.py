@@ -81,6 +81,8 @@ ATTRIBUTES = {
     "actionplans.services.reductions.amount_on": "actionplans.domain.budget.reductions.amount_on",
     "actionplans.services.reductions.reductions_of": "actionplans.domain.budget.reductions.reductions_of",
     "core.templatetags.admin_ui.readonly_contents": "core.templatetags.forms.readonly_contents",
+    "council.models.cluster.Source": "council.models.source.Source",
+    "council.models.cluster.Statement": "council.models.source.Statement",
     "council.views.LATEST_DECISIONS": "council.views.public.views.LATEST_DECISIONS",
     "council.views.ON_A_PAGE": "council.views.public.views.ON_A_PAGE",
     "council.views.composition": "council.views.public.views.composition",

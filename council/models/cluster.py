@@ -9,10 +9,10 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from compat.aliases import moved_names
 from core import cluster_settings
 from core.db.constraints import always, once
 from core.palette import validate_accent
-from council.models.source import Source, Statement  # noqa: F401  (released names)
 from persian.digits import localised
 from persian.fields import EmailField, NormalisedCharField, NormalisedTextField, PhoneField, optional_link
 from persian.jalali import MAX_YEAR, MIN_YEAR, today, year_bounds, year_of
@@ -384,3 +384,6 @@ class ProgramYear(models.Model):
     @property
     def status_label(self) -> str:
         return str(_("After the programme")) if self.is_for_meetings_only else self.get_state_display()
+
+
+__getattr__ = moved_names(__name__)
