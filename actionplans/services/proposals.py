@@ -68,10 +68,16 @@ def require_plannable(year: ProgramYear) -> None:
         raise BlockedError(after_programme_text(year), url=url, code="after programme")
 
 
+def predates_sign_off(year: ProgramYear, approval: Decision) -> bool:
+    """Whether plans of a year beyond the programme would be approved before the handover that allows them."""
+    ended = Cluster.objects.filter(years__lt=year.ordinal).exclude(stage=Cluster.Stage.HANDED_OVER)
+    sign_offs = Decision.objects.filter(handover_closing__closed_on__isnull=False, adopted_on__gt=approval.adopted_on)
+    return ended.exists() and sign_offs.exists()
+
+
 def require_after_sign_off(year: ProgramYear, decision: Decision) -> None:
     """A meeting that is recorded late cannot approve plans that were not yet allowed on its date."""
-    signed_later = Cluster.objects.filter(years__lt=year.ordinal, handed_over_on__gt=decision.adopted_on)
-    if signed_later.exclude(stage=Cluster.Stage.HANDED_OVER).exists():
+    if predates_sign_off(year, decision):
         text = _("This decision is dated before the sign-off. Propose the plans of %(year)s to a later meeting.")
         raise ValidationError(text % {"year": localised(year.year)}, code="before sign-off")
 

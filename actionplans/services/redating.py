@@ -13,6 +13,7 @@ from actionplans.domain.budget.budget_lines import decisions_on
 from actionplans.domain.defaults import default_start
 from actionplans.domain.dependents import plans_of, sequence
 from actionplans.models import ActionPlan, Activity, Baseline, BaselineActivity, Funding, Payment, PlanProposal
+from actionplans.services.proposals import predates_sign_off
 from actionplans.services.weights import check_plan_weights
 from council.models import Decision, ProgramYear
 from council.registries.redating import DateChange
@@ -33,6 +34,7 @@ def follow_date(change: DateChange) -> list[str]:
     touched = PlanProposal.objects.filter(decision__agenda_item__meeting=meeting).values("plan__year")
     years = list(ProgramYear.objects.select_for_update().filter(pk__in=touched).order_by("pk"))
     require_budget_order(change)
+    require_sign_off_order(change)
     moved = list(move_baselines(change))
     lines = [*moved, *move_stops(change), *early_payments(change)]
     # A meeting's decisions are corrected one by one, and only the last leaves its years consistent.
@@ -99,6 +101,19 @@ def require_order(year: ProgramYear) -> None:
     wrong = Baseline.objects.filter(Exists(overtaken), plan__year=year).select_related("plan", "decision").first()
     if wrong is not None:
         raise out_of_order(wrong.decision, wrong.plan)
+
+
+def require_sign_off_order(change: DateChange) -> None:
+    """The network's plans stay after the sign-off, whichever of the two is moved. One meeting moves both."""
+    sign_off = Decision.objects.filter(handover_closing__closed_on__isnull=False).first()
+    if sign_off is None:
+        return
+    plans = ActionPlan.objects.approved() if sign_off == change.decision else change.decision.approved_plans.all()
+    others = plans.exclude(approved_by__agenda_item__meeting=sign_off.agenda_item.meeting_id)
+    for plan in others.select_related("year", "approved_by"):
+        if predates_sign_off(plan.year, plan.approved_by):
+            text = _("With this date, %(plan)s would be approved before the sign-off. Correct the other date first.")
+            raise ValidationError(text % {"plan": plan}, code="before sign-off")
 
 
 def require_budget_order(change: DateChange) -> None:

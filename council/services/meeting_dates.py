@@ -15,6 +15,7 @@ from council.domain.electorate import Quorum, quorum_of
 from council.models import Attendance, Decision, Meeting, Seat
 from council.registries import redating
 from council.services.locks import hold_meeting
+from council.services.meeting_years import delete_emptied_year
 from council.services.tabling import hold_year_of, next_number
 from filing.corrections import CORRECTED, write
 from filing.services import record_change
@@ -43,7 +44,9 @@ def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by:
         why = f"held_on: {old} → {held_on}. {reason}"
         record_change(meeting, by=by, old=meeting.state, new=CORRECTED, why=why)
     meeting.held_on = held_on
-    return follow_date(meeting, old, reason, by)
+    lines = follow_date(meeting, old, reason, by)
+    delete_emptied_year(old, by=by)
+    return lines
 
 
 def follow_date(meeting: Meeting, old: dt.date, reason: str, by: User) -> list[str]:

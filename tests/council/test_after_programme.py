@@ -24,6 +24,7 @@ from ops.loading.council.reported import year_row
 from persian.jalali import to_gregorian, today
 from reports.domain.reading.reading import read_years
 from reports.domain.wording.remedied import readiness_at
+from tests.council.build_council import proposal
 from tests.handover import build_handover
 from tests.support import build
 from tests.support.ending import (
@@ -310,3 +311,34 @@ def test_new_plan_does_not_default_to_a_skipped_year(year, staff):
     build.year(1402, "planning")
     ProgramYear.objects.filter(year=1403).update(state="closed")
     assert Person(staff).admin("actionplans_actionplan_add").form("title").values["year"] == [str(year.pk)]
+
+
+def redate(decision, day, by):
+    correct_meeting_date(meeting=decision.agenda_item.meeting, held_on=to_gregorian(*day), reason="A typo", by=by)
+
+
+def test_corrected_date_deletes_the_emptied_year(staff):
+    redate(proposal_today(), (1403, 12, 20), staff)
+    assert years() == [1403]
+
+
+def test_corrections_keep_plans_after_the_sign_off(staff, time_machine):
+    signed = sign_off(staff)
+    time_machine.move_to(morning(1404, 2, 1))
+    approval = approve_plan(staff)
+    time_machine.move_to(morning(1404, 3, 1))
+    with pytest.raises(ValidationError, match="approved before the sign-off"):
+        redate(approval, (1404, 1, 15), staff)
+    with pytest.raises(ValidationError, match="approved before the sign-off"):
+        redate(signed, (1404, 2, 2), staff)
+    redate(signed, (1404, 2, 1), staff)
+    assert Cluster.objects.get().handed_over_on == to_gregorian(1404, 2, 1)
+
+
+def test_one_meeting_moves_sign_off_and_plans(staff, time_machine):
+    approval = proposal(sign_off(staff).agenda_item.meeting)
+    propose_plans(decision=approval, plans=[build.plan(year=build.year(1404))], by=staff)
+    services.adopt_decision(decision=approval, by=staff)
+    time_machine.move_to(morning(1404, 3, 1))
+    redate(approval, (1404, 2, 1), staff)
+    assert Cluster.objects.get().handed_over_on == to_gregorian(1404, 2, 1)
