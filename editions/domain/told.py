@@ -84,10 +84,11 @@ def name_of(key, names):
     return names.get(key) or {"fa": key, "en": key}
 
 
-def actor(facts, names):
+def actor(facts, names, document):
     """(what somebody was, name of the institution or None): a seat, else a role. No document knows a person's name."""
     if not facts.get("seat"):
-        return str(roles.WORDS.get(facts.get("role"), _("portal account"))), None
+        no_role = _("portal account") if is_before_schema_9(document) else _("the secretariat")
+        return str(roles.WORDS.get(facts.get("role"), no_role)), None
     place = facts["institution"]
     return Seat.role_label(facts["seat"]), name_of(place, names) if place else None
 

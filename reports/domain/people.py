@@ -10,10 +10,10 @@ from core import governance
 
 
 class People:
-    """Names people by the seat they held, and the name it bore, on the day of the act; otherwise by their role."""
+    """Names people by the seat they held, and the name it bore, on the day of the act; otherwise by their role then."""
 
-    def __init__(self, seats, groups, words, past_names=None):
-        self.seats, self.groups, self.words, self.past_names = seats, groups, words, past_names
+    def __init__(self, seats, author_roles, words, past_names=None):
+        self.seats, self.author_roles, self.words, self.past_names = seats, author_roles, words, past_names
         self.labels = {}
 
     def who(self, user, moment):
@@ -26,7 +26,7 @@ class People:
             if seat.is_in_force(day):
                 then = self.past_names and self.past_names.at(seat.pk, moment)
                 return self.label(seat, tuple(then or (seat.person, seat.person_en)))
-        return str(roles.WORDS.get(self.groups.get(user), _("portal account")))
+        return str(roles.WORDS.get(self.author_roles.at(user, moment), _("the secretariat")))
 
     def label(self, seat, name):
         """Formatted once: a plan's page names the same few people beside every report."""

@@ -10,8 +10,8 @@ from persian.numbers import number
 def legend(interval: int, *, is_final: bool) -> list[tuple[str, str]]:
     """Pairs of term and meaning. ``interval``: the months between the year's verifications."""
     done = _(
-        "The work that the technical supervisor has verified. Each activity and plan counts by its weight. Those "
-        "that were given none share equally."
+        "The work verified by someone other than its reporter. Each report shows who verified it. Each activity and "
+        "plan counts by its weight. Those that were given none share equally."
     )
     return [
         (pgettext("progress", "Done"), done),

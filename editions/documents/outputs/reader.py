@@ -96,7 +96,7 @@ class Reader:
 
     def who(self, facts):
         """The seat with its institution, or the role."""
-        role, place = actor(facts, self.institutions)
+        role, place = actor(facts, self.institutions, self.document)
         return role + pgettext("between the items of a list", ", ") + self.text(place) if place else role
 
     def report(self, key):

@@ -10,15 +10,15 @@ from editions.domain.document.plans import institution
 from editions.domain.document.values import amount, day, share, texts
 from filing.withholding import Withheld
 from filing.withholding.registry import text_fields
-from reports.domain.reading.plan_reading import read_groups, read_seats
+from reports.domain.reading.plan_reading import AuthorRoles, read_seats
 
 
 class Actors:
-    """Names accounts by the seat they held on the day of the act, else by their role. Two queries."""
+    """Names accounts by the seat they held on the day of the act, else by their role then. Three queries."""
 
-    def __init__(self, users):
+    def __init__(self, users, year):
         users = {user for user in users if user}
-        self.seats, self.groups = read_seats(users), read_groups(users)
+        self.seats, self.roles = read_seats(users), AuthorRoles(users, year.key)
         for seats in self.seats.values():
             seats.sort(key=lambda seat: (seat.valid_from, seat.role, seat.institution.key if seat.institution else ""))
 
@@ -27,14 +27,14 @@ class Actors:
         for seat in self.seats.get(user, []):
             if seat.is_in_force(on):
                 return {"seat": seat.role, "institution": seat.institution.key if seat.institution_id else None}
-        return {"role": self.groups.get(user)}
+        return {"role": self.roles.at(user, moment)}
 
 
 Verdict = Verification.Verdict
 
 
 class Records:
-    """All reports of a year's approved plans up to the edition's day. Ten queries, whatever their number.
+    """All reports of a year's approved plans up to the edition's day. Eleven queries, whatever their number.
 
     ``is_masked``: withheld texts give way to their notice.
     """
@@ -53,7 +53,7 @@ class Records:
         self.evidence = by_subject(Evidence.objects.select_related("file").order_by("pk"), self)
         verdicts = [row for rows in self.verdicts.values() for row in rows]
         self.actors = Actors(
-            [row.recorded_by_id for row in (*self.entries, *self.readings)] + [row.by_id for row in verdicts]
+            [row.recorded_by_id for row in (*self.entries, *self.readings)] + [row.by_id for row in verdicts], year
         )
 
     def key_of(self, entry):

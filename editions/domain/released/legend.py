@@ -1,10 +1,18 @@
-"""The method's terms as schema 7 was released with them. Word copies of published reports are made on request."""
+"""The method's terms as schemas 7 and 8 had them. Word copies of published reports are made on request."""
 
 from django.utils.translation import pgettext
 
 from actionplans.domain.progress.facts import Timing
 from core.governance import gettext as _
 from persian.numbers import number
+
+
+def before_schema_9(terms: list[tuple[str, str]]) -> list[tuple[str, str]]:
+    done = _(
+        "The work that the technical supervisor has verified. Each activity and plan counts by its weight. Those "
+        "that were given none share equally."
+    )
+    return [(term, done if term == pgettext("progress", "Done") else meaning) for term, meaning in terms]
 
 
 def as_released(terms: list[tuple[str, str]], interval: int) -> list[tuple[str, str]]:

@@ -247,7 +247,7 @@ class Titles:
     def record(self, value):
         """A value that is a dict: a text in two languages, an institution, somebody by seat or role."""
         if "seat" in value or "role" in value:
-            return who(value, self.institutions, self.words)
+            return who(value, self.institutions, self.words, self.document)
         return name(value.get("name", value), self.words)
 
     def listed(self, value, field):

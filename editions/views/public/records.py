@@ -29,7 +29,7 @@ class Reports:
     def __init__(self, document, words):
         self.words, self.notices = words, english_notices(document)
         self.rows = {row["key"]: row for row in document["entries"]}
-        self.institutions = institution_names(document)
+        self.document, self.institutions = document, institution_names(document)
 
     def typed(self, text):
         return self.words.text(text, self.notices.get(text))
@@ -94,12 +94,12 @@ class Reports:
         }
 
     def who(self, facts):
-        return who(facts, self.institutions, self.words)
+        return who(facts, self.institutions, self.words, self.document)
 
 
-def who(facts, names, words):
+def who(facts, names, words, document):
     """A seat with its institution, else a role, as the page writes it."""
-    role, place = actor(facts, names)
+    role, place = actor(facts, names, document)
     if place is None:
         return role
     return format_html("{}{}{}", role, pgettext("between the items of a list", ", "), name(place, words))

@@ -1,4 +1,4 @@
-"""The scorecard as everybody sees it, with the line that readiness took. Six queries, whatever the number of rows."""
+"""The scorecard as everybody sees it, with the line that readiness took. Seven queries, for any number of rows."""
 
 from dataclasses import dataclass, field
 
@@ -8,9 +8,12 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from accounts.domain import roles
 from core import governance
 from core.cache.caching import public_page
 from core.charts.plot import Plot
+from filing.audit.authors import AuditedRoles
+from filing.models import StateChange
 from handover.domain.standing import lacks_of, missing_of, readiness_of, share_of
 from handover.domain.successor import run_by
 from handover.models import Assessment, AssessmentEvidence, Criterion, Duty, HandoverClosing
@@ -79,6 +82,13 @@ class Line:
         return self.criterion.is_met_by(self.criterion.score)
 
     @property
+    def note(self) -> str:
+        notes = [_("required")] if self.criterion.must_have else []
+        if self.newest and not self.newest.is_by_supervisor:
+            notes.append(_("the secretariat’s own score"))
+        return " · ".join(notes)
+
+    @property
     def is_missing(self):
         """Whether it stands between the cluster and its hand-over."""
         return self.criterion.must_have and bool(lacks_of(self.criterion))
@@ -107,6 +117,11 @@ class Scorecard:
         return max((line.newest.as_of for line in self.lines if line.newest), default=None)
 
     @property
+    def is_by_supervisor(self) -> bool:
+        """Whether a supervisor gave every score that counts."""
+        return all(line.newest.is_by_supervisor for line in self.lines if line.newest)
+
+    @property
     def is_sample(self):
         return any(line.criterion.is_sample for line in self.lines) or any(duty.is_sample for duty in self.duties)
 
@@ -124,8 +139,10 @@ def read_scorecard(*, user, day):
     criteria = list(criteria.select_related("confirmed_by"))
     assessments = list(read_assessments(day))
     mark_visible(assessments, user)
+    audited = AuditedRoles(StateChange.objects.filter(model=Assessment._meta.label_lower))
     history = {}
     for row in assessments:
+        row.is_by_supervisor = roles.SUPERVISOR in (audited.at(row.by_id, row.at) or [])
         history.setdefault(row.criterion_id, []).append(row)
     duties = read_duties(user)
     return Scorecard(
@@ -181,7 +198,7 @@ DUTIES_ON_A_PAGE = 50
 @require_safe
 @public_page
 def scorecard(request):
-    """How ready the cluster is, what is missing, which duties passed on. Six queries and the frame's one."""
+    """How ready the cluster is, what is missing, which duties passed on. Seven queries and the frame's one."""
     day = governance.handed_over_on() or today()
     card = read_scorecard(user=request.user, day=day)
     page = Paginator(card.duties, DUTIES_ON_A_PAGE).get_page(request.GET.get("page"))

@@ -1,5 +1,6 @@
 """Reading the rows of a plan's history: its decisions, its reports with every verdict, its evidence and payments."""
 
+import datetime as dt
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -24,7 +25,9 @@ from actionplans.models import (
 )
 from council.domain import names
 from council.models import AgendaItem, Institution, Seat, Section, Statement
+from filing.audit.authors import AuditedRoles
 from filing.corrections import Shown, corrections_of
+from filing.models import StateChange
 from filing.withholding import Withheld
 from ideas.models import Idea
 from market.models import Finding
@@ -56,7 +59,7 @@ class PlanRows:
     evidence: dict
     open_files: set
     seats: dict
-    groups: dict
+    author_roles: "AuthorRoles"
     agenda: list[AgendaItem]
     statements: list[Statement]
     visits: list[SupervisionVisit]
@@ -83,7 +86,7 @@ class PlanRows:
 
 
 def read_plan(year, number, *, user, day=None, everything=False):
-    """The rows of a plan's history, None when there is no such plan for this user. At most 34 queries.
+    """The rows of a plan's history, None when there is no such plan for this user. At most 35 queries.
 
     At most ``REPORTS_SHOWN`` newest reports and those that count on the day are read, unless ``everything`` is asked.
     """
@@ -127,7 +130,7 @@ def read_plan(year, number, *, user, day=None, everything=False):
         seats=seats,
         past_names=names.of_seats([seat.pk for rows in seats.values() for seat in rows]),
         other_years=read_other_years(plan, day_of_money(year, progress.day)) if is_continued else OtherYears(),
-        groups=read_groups(people),
+        author_roles=AuthorRoles(people, plan.key),
         agenda=agenda,
         statements=statements,
         visits=list(visits),
@@ -287,3 +290,19 @@ def read_groups(people):
     rows = get_user_model().objects.filter(pk__in=people, groups__isnull=False).values_list("pk", "groups__name")
     places = {name: place for place, name in enumerate(roles.WORDS)}
     return dict(sorted(rows, key=lambda row: (places.get(row[1], len(places)), row[1]), reverse=True))
+
+
+class AuthorRoles:
+    """The role in which a report or verdict was recorded; without an audit entry, today's. Two queries."""
+
+    def __init__(self, users: set[int], key: str) -> None:
+        """``key``: the natural key of a plan or a year."""
+        labels = [model._meta.label_lower for model in (ProgressEntry, IndicatorReading)]
+        entries = StateChange.objects.filter(model__in=labels, object_key__startswith=f"{key}/", by__in=users)
+        self.audited, self.current = AuditedRoles(entries), read_groups(users)
+
+    def at(self, user: int, moment: dt.datetime) -> str | None:
+        held = self.audited.at(user, moment)
+        if held is None:
+            return self.current.get(user)
+        return next((name for name in [*roles.WORDS, *held] if name in held), None)

@@ -18,10 +18,16 @@ from editions.domain.headlines import (
     plans_sentence,
     year_headline,
 )
-from editions.domain.labels import covers_whole_year, is_before_schema_5, is_before_schema_8, says_one_course
+from editions.domain.labels import (
+    covers_whole_year,
+    is_before_schema_5,
+    is_before_schema_8,
+    is_before_schema_9,
+    says_one_course,
+)
 from editions.domain.progress import expected, planned_by, status_counts, verified_up_to
 from editions.domain.released import words as released
-from editions.domain.released.legend import as_released
+from editions.domain.released.legend import as_released, before_schema_9
 from editions.domain.told import comparable_shares, not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
@@ -208,6 +214,8 @@ def method(reader):
         return
     interval = reader.document["year"]["verification_interval"]
     terms = legend(interval, is_final=covers_whole_year(reader.document))
+    if is_before_schema_9(reader.document):
+        terms = before_schema_9(terms)
     has_undated = any(is_undated(plan, reader.document) for plan in reader.document["plans"])
     if is_before_schema_8(reader.document) and has_schedule(reader.document) and not has_undated:
         terms = as_released(terms, interval)

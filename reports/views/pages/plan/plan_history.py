@@ -31,7 +31,7 @@ def history_context(rows: PlanRows) -> Block:
     """The context of ``reports/plan_history.html``. No query, unless a report has no verdict."""
     words, plan, progress = Words(year=rows.plan.year.year), rows.plan, rows.progress
     addresses = Addresses(plan.year, rows.day)
-    people = People(rows.seats, rows.groups, words, rows.past_names)
+    people = People(rows.seats, rows.author_roles, words, rows.past_names)
     entries = entry_rows(rows, people, words)
     return plan_frame(progress, addresses, words) | {
         "curve": month_chart(
