@@ -37,8 +37,8 @@ RULES = {
     ),
     "two_values": Rule(
         gettext_noop(
-            "Progress has two separate values: what the facilitator reports and what the technical supervisor "
-            "verifies. Returned reports are not counted."
+            "Progress has two separate values: what is reported, and what someone other than the reporter verifies. "
+            "Returned reports are not counted."
         ),
         "reports:progress_index",
     ),
@@ -65,9 +65,7 @@ RULES = {
         "market:case_figures",
     ),
     "proof": Rule(
-        gettext_noop(
-            "A finding can be closed only with a report that has evidence and has been verified by the supervisor."
-        ),
+        gettext_noop("A finding can be closed only with a report that has evidence and has been verified."),
         "market:board",
     ),
     "frozen": Rule(

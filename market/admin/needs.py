@@ -41,6 +41,8 @@ class OutcomeFilter(admin.ChoicesFieldListFilter):
         everything, *outcomes = super().choices(changelist)
         yield everything
         for (key, _label), choice in zip(self.field.flatchoices, outcomes, strict=True):
+            if key == Need.Outcome.LOCAL:
+                choice["display"] = _("bought from a member firm or in the province")
             yield choice | {"query_string": changelist.get_query_string({self.lookup_kwarg: key, "waits": "ended"})}
 
 

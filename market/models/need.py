@@ -187,6 +187,18 @@ class Need(models.Model):
     def key(self):
         return str(self.number)
 
+    def get_state_display(self) -> str:
+        """Only a tender's announcement can be withdrawn here, not the tender."""
+        if self.is_state_purchase and self.state == self.State.WITHDRAWN:
+            return str(_("announcement withdrawn"))
+        return str(self.State(self.state).label)
+
+    def get_outcome_display(self) -> str:
+        """A tender's winner is known only by location, and need not be a member."""
+        if self.is_state_purchase and self.outcome == self.Outcome.LOCAL:
+            return str(_("bought in the province"))
+        return str(self.Outcome(self.outcome).label) if self.outcome else ""
+
     shown_place = shown("place")
     shown_text = shown("text")
 

@@ -103,6 +103,8 @@ def tell_cancelled(need, answers=()):
     """Only the firms behind ``answers`` read the buyer's reason."""
     composer, bidders = Composer(need), {firm.pk for _answer, firm in firms_behind(answers)}
     subject = _("Tender cancelled: %(need)s") if need.is_state_purchase else _("Request withdrawn: %(need)s")
+    if need.is_state_purchase and need.state == need.State.WITHDRAWN:
+        subject = _("Announcement withdrawn: %(need)s")
 
     def write(firm, to, key):
         context = {"kind": "withdrawn", "has_bid": firm.pk in bidders}

@@ -236,7 +236,7 @@ def check_outcome(outcome, winner, answers):
             text = _("You can choose a winning bid only if the purchase was from a member firm.")
             raise ValidationError({"winner": text})
         return chosen
-    if chosen is None:
+    if chosen is None and (answers or winner is not None):
         raise ValidationError({"winner": _("Choose the winning bid.")})
     return chosen
 

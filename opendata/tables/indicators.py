@@ -152,8 +152,8 @@ READINGS = Table(
     name="readings",
     title=gettext_noop("Indicator readings"),
     about=gettext_noop(
-        "The value of an indicator on a given date, with the technical supervisor’s review. Filter by "
-        "verdict=verified for verified readings only."
+        "The value of an indicator on a given date, with its review. Filter by verdict=verified for verified readings "
+        "only."
     ),
     key=(
         YEAR_PART,
@@ -172,17 +172,15 @@ READINGS = Table(
         decimal("value", gettext_noop("The reported value, in the indicator’s unit."), "85.00", rule="two_values"),
         text("note", gettext_noop("A note on the record, if any.")),
         *day("recorded_on", gettext_noop("The date it was recorded."), "2024-09-22"),
-        word(
-            "verdict", gettext_noop("The technical supervisor’s latest verification result."), VERDICTS, VERDICT_WORDS
-        ),
+        word("verdict", gettext_noop("The latest verification result."), VERDICTS, VERDICT_WORDS),
         decimal(
             "verified_value",
-            gettext_noop("The value verified by the technical supervisor."),
+            gettext_noop("The verified value."),
             "80.00",
             optional=True,
             rule="two_values",
         ),
-        *day("judged_on", gettext_noop("The date of the supervisor’s review."), "2024-10-02", optional=True),
+        *day("judged_on", gettext_noop("The date of the review."), "2024-10-02", optional=True),
         text("reason", gettext_noop("The reason the report was returned, or a comment.")),
         codes("evidence", gettext_noop("The SHA-256 checksum of each evidence file, public or not.")),
         SAMPLE,

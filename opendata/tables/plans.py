@@ -282,8 +282,8 @@ ENTRIES = Table(
     name="entries",
     title=gettext_noop("Progress reports"),
     about=gettext_noop(
-        "Progress reported for an activity on a given date, with the technical supervisor’s review. Reports are never "
-        "edited: a correction is a new report."
+        "Progress reported for an activity on a given date, with its review. Reports are never edited: a correction "
+        "is a new report."
     ),
     key=(
         YEAR_PART,
@@ -300,7 +300,7 @@ ENTRIES = Table(
         whole("activity", gettext_noop("The activity’s number within its plan."), 2),
         *day("as_of", gettext_noop("The date the figure refers to."), "2024-09-21"),
         whole("ordinal", gettext_noop("The report’s sequence number on that date."), 1),
-        share("percent", gettext_noop("Progress reported by the facilitator, as a percentage of the activity."),
+        share("percent", gettext_noop("Reported progress, as a percentage of the activity."),
             "60.00",
               rule="two_values"),
         text("narrative", gettext_noop("What was done."), "کارگاه برگزار شد."),
@@ -308,12 +308,12 @@ ENTRIES = Table(
         *in_two_languages("obstacle", gettext_noop("The obstacle."), "", ""),
         *in_two_languages("corrective_action", gettext_noop("The corrective action."), "", ""),
         *day("recorded_on", gettext_noop("The date it was recorded."), "2024-09-22"),
-        word("verdict", gettext_noop("The technical supervisor’s latest verification result."),
+        word("verdict", gettext_noop("The latest verification result."),
              (*Verification.Verdict, WAITING), VERDICT_WORDS, rule="two_values"),
-        share("verified_percent", gettext_noop("Progress verified by the technical supervisor, as a percentage."),
+        share("verified_percent", gettext_noop("Verified progress, as a percentage."),
             "55.00",
               **VALUES),
-        *day("judged_on", gettext_noop("The date of the supervisor’s review."), "2024-10-02", optional=True),
+        *day("judged_on", gettext_noop("The date of the review."), "2024-10-02", optional=True),
         text("reason", gettext_noop("The reason the report was returned, or a comment."), ""),
         codes("evidence", gettext_noop("The SHA-256 checksum of each evidence file, public or not."),
               "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"),

@@ -255,7 +255,7 @@ FINDINGS = Table(
         *day("addressed_on", gettext_noop("The date plans began to address it."), optional=True),
         *day("closed_on", gettext_noop("The date it was closed."), optional=True),
         text("closing_note", gettext_noop("How it was resolved."), ""),
-        word("proof", gettext_noop("The supervisor’s current verification result for the report that closed it."),
+        word("proof", gettext_noop("The current verification result for the report that closed it."),
              Verification.Verdict, optional=True, rule="proof"),
         SAMPLE,
         page_link("/market/findings/7/", "market:finding_detail", "number"),

@@ -85,7 +85,7 @@ class CourseAdmin(
         models.PositiveBigIntegerField: {"form_class": RialOrZeroField, "widget": RialInput},
     }
     fieldsets = [
-        (None, {"fields": ["title", "summary", ("provider", "kind"), ("place", "online_link")]}),
+        (None, {"fields": ["title", "summary", "provider", ("kind", "level"), ("place", "online_link")]}),
         (_("Enrolment"), {"fields": [("seats", "fee"), "payment", "records_fees"]}),
         (
             _("Rules"),
@@ -104,7 +104,7 @@ class CourseAdmin(
                 "fields": [
                     ("teacher", "teacher_contact"),
                     "syllabus",
-                    ("level", "plan"),
+                    "plan",
                     ("city", "hours"),
                     "sections",
                     "capabilities",

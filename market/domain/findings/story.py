@@ -115,7 +115,7 @@ def proven(finding, verdicts):
             "day": timezone.localdate(first.at),
             "title": proof_words(finding, first),
             "url": proof_url(finding),
-            "lines": [_("Verified by the technical supervisor, with evidence.")],
+            "lines": [_("Verified, with evidence.")],
             "icon": "s-done",
         }
     ]
@@ -132,7 +132,7 @@ def closed(finding, verdicts):
             {
                 "kind": _("Returned"),
                 "day": timezone.localdate(returned.at) if returned else finding.closed_on,
-                "title": _("The supervisor returned the report that closed it."),
+                "title": _("The report that closed it was returned."),
                 "lines": lines(persian(returned.reason)) if returned else [],
                 "icon": "s-ret",
                 "tone": "bad",

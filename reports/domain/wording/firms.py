@@ -239,7 +239,7 @@ def amount_cell(amount, year, prices, words):
 
 def nothing_yet(return_round, words):
     if return_round is None:
-        return _("This year’s annual survey has not started yet. The facilitator opens it after the year ends.")
+        return _("This year’s annual survey has not started yet. The secretariat opens it after the year ends.")
     if not return_round.is_open:
         return why_no_total(return_round, words)
     return _("No firms have answered the survey yet. The deadline is %(day)s.") % {

@@ -213,7 +213,8 @@ class OutcomeForm(WhyForm):
 
     def clean(self):
         data = super().clean()
-        if data.get("outcome") == Outcome.LOCAL and data.get("winner") is None and "winner" not in self.errors:
+        needs_winner = data.get("outcome") == Outcome.LOCAL and self.fields["winner"].choices
+        if needs_winner and data.get("winner") is None and "winner" not in self.errors:
             self.add_error("winner", _("Choose the winning bid."))
         is_non_member = data.get("outcome") == Outcome.OUTSIDE and data.get("winner") in self.non_members
         if data.get("outcome") != Outcome.LOCAL and not is_non_member and "winner" not in self.errors:

@@ -152,7 +152,7 @@ def nothing_yet(rows, words):
         )
         return {
             "title": sentence(text % {"count": words.count(year.reported_plan_count)}),
-            "text": _("Progress appears here once the plans are recorded and the facilitator reports on them."),
+            "text": _("Progress appears here once the plans are recorded and the secretariat reports on them."),
             "reported": True,
         }
     return {
