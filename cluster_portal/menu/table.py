@@ -106,7 +106,7 @@ PLANS = Group(
         ],
     ),
     Entry(
-        rows(_("Ideas"), "ideas.idea", _("Ideas sent in through the public site appear here.")),
+        rows(_("Ideas"), "ideas.idea", _("Ideas sent in online or entered from paper appear here.")),
         view(_("Scoring"), "ideas:scoring_list", "ideas.score_idea"),
         more=[
             rows(_("Calls for ideas"), "ideas.ideacall", _("A call invites the public to send in ideas by a deadline."))

@@ -16,6 +16,7 @@ from core.admin.pages import for_who_may
 from core.admin.record_parts import Row, RowList, admin_url
 from core.forms.reasons import reason_form
 from core.governance import gettext as _
+from core.governance import gettext_lazy
 from ideas import services
 from ideas.admin import forms
 from ideas.admin.undoing import UNDO
@@ -24,12 +25,14 @@ from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.notifications.letters import outcome_of
 from ideas.services.conflicts import conflict_of, has_other_screener
 from ideas.services.erasing import erase_submitter
+from ideas.services.scoring import can_be_scored
 from persian.direction import reference
 from persian.jalali import format_moment
 from persian.numbers import number
 
 State = Idea.State
 SCREEN, SHORTLIST, CONVERT = "ideas.screen_idea", "ideas.shortlist_idea", "ideas.convert_idea"
+WITHOUT_SCORES = gettext_lazy("If fewer than two people can score an idea, the council appraises it without scores.")
 
 
 @for_who_may(SCREEN)
@@ -48,7 +51,8 @@ def may_handle(idea):
 def actions(request, idea):
     on = {"idea": idea, "by": request.user}
     state = idea.state if may_handle(idea) or idea.state in Idea.PUBLIC else None
-    found = [*screening(request, idea, state, on), *deciding(request, idea, state, on)]
+    skips_scoring = state in (State.SUBMITTED, State.SCREENED) and not can_be_scored(idea)
+    found = [*screening(request, idea, state, on, skips_scoring), *deciding(request, idea, state, on, skips_scoring)]
     if undo := UNDO.get(state):
         found.append(Action("undo", undo.title, url=admin_url(idea, "undo"), permission=undo.permission))
     erase = Action(
@@ -71,7 +75,7 @@ def actions(request, idea):
     return [*found, erase]
 
 
-def screening(request, idea, state, on):
+def screening(request, idea, state, on, skips_scoring):
     """``state``: None for a user who must not handle the idea. ``on``: the arguments that the services share."""
     step = partial(Action, permission=SCREEN)
     is_turned_down = state == State.SHORTLISTED and Idea.objects.turned_down().filter(pk=idea.pk).exists()
@@ -83,12 +87,13 @@ def screening(request, idea, state, on):
     return [
         step(
             "pass",
-            _("Send for scoring"),
+            _("Pass screening") if skips_scoring else _("Send for scoring"),
             consequences=[
-                _("If the idea is new, clear and relevant to the cluster, at least two people will score it.")
+                _("If the idea is new, clear and relevant to the cluster, at least two people will score it."),
+                WITHOUT_SCORES,
             ],
             perform=partial(services.pass_screening, **on),
-            done=_("The idea passed screening. Now choose who will score it."),
+            done=_("The idea passed screening."),
             is_offered=state == State.SUBMITTED,
             is_primary=True,
         ),
@@ -117,7 +122,7 @@ def screening(request, idea, state, on):
             perform=partial(services.assign_scorers, **on),
             done=_("They will see the idea on their dashboard."),
             is_offered=state == State.SCREENED,
-            is_primary=True,
+            is_primary=not skips_scoring,
         ),
         step(
             "drop",
@@ -131,19 +136,20 @@ def screening(request, idea, state, on):
     ]
 
 
-def deciding(request, idea, state, on):
+def deciding(request, idea, state, on, skips_scoring):
     """From the shortlist to a plan."""
     shortlisted = partial(Action, permission=SHORTLIST, is_offered=state == State.SHORTLISTED)
     adopted = partial(Action, permission=CONVERT, is_offered=state == State.ADOPTED)
+    is_ready = state == State.SCORED or (state == State.SCREENED and skips_scoring)
     return [
         shortlisted(
             "shortlist",
-            _("Add to agenda") if state == State.SCORED else _("Move to another agenda item"),
+            _("Add to agenda") if is_ready else _("Move to another agenda item"),
             form_class=partial(forms.ShortlistForm, idea=idea),
             perform=partial(services.shortlist_idea, **on),
             done=_("The idea is on the agenda. Link it to a decision in the meeting editor."),
-            is_offered=state in (State.SCORED, State.SHORTLISTED),
-            is_primary=state == State.SCORED,
+            is_offered=is_ready or state == State.SHORTLISTED,
+            is_primary=is_ready,
         ),
         shortlisted(
             "leave",
@@ -181,6 +187,8 @@ def deciding(request, idea, state, on):
 
 
 def notes(request, idea):
+    if idea.state == State.SCREENED and may_handle(idea) and not can_be_scored(idea):
+        return [WITHOUT_SCORES]
     if idea.is_barred:
         return [conflict_of(idea, request.user)]
     hidden = _("Scores are shown once everyone asked has responded. At least two are needed.")

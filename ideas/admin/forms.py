@@ -8,10 +8,11 @@ from actionplans.models import ActionPlan
 from core.forms.choices import ManyRowsField
 from core.forms.reasons import reason_field
 from core.governance import gettext_lazy as _
-from council.models import AgendaItem, Meeting, ProgramYear
-from ideas import services
+from council.models import ProgramYear
 from ideas.models import Idea, IdeaProposal
-from ideas.services.conflicts import barred_people, has_other_screener
+from ideas.services.conflicts import has_other_screener
+from ideas.services.deciding import open_agenda_items
+from ideas.services.scoring import eligible_scorers
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from persian.text import search_key
@@ -39,8 +40,7 @@ class ScorersForm(DeskForm):
 
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, idea=idea, **kwargs)
-        free = services.scorers().exclude(idea_scores__idea=idea)
-        self.fields["scorers"].queryset = free.exclude(pk__in=barred_people(idea).values("pk"))
+        self.fields["scorers"].queryset = eligible_scorers(idea).exclude(idea_scores__idea=idea)
         self.fields["scorers"].label_from_instance = str
         if not self.fields["scorers"].queryset:
             self.fields["scorers"].help_text = _("No one else is eligible to score it.")
@@ -63,7 +63,7 @@ class ShortlistForm(DeskForm):
 
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, idea=idea, **kwargs)
-        rows = AgendaItem.objects.filter(kind=AgendaItem.Kind.DECISION, meeting__state__in=Meeting.OPEN)
+        rows = open_agenda_items()
         self.fields["agenda_item"].queryset = rows.select_related("meeting__year").order_by(
             "-meeting__held_on", "order"
         )

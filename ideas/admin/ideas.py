@@ -29,7 +29,7 @@ from council.models import Decision
 from filing.admin import ReadOnlyAdmin
 from filing.versions import VersionedAdmin, VersionedModelForm
 from ideas import services
-from ideas.admin import desk, undoing
+from ideas.admin import desk, paper, undoing
 from ideas.admin.forms import ProposeForm
 from ideas.hooks import queues
 from ideas.models import QUESTIONS, Idea, IdeaCall
@@ -50,8 +50,8 @@ def ideas_propose(request, pk):
                 _("This decision has already been made. Ideas can only be linked to proposed decisions.")
             )
         if not ProposeForm(by=request.user).fields["ideas"].queryset.exists():
-            text = _("No shortlisted ideas are awaiting a decision. First add a scored idea to an agenda.")
-            raise BlockedError(text, url=reverse("admin:ideas_idea_changelist") + "?waits=shortlist", code="empty")
+            text = _("No shortlisted ideas are awaiting a decision. First add an idea to an agenda.")
+            raise BlockedError(text, url=reverse("admin:ideas_idea_changelist"), code="empty")
 
     return confirm_step(
         request,
@@ -129,6 +129,12 @@ class IdeaAdmin(ReadOnlyAdmin, CouncilAdmin):
         barred = Exists(Idea.objects.barred_to(request.user).filter(pk=OuterRef("pk")))
         rows = super().get_queryset(request).visible_to(request.user)
         return rows.annotate(mean=weighted_mean(), is_barred=barred)
+
+    def has_add_permission(self, request):
+        return request.user.has_perm(desk.SCREEN)
+
+    def add_view(self, request, form_url="", extra_context=None):
+        return paper.enter_from_paper(request)
 
     @method_decorator(for_who_may(desk.SCREEN))
     def change_view(self, request, *args, **kwargs):

@@ -34,8 +34,8 @@ QUEUES = {
     "scorers": Queue(
         "ideas.screen_idea",
         without_scorers,
-        gettext_lazy("Ideas that need more scorers"),
-        gettext_lazy("Each idea is scored by at least two people with no conflict of interest."),
+        gettext_lazy("Ideas that need scorers or an agenda"),
+        gettext_lazy("If fewer than two people can score an idea, the council appraises it without scores."),
     ),
     "shortlist": Queue(
         "ideas.shortlist_idea",

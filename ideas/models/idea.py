@@ -104,7 +104,7 @@ class Idea(models.Model):
     class State(models.TextChoices):
         SUBMITTED = "submitted", _("submitted")
         ASKED = "asked", _("awaiting the submitter’s reply")
-        SCREENED = "screened", _("passed screening, being scored")
+        SCREENED = "screened", _("passed screening")
         SCORED = "scored", _("scored")
         SHORTLISTED = "shortlisted", _("shortlisted for the council")
         ADOPTED = "adopted", _("adopted")
@@ -186,10 +186,7 @@ class Idea(models.Model):
                 "idea_converted_has_its_plan",
             ),
             always(Q(activity__isnull=True) | Q(plan__isnull=False), "idea_activity_with_its_plan"),
-            always(
-                Q(scored_at__isnull=False) | ~Q(state__in=["scored", "shortlisted", "adopted", "converted"]),
-                "idea_scored_before_the_council",
-            ),
+            always(Q(scored_at__isnull=False) | ~Q(state="scored"), "idea_scored_before_the_council"),
         ]
 
     def __str__(self):
@@ -231,3 +228,8 @@ class Idea(models.Model):
     def is_revealed(self):
         """Whether every asked scorer has answered, so that the scores may be read and never change again."""
         return self.scored_at is not None
+
+    @property
+    def state_off_agenda(self) -> str:
+        """The state to which a shortlisted idea returns. It may have reached the agenda without scores."""
+        return self.State.SCORED if self.is_revealed else self.State.SCREENED

@@ -12,7 +12,7 @@ TRUE_WHILE = {
     "asked": {State.ASKED},
     "adopted": {State.ADOPTED, State.CONVERTED},
     "rejected": {State.REJECTED},
-    "reopened": {State.SHORTLISTED, State.SCORED},
+    "reopened": {State.SHORTLISTED, State.SCORED, State.SCREENED},
     "reconsidered": set(State) - {State.REJECTED},
     "question_withdrawn": set(State) - {State.ASKED},
 }

@@ -2,52 +2,64 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
 from actionplans.models.undecided import undecided
 from core.governance import gettext as _
 from core.refusals import BlockedError
-from council.models import AgendaItem, Decision
+from council.models import AgendaItem, Decision, Meeting
 from council.services import hold_meeting, lock, raise_version, require_open
-from filing.services import move_row, record_change
+from filing.services import move_row
 from ideas.models import Idea, IdeaProposal
 from ideas.notifications.letters import tell_submitter
 from ideas.services.conflicts import refuse_handling
-from ideas.services.states import lock_idea, move_idea, require_words
+from ideas.services.scoring import can_be_scored
+from ideas.services.states import lock_idea, move_idea, require_step, require_words
 
 State, Act = Idea.State, IdeaProposal.Act
 
 
+def open_agenda_items() -> QuerySet[AgendaItem]:
+    """Items for decision. The row for paper entries and ballots never closes, so its items need an open proposal."""
+    items = AgendaItem.objects.filter(kind=AgendaItem.Kind.DECISION, meeting__state__in=Meeting.OPEN)
+    proposed = Decision.objects.filter(state=Decision.State.PROPOSED).values("agenda_item")
+    return items.filter(~Q(meeting__number=Meeting.BETWEEN) | Q(pk__in=proposed))
+
+
 @transaction.atomic
 def shortlist_idea(*, idea, agenda_item, by):
-    """Put a scored idea on the agenda of an open meeting; a shortlisted one moves there. Raises ValidationError."""
+    """Put a scored idea on the agenda of an open meeting; a shortlisted one moves there. Raises ValidationError.
+
+    A screened idea needs no scores while fewer than two people can score it.
+    """
     meeting = hold_meeting(agenda_item.meeting)
     require_open(meeting)
-    if agenda_item.kind != AgendaItem.Kind.DECISION:
+    if not open_agenda_items().filter(pk=agenda_item.pk).exists():
         raise ValidationError({"agenda_item": _("Choose an agenda item that requires a decision.")})
     idea = lock_idea(idea)
     refuse_handling(idea, by)
     refuse_open_proposal(idea)
-    if idea.state == State.SHORTLISTED:
-        idea.agenda_item = agenda_item
-        idea.row_version += 1
-        idea.save(update_fields=["agenda_item", "row_version"])
-        record_change(idea, by=by, old=State.SHORTLISTED, new=State.SHORTLISTED, why=agenda_item.title[:200])
-    else:
-        move_idea(idea, State.SHORTLISTED, by=by, why=agenda_item.title[:200], agenda_item=agenda_item)
+    if idea.state == State.SCREENED and can_be_scored(idea):
+        raise ValidationError(_("At least two people can score this idea. Request scores first."), code="wrong_state")
+    if idea.state not in (State.SCREENED, State.SHORTLISTED):
+        require_step(idea, State.SHORTLISTED)
+    move_row(idea, State.SHORTLISTED, by=by, why=agenda_item.title[:200], agenda_item=agenda_item)
     raise_version(meeting)
     return idea
 
 
 @transaction.atomic
 def leave_shortlist(*, idea, by, why=""):
-    """Off the agenda: the idea is only scored again. Refused while a proposed decision names it. ValidationError."""
+    """Take the idea off the agenda. Refused while a proposed decision names it. ValidationError."""
     idea = lock_idea(idea)
     refuse_handling(idea, by)
     refuse_open_proposal(idea)
+    if idea.state != State.SHORTLISTED:
+        raise ValidationError(_("This idea is not on an agenda."), code="wrong_state")
     drop_stale_links(idea)
-    return move_idea(idea, State.SCORED, by=by, why=why, agenda_item=None)
+    return move_row(idea, idea.state_off_agenda, by=by, why=why, agenda_item=None)
 
 
 def drop_stale_links(idea):

@@ -4,7 +4,7 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Permission
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -13,7 +13,7 @@ from accounts.registries.role_terms import memberships_in_force
 from filing.services import record_change, record_changes
 from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.notifications.letters import tell_released_scorer
-from ideas.services.conflicts import conflict_of, refuse_conflict, refuse_handling
+from ideas.services.conflicts import barred_people, conflict_of, refuse_conflict, refuse_handling
 from ideas.services.states import lock_idea, move_idea, require_words
 
 FEWEST = 2  # scorers whose answers count
@@ -27,6 +27,15 @@ def scorers():
     by_role = memberships_in_force().filter(group__permissions__in=may).values("user")
     which = Q(pk__in=by_role) | Q(user_permissions__in=may)
     return get_user_model().objects.filter(which, is_active=True).distinct()
+
+
+def eligible_scorers(idea: Idea) -> QuerySet:
+    return scorers().exclude(pk__in=barred_people(idea).values("pk"))
+
+
+def can_be_scored(idea: Idea) -> bool:
+    """If not, the council appraises the idea without scores."""
+    return eligible_scorers(idea).count() >= FEWEST
 
 
 @transaction.atomic

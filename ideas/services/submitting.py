@@ -1,10 +1,15 @@
 """A draft becomes an idea: the address is proved, the call is open, the submitter gets the way to follow it."""
 
+from collections.abc import Iterable
+from typing import Any
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.models import User
+from council.models import Section
 from filing.services import record_change
 from ideas.models import Idea, IdeaAttachment
 from ideas.notifications.letters import tell_submitter
@@ -33,6 +38,18 @@ def submit_idea(*, draft, sections, **values):
     fresh.idea, fresh.sent_at, fresh.payload = idea, timezone.now(), {}
     fresh.save(update_fields=["idea", "sent_at", "payload"])
     record_change(idea, by=fresh.user, old="", new=idea.state)
+    tell_submitter(idea, "submitted")
+    return idea
+
+
+@transaction.atomic
+def enter_idea(*, sections: Iterable[Section], by: User, **values: Any) -> Idea:
+    """Record somebody else's idea from paper. It may answer a call that has closed since. Raises ValidationError."""
+    idea = Idea(**values)
+    idea.full_clean()
+    idea.save()
+    idea.sections.set(sections)
+    record_change(idea, by=by, old="", new=idea.state)
     tell_submitter(idea, "submitted")
     return idea
 

@@ -49,7 +49,7 @@ def undo_step(*, idea: Idea, state: str, by: User, why: str) -> Outcome | None:
     question = idea.question if idea.answer else ""
     fields = {"question": question, "reason": "", "decided_at": None}
     if idea.decision_id:  # the decision stays on record, and only a new one can adopt the idea
-        move_row(idea, State.SCORED, by=by, why=why, decision=None, agenda_item=None, **fields)
+        move_row(idea, idea.state_off_agenda, by=by, why=why, decision=None, agenda_item=None, **fields)
     else:
         move_row(idea, _state_before(idea), by=by, why=why, **fields)
     occasion = "question_withdrawn" if state == State.ASKED else "reconsidered"
@@ -59,6 +59,6 @@ def undo_step(*, idea: Idea, state: str, by: User, why: str) -> Outcome | None:
 
 
 def _state_before(idea: Idea) -> str:
-    if not idea.is_revealed:
-        return State.SUBMITTED
-    return State.SHORTLISTED if idea.agenda_item_id else State.SCORED
+    if idea.agenda_item_id:
+        return State.SHORTLISTED
+    return idea.state_off_agenda if idea.screened_at or idea.is_revealed else State.SUBMITTED

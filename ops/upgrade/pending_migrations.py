@@ -21,6 +21,7 @@ NEEDS_REST = {
     "council.0020_decisions_by_mail",
     "dues.0004_stored_fees_and_refunds",
     "handover.0006_closing_follows_its_decision",
+    "ideas.0005_appraisal_without_scores",
     "market.0007_state_purchases",
     "market.0012_former_members_and_corrections",
     "members.0010_growth_of_the_same_firms",

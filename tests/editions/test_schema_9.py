@@ -245,3 +245,13 @@ def test_closing_summary_counts_criteria_at_an_exception(facilitator, scores, ex
     summary = str(list(content.summary()))
     assert expected in summary if expected else "exception" not in summary
     assert "private" not in str(content.stored)
+
+
+def test_verifier_and_author_without_a_role_keep_their_old_words_before_schema_9():
+    closed_plan(verified=95)
+    new = current_reader()
+    old = Reader(new.document | {"schema": SCHEMA_8}, "en")
+
+    assert [reader.who({"role": None}) for reader in (old, new)] == ["portal account", "the secretariat"]
+    assert "The work that the technical supervisor has verified." in str(list(cover.method(old)))
+    assert "The work verified by someone other than its reporter." in str(list(cover.method(new)))

@@ -1,16 +1,21 @@
 """A lone clerk who started in the third year ends the programme, by links and buttons alone and with no refusal."""
 
 import re
+from urllib.parse import urljoin, urlsplit
 
 import pytest
 from django.contrib.auth.models import Group
+from django.test import Client
+from lxml import html
 
 from accounts.domain import roles
 from accounts.models import User
 from editions.models.closing import CRITERIA
 from editions.services.verifying import faults
+from handover.services import assess
 from persian.jalali import today
 from post.tasks.clock import works
+from tests.handover import build_handover
 from tests.support import build
 from tests.support.ending import morning
 from tests.support.journeys import Clerk, Person
@@ -131,6 +136,41 @@ def test_office_hands_over(clerk):
     assert "One of the network’s own years." in public("progress/1404/")
     assert "Online shop" in public("progress/1404/")
     assert list(faults()) == []
+
+
+def crawl(*paths):
+    """The HTML pages that a visitor reaches by links without a query, by path."""
+    client, waiting, seen, pages = Client(), set(paths), set(), {}
+    while waiting:
+        seen.add(path := waiting.pop())
+        response = client.get(path, follow=True)
+        if response.streaming:
+            b"".join(response.streaming_content)
+        elif response["Content-Type"].startswith("text/html"):
+            pages[path] = response.text
+            links = [urlsplit(urljoin(path, href)) for href in html.fromstring(response.text).xpath("//a/@href")]
+            waiting |= {link.path for link in links if not (link.scheme or link.netloc or link.query)} - seen
+    return pages
+
+
+def test_no_public_page_credits_a_supervisor_who_never_existed(clerk, client):
+    clerk.follow("Dashboard", "Switch on “Handover”")
+    clerk.press("Save", dict.fromkeys(clerk.page.tree.xpath("//main//input[@type='checkbox']/@name"), "on"))
+    assess(criterion=build_handover.criterion(), as_of=today(), score=3, note="Seen.", by=User.objects.get())
+    clerk.follow("Dashboard", "Propose the sign-off")
+    clerk.press("Propose the sign-off", {"exception": "No tasks were agreed."})
+    hold_meeting(clerk)
+    publish_closing_report(clerk)
+    approve_next_plan(clerk)
+
+    unlinked = [f"{prefix}/{name}/" for prefix in ("", "/en") for name in ("market", "ideas", "jobs")]
+    pages = crawl("/", "/en/", *unlinked)
+    pages["openapi"] = str(client.get("/api/v1/openapi.json").json())
+
+    assert "Includes the secretariat’s own scores" in pages["/en/handover/"]
+    assert "خودارزیابی دبیرخانه" in pages["/handover/"]
+    claim = re.compile("supervisor|inspector|ناظر|بازرس|portal account", re.IGNORECASE)
+    assert [(path, line) for path, text in pages.items() for line in text.splitlines() if claim.search(line)] == []
 
 
 def test_office_extends(clerk):

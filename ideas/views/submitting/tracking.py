@@ -126,7 +126,7 @@ class TrackForm(forms.Form):
         label=gettext_lazy("Tracking code"),
         max_length=60,
         help_text=gettext_lazy("Sixteen letters and digits, such as K7Q2-M9XT-4RWB-8HJN."),
-        error_messages={"required": gettext_lazy("Enter the tracking code from the message we sent you.")},
+        error_messages={"required": gettext_lazy("Enter your idea’s tracking code.")},
         widget=box(dir="ltr", autocomplete="off", autocapitalize="characters", spellcheck="false"),
     )
 

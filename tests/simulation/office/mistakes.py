@@ -164,6 +164,14 @@ class Mistakes(Simulation):
 
     @action(weight=2)
     def screen_idea_or_undo(self):
+        """Nobody else can score, so a screened idea may go on an agenda, and is never scored."""
+        state = Idea.objects.get(scored_at=None).state
+        if state == "shortlisted":
+            assert ideas.leave_shortlist(idea=self.idea, by=self.clerk).state == "screened"
+        if state == "screened":
+            item = build.agenda_item(build.meeting(self.years[YEARS[-1]]), kind="decision")
+            ideas.shortlist_idea(idea=self.idea, agenda_item=item, by=self.clerk)
+            return
         if Idea.objects.get().state in UNDOABLE:
             self.confirm("ideas_idea_undo", [self.idea.pk], WHY)
             assert Idea.objects.get().state == "submitted"

@@ -1,0 +1,53 @@
+"""The page on which staff enter an idea that arrived on paper."""
+
+from functools import partial
+from typing import Any
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from accounts.forms.sign_in_fields import IdentifierField, latin_input
+from accounts.models import canonical_address
+from core.admin.confirmation import confirm_step
+from core.admin.pages import for_who_may
+from core.admin.record_parts import admin_url
+from ideas.models import Idea, IdeaCall
+from ideas.services.submitting import enter_idea
+from ideas.views.submitting.tracking import IdeaForm
+from persian.direction import left_to_right
+from persian.forms import NormalisedCharField
+from persian.jalali import today
+
+
+class PaperIdeaForm(IdeaForm):
+    name = NormalisedCharField(label=_("Submitter’s name"), max_length=120)
+    contact = IdentifierField(label=_("Submitter’s email or mobile number"), widget=latin_input(autocomplete="off"))
+    field_order = ["name", "contact", "is_named"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        fields: dict[str, Any] = self.fields
+        fields["solution"].label = _("Solution")
+        fields["call"].queryset = IdeaCall.objects.filter(opens_on__lte=today())
+
+    def clean_contact(self) -> str:
+        return str(canonical_address(self.cleaned_data["contact"]))
+
+
+@for_who_may("ideas.screen_idea")
+def enter_from_paper(request: Any) -> HttpResponse:
+    done = _("The idea was saved. Give the submitter this tracking code, which is shown only once: %(code)s")
+    return confirm_step(
+        request,
+        model=Idea,
+        title=_("Enter an idea from paper"),
+        consequences=[_("Check the text and the contact details: an idea cannot be edited once it is saved.")],
+        form_class=PaperIdeaForm,
+        button=_("Save"),
+        perform=partial(enter_idea, by=request.user),
+        done=lambda idea: done % {"code": left_to_right(idea.code)},
+        success_url=admin_url,
+        back=reverse("admin:ideas_idea_changelist"),
+        context={"help_page": "ideas"},
+    )
