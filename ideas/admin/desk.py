@@ -121,8 +121,8 @@ def screening(request, idea, state, on, skips_scoring):
             form_class=partial(forms.ScorersForm, idea=idea),
             perform=partial(services.assign_scorers, **on),
             done=_("They will see the idea on their dashboard."),
-            is_offered=state == State.SCREENED,
-            is_primary=not skips_scoring,
+            is_offered=state == State.SCREENED and not skips_scoring,
+            is_primary=True,
         ),
         step(
             "drop",

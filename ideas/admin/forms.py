@@ -42,8 +42,7 @@ class ScorersForm(DeskForm):
         super().__init__(*args, idea=idea, **kwargs)
         self.fields["scorers"].queryset = eligible_scorers(idea).exclude(idea_scores__idea=idea)
         self.fields["scorers"].label_from_instance = str
-        if not self.fields["scorers"].queryset:
-            self.fields["scorers"].help_text = _("No one else is eligible to score it.")
+        self.fields["scorers"].empty_hint = _("No one else is eligible to score it.")
 
 
 class DropForm(DeskForm):

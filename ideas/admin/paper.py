@@ -12,6 +12,7 @@ from accounts.models import canonical_address
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.record_parts import admin_url
+from council.domain.addresses import absolute
 from ideas.models import Idea, IdeaCall
 from ideas.services.submitting import enter_idea
 from ideas.views.submitting.tracking import IdeaForm
@@ -37,7 +38,7 @@ class PaperIdeaForm(IdeaForm):
 
 @for_who_may("ideas.screen_idea")
 def enter_from_paper(request: Any) -> HttpResponse:
-    done = _("The idea was saved. Give the submitter this tracking code, which is shown only once: %(code)s")
+    done = _("%(code)s is the tracking code, shown only once. Give it to the submitter, to use at %(url)s")
     return confirm_step(
         request,
         model=Idea,
@@ -46,7 +47,7 @@ def enter_from_paper(request: Any) -> HttpResponse:
         form_class=PaperIdeaForm,
         button=_("Save"),
         perform=partial(enter_idea, by=request.user),
-        done=lambda idea: done % {"code": left_to_right(idea.code)},
+        done=lambda idea: done % {"code": left_to_right(idea.code), "url": left_to_right(absolute("ideas:track_form"))},
         success_url=admin_url,
         back=reverse("admin:ideas_idea_changelist"),
         context={"help_page": "ideas"},

@@ -1,7 +1,5 @@
 """A lone clerk enters an idea from paper and takes it to the council without scores."""
 
-import re
-
 import pytest
 from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
@@ -78,7 +76,7 @@ def test_from_paper_to_a_draft_plan(clerk, motion, no_messages):
     desk.follow("Ideas", "Add idea")
     desk.press("Save", TYPED)
     idea = Idea.objects.get()
-    assert re.search(r"only once: (\S+)", desk.text)[1] == idea.code
+    assert f"{idea.code} is the tracking code" in desk.text
     assert (idea.user, idea.contact, idea.is_named, conflict_of(idea, clerk)) == (None, "+989161234567", False, "")
 
     desk.press("Pass screening")
