@@ -8,7 +8,7 @@ import pytest
 from django.utils import translation
 from pypdf import PdfReader
 
-from actionplans.models import BaselineTarget
+from actionplans.models import BaselineTarget, Verification
 from council.models import Cluster
 from editions.documents.interim.reading import state_document
 from editions.documents.outputs.pdf import report_data, report_pdf
@@ -108,8 +108,9 @@ def test_only_the_page_of_an_older_report_warns_of_zeros(client, monkeypatch, sc
 
 
 @pytest.mark.django_db
-def test_a_report_keeps_the_names_of_its_own_day(client):
+def test_a_report_keeps_the_names_of_its_own_day(client, supervisor):
     made = small_year()
+    supervisor.groups.get().user_set.add(*Verification.objects.values_list("by", flat=True))
     names = {"verifier": "بازرس", "verifier_en": "inspector"}
     Cluster.objects.update(governance_names={"2025-01-01": names})
     published(made.one.year, 2, made.decision)
@@ -117,7 +118,7 @@ def test_a_report_keeps_the_names_of_its_own_day(client):
 
     text = Word(client.get("/en/progress/1403/editions/2/report.docx").content).text()
 
-    assert ("the inspector has verified" in text, "auditor" in text, "supervisor" in text) == (True, False, False)
+    assert ("inspector" in text, "auditor" in text, "supervisor" in text) == (True, False, False)
 
 
 @pytest.mark.django_db

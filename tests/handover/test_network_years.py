@@ -118,7 +118,8 @@ def test_the_programmes_reminders_stop(staff, supervisor):
 
 def test_names_apply_from_their_date_and_can_be_removed(staff_client, staff):
     sign_off(staff)
-    build.entry(approved_plan().activities.get(), verified=50, as_of=build.APPROVAL_DAY)
+    plan = approved_plan()
+    build.funding(plan, approved=1_000_000, decision=plan.approved_by)
     build.seat("Old", "supervisor", valid_to=build.APPROVAL_DAY)
     build.seat("New", "supervisor", valid_from=dt.date(2024, 9, 22), firm_name="Loom Works")
 
@@ -127,10 +128,10 @@ def test_names_apply_from_their_date_and_can_be_removed(staff_client, staff):
     def text(url):
         return shown(staff_client.get(url)).text
 
-    earlier, members = text("/en/progress/1403/?as_of=1403-06-31"), text("/en/council/")
-    assert "the technical supervisor has verified" in earlier
+    earlier, members = text("/en/progress/1403/money/?as_of=1403-06-31"), text("/en/council/")
+    assert "a council decision" in earlier
     assert "Board" in shown(staff_client.get("/en/progress/1403/?as_of=1403-06-31")).one("nav", class_="nav").text
-    assert "the inspector has verified" in text("/en/progress/1403/?as_of=1403-07-01")
+    assert "a board decision" in text("/en/progress/1403/money/?as_of=1403-07-01")
     assert "New Inspector Loom Works" in members
     assert "Old Technical supervisor" in members
     assert "council" not in (members + text("/en/admin/")).lower()

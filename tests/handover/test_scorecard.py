@@ -50,7 +50,7 @@ def test_it_shows_scores_what_is_missing_and_the_duties(client):
 
 
 @pytest.mark.parametrize("rows", [1, 4])
-def test_it_costs_seven_queries_whatever_the_number_of_rows(client, django_assert_num_queries, rows):
+def test_it_costs_eight_queries_whatever_the_number_of_rows(client, django_assert_num_queries, rows):
     build.cluster()
     for _row in range(rows):
         made = build_here.criterion(confirmed_by=build.adopted_decision())
@@ -59,7 +59,7 @@ def test_it_costs_seven_queries_whatever_the_number_of_rows(client, django_asser
         build_here.duty("accepted")
         build_here.duty(holder_seat=build.seat())
 
-    with django_assert_num_queries(7):
+    with django_assert_num_queries(8):
         assert page(client).status_code == 200
 
 

@@ -202,7 +202,7 @@ def test_firm_is_not_deleted_once_its_idea_reached_the_council(clerk, idea, moti
 
 
 def test_decision_from_paper_is_no_agenda_item(clerk, idea, motion):
-    year = build.year()
+    year = build.year(state="planning")
     paper.drafts(year, 100)
     entered = paper.approve_on_paper(year, clerk)
     ballot = build.decision(build.agenda_item(entered.agenda_item.meeting, kind="decision"))

@@ -185,7 +185,7 @@ def check_public_pages(visitor):
     ]  # fmt: skip
     assert "Weavers’ Association has run the cluster since 20 March 2030." in visitor.open("/en/").text
     for url, old, new in (
-        ("/en/progress/{}/", "supervisor", "inspector"),
+        ("/en/progress/{}/plans/1/history/", "supervisor", "inspector"),
         ("/en/progress/{}/editions/1/", "supervisor", "inspector"),
         ("/en/progress/{}/editions/1/report.pdf", "supervisor", "inspector"),
         ("/en/council/meetings/{}-01/minutes.pdf", "council minutes", "board minutes"),

@@ -110,7 +110,7 @@ def test_the_counts_leave_out_what_is_in_doubt_and_say_so(client):
     assert "۱ کمبود دیگر بسته شده بود، اما گزارش مبنای آن بعداً برگشت داده شد" in card.text
     assert (card.one("h3").text, len(card.all("li"))) == ("از ۴ کمبود بازار، ۱ مورد رفع شده است", 3)
     assert [state.text for state in part.all(class_="st")] == [
-        "پذیرفته‌شده، هنوز بدون برنامه", "دارای برنامه", "بسته‌شده با مستندات", "گزارش مبنا برگشت داده شده",
+        "پذیرفته‌شده", "دارای برنامه", "بسته‌شده با مستندات", "گزارش مبنا برگشت داده شده",
     ]  # fmt: skip
 
 
@@ -199,7 +199,7 @@ def test_a_finding_in_doubt_says_why(client):
     row, proof = make.closed()
     make.give_back(proof)
     page = shown(client.get(f"/market/findings/{row.number}/"))
-    assert page.one("div", role="alert").text.startswith("ناظر گزارشی را که مبنای بستن این یافته بود برگشت داده است.")
+    assert page.one("div", role="alert").text.startswith("گزارشی که مبنای بستن این یافته بود برگشت داده شده است.")
     assert "سند دیگری است" in page.one(id="story").text
 
 

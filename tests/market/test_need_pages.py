@@ -109,7 +109,7 @@ def test_public_pages_are_kept_for_a_minute_and_a_second_look_is_not_modified(cl
         ("open", "در حال دریافت پیشنهاد"),
         ("closed", "نتیجه هنوز ثبت نشده است"),
         ("decided", "خرید از خارج خوشه"),
-        ("withdrawn", "قبل از پایان مهلت، درخواست را لغو کرد"),
+        ("withdrawn", "درخواست قبل از پایان مهلت لغو شد"),
     ],
 )
 def test_the_page_says_how_the_need_stands_and_neither_whom_to_ask_nor_why(client, state, words):

@@ -5,6 +5,7 @@ import re
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import translation
 
 from market.services import needs as services
 from persian.jalali import today
@@ -16,7 +17,8 @@ TENDER = "1103001234000056"
 
 
 def page(name, *args, user=None):
-    return Person(user).open(reverse(name, args=args))
+    with translation.override("en"):
+        return Person(user).open(reverse(name, args=args))
 
 
 def test_withdrawal_is_not_put_down_to_the_buyer(facilitator):

@@ -141,7 +141,8 @@ def test_a_correction_of_a_withdrawn_tender_shows_what_was_typed(client, tender,
     page = client.post(reverse("market:purchase_correct", args=[tender.number]), {"title": "نوشته من"})
 
     assert (page.status_code, "نوشته من</bdi>" in page.text, delivered()) == (422, True, ["firm@example.org"])
-    assert mail.outbox[0].subject == "لغو مناقصه: تعمیر چاپگر"
+    assert mail.outbox[0].subject == "آگهی از سامانه خوشه برداشته شد: تعمیر چاپگر"
+    assert ("در سامانه ستاد بررسی کنید" in mail.outbox[0].body, "لغو" in mail.outbox[0].body) == (True, False)
 
 
 def facts(**fields):

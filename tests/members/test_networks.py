@@ -85,7 +85,7 @@ def test_a_network_that_is_not_there_is_not_found(client):
 
 
 def test_no_network_yet_says_who_enters_it(client):
-    assert "عامل توسعه هر شبکه را" in client.get("/members/networks/").text
+    assert "دبیرخانه هر شبکه را" in client.get("/members/networks/").text
 
 
 def test_a_firm_page_names_its_networks(client):

@@ -137,7 +137,7 @@ def test_a_key_that_changed_since_is_asked_for_at_the_terminal(archive, monkeypa
 @pytest.mark.engines
 def test_the_command_puts_all_back_keeps_what_stood_there_and_checks_it(capsys, tmp_path, settings, monkeypatch):
     person, file = build.user("پیش"), store("before")
-    newest = MigrationRecorder.Migration.objects.filter(app="ideas", name="0004_english_labels")
+    newest = MigrationRecorder.Migration.objects.filter(app="ideas", name="0005_appraisal_without_scores")
     newest.delete()  # as an earlier release has it
     place = create.make_backup().backup.place
     with empty_place(tmp_path):

@@ -83,7 +83,7 @@ QUERIES = {
     "/progress/1403/money/": 9,
     "/": 18,
     PLAN: 12,
-    f"{PLAN}history/": 22,
+    f"{PLAN}history/": 23,
 }
 
 

@@ -170,7 +170,7 @@ def test_home_leads_with_last_year(client):
 
 def test_handover_has_the_assessment_date(client, cluster):
     build_handover.criterion(3, as_of=HALF_YEAR)
-    assert "supervisor, as of 18 September 2024" in text(client, "/en/handover/")
+    assert "own scores, as of 18 September 2024" in text(client, "/en/handover/")
 
 
 def test_new_fields_are_no_difference():

@@ -327,3 +327,8 @@ def test_remove_sample_leaves_only_the_reported_facts(whole_sample):
     remove_sample()
 
     assert rows() == whole_sample.facts
+
+
+def test_scorecard_credits_the_supervisor(client):
+    text = client.get("/en/handover/").text
+    assert ("Assessed by the technical supervisor" in text, "secretariat’s own score" in text) == (True, False)

@@ -169,7 +169,7 @@ class Mistakes(Simulation):
         if state == "shortlisted":
             assert ideas.leave_shortlist(idea=self.idea, by=self.clerk).state == "screened"
         if state == "screened":
-            item = build.agenda_item(build.meeting(self.years[YEARS[-1]]), kind="decision")
+            item = build.agenda_item(build.meeting(year=self.years[YEARS[-1]]), kind="decision")
             ideas.shortlist_idea(idea=self.idea, agenda_item=item, by=self.clerk)
             return
         if Idea.objects.get().state in UNDOABLE:
