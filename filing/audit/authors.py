@@ -16,7 +16,8 @@ class AuditedRoles:
 
     def __init__(self, entries: QuerySet[StateChange]) -> None:
         self.by_user: dict[int | None, list[tuple[dt.datetime, str]]] = defaultdict(list)
-        for user, moment, role in entries.order_by("at", "pk").values_list("by", "at", "role"):
+        rows = entries.order_by().values_list("at", "pk", "by", "role")  # ordering in SQL makes SQLite scan the log
+        for moment, _pk, user, role in sorted(rows):
             self.by_user[user].append((moment, role))
 
     def at(self, user: int, moment: dt.datetime) -> list[str] | None:

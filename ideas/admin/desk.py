@@ -25,7 +25,7 @@ from ideas.models import QUESTIONS, Idea, IdeaScore
 from ideas.notifications.letters import outcome_of
 from ideas.services.conflicts import conflict_of, has_other_screener
 from ideas.services.erasing import erase_submitter
-from ideas.services.scoring import can_be_scored
+from ideas.services.scoring import can_be_scored, unasked_scorers
 from persian.direction import reference
 from persian.jalali import format_moment
 from persian.numbers import number
@@ -79,6 +79,7 @@ def screening(request, idea, state, on, skips_scoring):
     """``state``: None for a user who must not handle the idea. ``on``: the arguments that the services share."""
     step = partial(Action, permission=SCREEN)
     is_turned_down = state == State.SHORTLISTED and Idea.objects.turned_down().filter(pk=idea.pk).exists()
+    takes_scores = state == State.SCREENED and (not skips_scoring or idea.scores.given().exists())
 
     def report(text, changed):
         messages.success(request, text)
@@ -121,8 +122,8 @@ def screening(request, idea, state, on, skips_scoring):
             form_class=partial(forms.ScorersForm, idea=idea),
             perform=partial(services.assign_scorers, **on),
             done=_("They will see the idea on their dashboard."),
-            is_offered=state == State.SCREENED and not skips_scoring,
-            is_primary=True,
+            is_offered=takes_scores and unasked_scorers(idea).exists(),
+            is_primary=not skips_scoring,
         ),
         step(
             "drop",
@@ -245,6 +246,11 @@ def result_list(result):
 
 
 def proposal_rows(idea):
+    if idea.agenda_item_id and Idea.objects.to_decide().filter(pk=idea.pk).exists():
+        meeting = idea.agenda_item.meeting
+        link = _("Before the vote, link the idea to a proposal: choose “Decision on ideas” in its Edit menu.")
+        hint = link if meeting.is_open else ""
+        yield Row(meeting, admin_url(meeting, "board"), aside=meeting.get_state_display(), detail=hint)
     editable = editable_proposals().filter(idea_proposals__idea=idea)
     for row in idea.proposals.select_related("decision__agenda_item__meeting__year"):
         decision, meeting = row.decision, row.decision.agenda_item.meeting

@@ -12,7 +12,7 @@ from council.models import ProgramYear
 from ideas.models import Idea, IdeaProposal
 from ideas.services.conflicts import has_other_screener
 from ideas.services.deciding import open_agenda_items
-from ideas.services.scoring import eligible_scorers
+from ideas.services.scoring import unasked_scorers
 from persian.digits import localised
 from persian.forms import NormalisedCharField
 from persian.text import search_key
@@ -40,9 +40,8 @@ class ScorersForm(DeskForm):
 
     def __init__(self, *args, idea, **kwargs):
         super().__init__(*args, idea=idea, **kwargs)
-        self.fields["scorers"].queryset = eligible_scorers(idea).exclude(idea_scores__idea=idea)
+        self.fields["scorers"].queryset = unasked_scorers(idea)
         self.fields["scorers"].label_from_instance = str
-        self.fields["scorers"].empty_hint = _("No one else is eligible to score it.")
 
 
 class DropForm(DeskForm):

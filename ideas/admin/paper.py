@@ -3,10 +3,12 @@
 from functools import partial
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.domain.links.personal import is_of_closed_account
 from accounts.forms.sign_in_fields import IdentifierField, latin_input
 from accounts.models import canonical_address
 from core.admin.confirmation import confirm_step
@@ -33,7 +35,10 @@ class PaperIdeaForm(IdeaForm):
         fields["call"].queryset = IdeaCall.objects.filter(opens_on__lte=today())
 
     def clean_contact(self) -> str:
-        return str(canonical_address(self.cleaned_data["contact"]))
+        address: str = canonical_address(self.cleaned_data["contact"])
+        if is_of_closed_account(address):
+            raise ValidationError(_("This belongs to a closed account, so tracking would not work. Enter another."))
+        return address
 
 
 @for_who_may("ideas.screen_idea")

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from accounts.registries.waiting import Kind, Queue, WaitingItem, items_of
 from core.governance import gettext_lazy
 from ideas.models import Idea, IdeaScore
-from ideas.services.scoring import FEWEST
+from ideas.services.scoring import FEWEST, scorers
 from persian.sample_english import sample_english
 
 State = Idea.State
@@ -19,7 +19,8 @@ def in_state(state):
 
 def without_scorers():
     """Ideas that passed screening and have fewer than two people without a conflict to score them."""
-    asked = Count("scores", filter=Q(scores__has_conflict=False))
+    counts = Q(scores__given_at__isnull=False) | Q(scores__has_conflict=False, scores__scorer__in=scorers())
+    asked = Count("scores", filter=counts)
     return Idea.objects.filter(state=State.SCREENED).annotate(asked=asked).filter(asked__lt=FEWEST)
 
 

@@ -15,7 +15,7 @@ from filing.services import move_row
 from ideas.models import Idea, IdeaProposal
 from ideas.notifications.letters import tell_submitter
 from ideas.services.conflicts import refuse_handling
-from ideas.services.scoring import can_be_scored
+from ideas.services.scoring import can_be_scored, release_scorer
 from ideas.services.states import lock_idea, move_idea, require_step, require_words
 
 State, Act = Idea.State, IdeaProposal.Act
@@ -45,6 +45,8 @@ def shortlist_idea(*, idea, agenda_item, by):
         raise ValidationError(_("At least two people can score this idea. Request scores first."), code="wrong_state")
     if idea.state not in (State.SCREENED, State.SHORTLISTED):
         require_step(idea, State.SHORTLISTED)
+    for score in idea.scores.waiting():
+        release_scorer(score, by=by)
     move_row(idea, State.SHORTLISTED, by=by, why=agenda_item.title[:200], agenda_item=agenda_item)
     raise_version(meeting)
     return idea

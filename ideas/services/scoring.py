@@ -33,6 +33,10 @@ def eligible_scorers(idea: Idea) -> QuerySet:
     return scorers().exclude(pk__in=barred_people(idea).values("pk"))
 
 
+def unasked_scorers(idea: Idea) -> QuerySet:
+    return eligible_scorers(idea).exclude(idea_scores__idea=idea)
+
+
 def can_be_scored(idea: Idea) -> bool:
     """If not, the council appraises the idea without scores."""
     return eligible_scorers(idea).count() >= FEWEST

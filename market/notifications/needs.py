@@ -115,9 +115,11 @@ def tell_cancelled(need, answers=()):
     return tell_everybody(composer, prefix, prefix, write, is_cancelled=True)
 
 
-def tell_restored(need):
+def tell_restored(need, *, was_withdrawn=False):
     """The cancellation was a mistake."""
     composer, subject = Composer(need), _("Not cancelled after all: %(need)s")
+    if was_withdrawn and need.is_state_purchase:
+        subject = _("Announced again: %(need)s")
 
     def write(firm, to, key):
         return composer.write(kinds.REOPENING, "reopened", subject, to, key=key, firm=firm)

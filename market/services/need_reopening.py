@@ -78,7 +78,7 @@ def restore_need(*, need: Need, by: User, why: str, deadline: dt.datetime | None
         NeedAddendum.objects.create(need=need, deadline=need.deadline, written_by=by)
     state = State.OPEN if need.deadline > timezone.now() else State.CLOSED
     _move_back(need, state, by, why, deadline=need.deadline)
-    need.delivery = tell_restored(need)
+    need.delivery = tell_restored(need, was_withdrawn=True)
     return need
 
 

@@ -204,6 +204,6 @@ def test_the_desk_asks_as_often_for_five_possible_scorers_as_for_one(
         build.user(email=f"scorer{number}@example.org").groups.add(groups[COUNCIL_MEMBER])
     client.force_login(facilitator)
     client.get(desk(idea))
-    with django_assert_num_queries(15):
+    with django_assert_num_queries(16):
         page = client.get(desk(idea))
     assert page.text.count('name="scorers"') == count + 1

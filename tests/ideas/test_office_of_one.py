@@ -11,6 +11,7 @@ from council.services import adopt_decision, settle_decision
 from council.services.revoking import revoke_decision
 from ideas import services
 from ideas.admin.forms import ShortlistForm
+from ideas.hooks.queues import without_scorers
 from ideas.models import QUESTIONS, Idea
 from ideas.services.conflicts import conflict_of
 from ideas.services.erasing import erase_submitter
@@ -83,6 +84,7 @@ def test_from_paper_to_a_draft_plan(clerk, motion, no_messages):
     assert idea.code not in desk.page.source
     assert "the council appraises it without scores" in tracking(idea)
     desk.press("Add to agenda", {"agenda_item": motion.agenda_item_id})
+    assert "Before the vote, link the idea" in desk.text
     services.propose_ideas(decision=motion, ideas=[idea], act="adopt", by=clerk)
     adopt_decision(decision=motion, by=clerk)
     desk.follow("Ideas", "Solar")
@@ -95,8 +97,10 @@ def test_from_paper_to_a_draft_plan(clerk, motion, no_messages):
 
 def test_paper_form_checks_the_contact_and_takes_a_closed_call(desk):
     call = build_ideas.call(closes_in=-1)
-    refused = submit_form(desk, ADD, TYPED | {"contact": "0916"})
-    assert (bool(refused.errors), Idea.objects.count()) == (True, 0)
+    User.objects.filter(pk=build.user(email="closed@example.org").pk).update(is_active=False)
+    for contact in ("0916", "closed@example.org"):
+        refused = submit_form(desk, ADD, TYPED | {"contact": contact})
+        assert (bool(refused.errors), Idea.objects.count()) == (True, 0)
     submit_form(desk, ADD, TYPED | {"call": call.pk}).accepted()
     assert Idea.objects.get().call == call
 
@@ -209,3 +213,19 @@ def test_decision_from_paper_is_no_agenda_item(clerk, idea, motion):
     assert set(ShortlistForm(idea=idea).fields["agenda_item"].queryset) == {motion.agenda_item, ballot.agenda_item}
     with pytest.raises(ValidationError, match="requires a decision"):
         shortlist(idea, entered, clerk)
+
+
+def test_idea_whose_scorer_left_is_a_task_with_both_ways_forward(clerk, idea, motion):
+    first, second = scorer(), scorer()
+    services.assign_scorers(idea=idea, scorers=[first, second], by=clerk)
+    services.give_score(idea=idea, by=first, grades=dict.fromkeys(QUESTIONS, 2))
+    first.groups.clear()
+    assert list(without_scorers()) == []
+    second.groups.clear()
+    assert list(without_scorers()) == [idea]
+
+    assert "Request scores" not in Person(clerk).admin("ideas_idea_change", idea.pk).text
+    scorer()
+    assert "Request scores" in Person(clerk).admin("ideas_idea_change", idea.pk).text
+    shortlist(idea, motion, clerk)
+    assert [score.scorer for score in idea.scores.all()] == [first]

@@ -17,6 +17,7 @@ from market.models import Need, ProcurementCase
 from market.services.case_corrections import correct_case
 from market.services.cases import check_case, reject_case
 from market.services.need_cases import report_need
+from market.services.need_reopening import restore_need
 from market.services.needs import close_needs, withdraw_need, write_letters
 from market.services.purchases import conclude_purchase
 from persian.jalali import format_day, format_moment, today
@@ -203,3 +204,12 @@ def test_whoever_the_last_release_told_hears_of_a_correction_once(client, tender
     correct(client, tender, city="اهواز")
 
     assert (delivered(), mail.outbox[0].subject) == (["firm@example.org"], "اصلاح مناقصه: تعمیر چاپگر")
+
+
+def test_restored_announcement_does_not_speak_of_a_cancellation(tender, agent):
+    for step in (withdraw_need, restore_need):
+        delivered()
+        step(need=tender, why="اشتباه", by=agent)
+    delivered()
+
+    assert mail.outbox[-1].subject == "انتشار دوباره آگهی: تعمیر چاپگر"
