@@ -8,7 +8,7 @@ class MembersConfig(AppConfig):
     verbose_name = _("Member firms")
 
     def ready(self):
-        from accounts.registries import address_changes, personal_data, waiting
+        from accounts.registries import address_changes, closures, personal_data, waiting
         from accounts.registries.start import on_start
         from council.registries import section_changes
         from filing import data_checks
@@ -24,7 +24,7 @@ class MembersConfig(AppConfig):
         from members.notifications import returns
         from members.registries import lists, personal_records
         from members.registries.panels import desk_panels
-        from members.services import deletion, exports, snapshots, survey_closing
+        from members.services import deletion, exports, paused_invitations, snapshots, survey_closing
         from members.services.directory import republishing
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
@@ -47,6 +47,7 @@ class MembersConfig(AppConfig):
         personal_data.register("firms", erasing.erase_person)
         personal_data.register_addresses("firms", erasing.addresses_written_to)
         address_changes.register("firms", follow_address)
+        closures.handlers["firms"] = paused_invitations.end_invitations_of_closed_account
         section_changes.register("directory", lambda ids: republishing(sections__in=ids))
         waiting.register(15, waiting_items, is_cacheable=True)
         waiting.register(27, return_items, is_cacheable=True)

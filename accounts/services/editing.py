@@ -16,6 +16,7 @@ from accounts.domain.verified_addresses import proved_addresses
 from accounts.models import User
 from accounts.notifications import letters
 from accounts.notifications.invitations import tell_appointed
+from accounts.registries import closures
 from accounts.services import ROLE_TAKEN
 from accounts.services.proof import note_new_addresses, settle_addresses
 from filing.services import record_change
@@ -52,6 +53,9 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
     for name, (on, off) in FLAGS.items():
         if after[name] != before.get(name, False):
             record_change(user, by=by, old=off if after[name] else on, new=on if after[name] else off)
+    if before["is_active"] and not user.is_active:
+        for handler in closures.handlers.values():
+            handler(user)
     new = note_new_addresses(user, before)
     settle_addresses(user, before.get("proved", ()))
     if before.get("proved") and not proved_addresses(user) and not can_send_messages():

@@ -1,9 +1,16 @@
 """A firm's stored contact, without the addresses of people who have left the firm."""
 
+import datetime as dt
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
+from typing import Any
 
+from django.utils import timezone
+
+from accounts.models import User
 from members.models import Firm, Representative
+from persian.contacts import mobile_of
 
 
 @dataclass(frozen=True)
@@ -18,14 +25,54 @@ class Contact:
 
 
 def current_contact(firm: Firm, representatives: Iterable[Representative] | None = None) -> Contact:
-    """Pass all of the firm's ``representatives``, past and present, if they are loaded. Each leaver costs a query."""
-    rows = list(firm.representatives.select_related("user") if representatives is None else representatives)
-    current = {row.user for row in rows if row.is_current and row.user.is_active}
-    gone = set()
-    for user in {row.user for row in rows} - current:
-        gone |= {user.email, user.mobile, *user.earlier_addresses.values_list("address", flat=True)}
-    gone -= {address for user in current for address in (user.email, user.mobile)}
+    """Pass all of the firm's ``representatives``, past and present, if they are loaded."""
+    gone = paused_addresses(firm, representatives)
     email = "" if firm.contact_email in gone else firm.contact_email
     phone, mobile = ("", "") if firm.contact_mobile in gone else (firm.contact_phone, firm.contact_mobile)
     former = [address for address in (firm.contact_phone, firm.contact_email) if address not in ("", email, phone)]
     return Contact(firm.contact_person if email or phone or not former else "", email, phone, mobile, former)
+
+
+def paused_addresses(
+    firm: Firm, representatives: Iterable[Representative] | None = None, *, leaver: User | None = None
+) -> set[str]:
+    """The addresses that may reach ``leaver``, or anybody who has left. Each leaver costs three queries."""
+    rows = list(firm.representatives.select_related("user") if representatives is None else representatives)
+    current = {row.user for row in rows if row.is_current and row.user.is_active and row.user != leaver}
+    paused = set()
+    for user in {leaver} if leaver else {row.user for row in rows} - current:
+        own = {user.email, user.mobile, *user.earlier_addresses.values_list("address", flat=True)}
+        left_at = max(_left_at(row) for row in rows if row.user == user)
+        paused |= _linked_addresses(firm, set(filter(None, own)) | _invited_addresses(firm, user, rows), left_at)
+    return paused - {address for user in current for address in (user.email, user.mobile)}
+
+
+def _left_at(row: Representative) -> dt.datetime:
+    """A closed account left at its last sign-in. One that is being erased is leaving now."""
+    last_seen = timezone.now() if row.user.is_active else row.user.last_login
+    return row.left_at or max(row.joined_at, last_seen or row.joined_at)
+
+
+def _invited_addresses(firm: Firm, user: User, rows: list[Representative]) -> set[str]:
+    """An invitation does not record who accepted it: that is the next person who joined."""
+    used: Iterable[Any] = firm.invitations.exclude(used_at=None).values_list("contact", "used_at")
+    return {address for address, at in used if next((row.user for row in rows if row.joined_at >= at), None) == user}
+
+
+def _linked_addresses(firm: Firm, own: set[str], left_at: dt.datetime) -> set[str]:
+    """``own`` and what the contact held beside them until ``left_at``, unless deleted and typed again since."""
+    versions = Firm.history.filter(id__in=firm.records).order_by("history_id")
+    fields = ("id", "history_date", "state", "contact_email", "contact_phone")
+    linked, is_merge = set(own), False
+    previous: dict[int, set[str]] = defaultdict(set)
+    deleted: dict[int, set[str]] = defaultdict(set)
+    for record, saved_at, state, email, phone in versions.values_list(*fields):
+        held = {email, mobile_of(phone)} - {""}
+        if saved_at <= left_at:
+            linked |= held if held & own else set()
+        elif not is_merge:
+            linked -= (held - previous[record]) & deleted[record]
+            deleted[record] |= previous[record] - held
+        previous[record] = held
+        is_merge = state == Firm.State.MERGED  # the next version is written by the merge, not typed
+    return linked

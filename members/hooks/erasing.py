@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from accounts.models import User, pseudonym_address
 from accounts.registries.personal_data import addresses_of, blank_letters, pseudonymise_user
 from accounts.services.drafts import delete_drafts
+from members.domain.contacts import paused_addresses
 from members.domain.matching import match_key
 from members.importing.firms import FIRMS
 from members.models import Enquiry, ExportJob, Firm, RegistrationDraft, Representative, RepresentativeInvitation
@@ -21,6 +22,7 @@ from members.registries.personal_records import PersonalRecord, Producer, by_con
 from members.services.duplicates import name_keys
 from members.services.erasure import erase_record, erase_with_linked, is_erasable
 from members.services.exports import take_back
+from members.services.paused_invitations import end_paused_invitations
 from post.models import Message
 
 
@@ -34,6 +36,10 @@ def erase_person(user):
     """
     addresses = addresses_of(user)
     tombstone = pseudonym_address(user.pk)
+    for producer in own_producers(user):
+        erase_with_linked(producer)
+    for firm in Firm.objects.filter(representatives__user=user).distinct():
+        erase_paused_addresses(firm, user)
     delete_drafts(RegistrationDraft.objects.filter(contact__in=addresses, sent_at__isnull=True), "documents")
     RegistrationDraft.objects.filter(contact__in=addresses).update(contact=tombstone, payload={})
     RepresentativeInvitation.objects.filter(contact__in=addresses).update(contact=tombstone)
@@ -43,12 +49,21 @@ def erase_person(user):
     representations = Representative.objects.filter(user=user)
     if representations.exists():
         own = representations.values("firm_id")
-        for producer in own_producers(user):
-            erase_with_linked(producer)
         erase_contacts(user, addresses, Firm.objects.filter(Q(pk__in=own) | Q(merged_into__in=own)))
         take_back(ExportJob.objects.filter(kind=FIRMS))
     representations.update(position="", removal_reason="")
     representations.current().update(left_at=timezone.now())
+
+
+def erase_paused_addresses(firm: Firm, user: User) -> None:
+    """Nothing would mark them after the erasure. Another representative's address and a producer's mobile stay."""
+    end_paused_invitations(firm, user)
+    others = firm.representatives.exclude(user=user).values_list("user__email", "user__mobile")
+    addresses = paused_addresses(firm, leaver=user).difference(*others)
+    if firm.is_producer:
+        addresses.discard(firm.contact_mobile)
+    firm.invitations.filter(contact__in=addresses).update(contact=pseudonym_address(user.pk))
+    erase_contacts(user, addresses, Firm.objects.filter(pk__in=firm.records))
 
 
 def own_producers(user):

@@ -9,12 +9,12 @@ from django.utils.translation import gettext as _
 
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.registries.personal_data import addresses_of
 from accounts.services import give_role
 from filing.services import record_change
 from members.domain.recipients import represents
 from members.models import Firm, Representative
 from members.notifications.colleagues import tell_of_change
+from members.services.paused_invitations import end_paused_invitations
 from members.services.review import refuse_own, require_reason
 from members.services.states import lock_firm
 from post.models import Message
@@ -38,7 +38,7 @@ def remove_representative(*, representative: Representative, by: User, reason: s
     require_reason(reason)
     row.left_at, row.removed_by, row.removal_reason = timezone.now(), by, reason
     row.save(update_fields=["left_at", "removed_by", "removal_reason"])
-    firm.invitations.open().filter(contact__in=addresses_of(row.user)).update(expires_at=row.left_at)
+    end_paused_invitations(firm, row.user)
     record_change(firm, by=by, old="representative", new="representative removed", why=str(row.user_id))
     return tell_of_change(row, reason=reason)
 

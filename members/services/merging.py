@@ -16,6 +16,7 @@ from members.models.firm import NO_MOBILE
 from members.registries import merging as rules
 from members.services.directory import publish_firms
 from members.services.membership import gaps_between, periods_of
+from members.services.paused_invitations import end_paused_invitations
 from members.services.review import refuse_own, same_identifier, told
 from persian.contacts import mobile_of
 from post.models import Message
@@ -105,6 +106,7 @@ def merge_records(
     for name, rows in details.lists.items():
         getattr(keep, name).set(rows)
     rules.move_all(rules.Merge(keep, duplicate, by), choices)
+    end_paused_invitations(keep)
     _readdress_messages(keep, duplicate)
     record_change(duplicate, by=by, old=former_states[1], new=State.MERGED, why=keep.tracking_code)
     record_change(keep, by=by, old="", new="duplicate merged", why=duplicate.tracking_code)

@@ -13,12 +13,12 @@ from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, read_le
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.forms.sign_in_fields import refuse_unreachable
 from accounts.models import EarlierAddress, canonical_address
-from accounts.registries.personal_data import addresses_of
 from accounts.services import give_role, open_account
 from accounts.services.proof import give_up_claim
 from filing.services import record_change
 from members.models import Firm, Representative, RepresentativeInvitation
 from members.notifications.representatives import send_invitation
+from members.services.paused_invitations import end_paused_invitations
 from members.services.states import lock_firm
 from persian.digits import localised
 from post.channels import can_send_messages
@@ -161,7 +161,7 @@ def stop_representing(*, firm, user):
         )
     if not people.filter(user=user).update(left_at=timezone.now()):
         raise ValidationError(_("You do not represent this firm."), code="gone")
-    firm.invitations.open().filter(contact__in=addresses_of(user)).update(expires_at=timezone.now())
+    end_paused_invitations(firm, user)
     record_change(firm, by=user, old="representative", new="representative left")
 
 

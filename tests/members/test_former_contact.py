@@ -17,7 +17,7 @@ from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 EMAIL, PHONE, MOBILE = "reza@example.org", "09161234567", "+989161234567"
-MARK = "belongs to someone who no longer represents this member"
+MARK = "may belong to someone who no longer represents this member"
 
 
 @pytest.fixture
