@@ -9,6 +9,7 @@ from members.domain.conflicts import is_barred
 from members.importing.rows import Row
 from members.models import Firm
 from members.models.firm import NUMBER_OF_KIND
+from members.services.duplicates import STANDING
 from members.services.staff_entry import edit_member
 from spreadsheets.importing.undo import lock_rows
 
@@ -16,10 +17,10 @@ EDIT = "members.change_firm"
 
 
 def fillable_fields(row: Row, firm: Firm, by: User | None) -> set[str]:
-    """The fields of the row's firm that this user's file may fill in."""
-    if firm.state not in Firm.MEMBER_STATES or by is None or not by.has_perm(EDIT) or is_barred(firm, by):
+    """The fields of the row's firm that this user's file may fill in. An application gains only a number."""
+    if firm.state not in STANDING or by is None or not by.has_perm(EDIT) or is_barred(firm, by):
         return set()
-    names = set() if firm.city else {"city"}
+    names = set() if firm.city or firm.state not in Firm.MEMBER_STATES else {"city"}
     number = NUMBER_OF_KIND.get(row.legal_kind, [""])[0]
     loses_guild = firm.guild and firm.legal_kind == Firm.LegalKind.GUILD and number == "national_id"
     if number in row.values and not (firm.official_number or firm.is_producer or loses_guild):

@@ -3,7 +3,7 @@
 ``answers`` is what the person said about this file: ``columns`` {key of a head: column, '' for none}; ``words``
 {column: {word of the file: what it means, '' for nothing}}; ``values`` {column: value of all new firms that have none},
 with the answers about the file's layout;
-``alike`` {row, or * for all others: "same" or "other"}; ``digits`` of a licence number; ``empties``: the blank cells
+``alike`` {question: "same" or "other", *: "other"}; ``digits`` of a licence number; ``empties``: the blank cells
 that empty what is there, as "row:column", or True for all.
 """
 
@@ -19,6 +19,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from members.domain.matching import match_key
+from members.domain.similar_names import similar_firms
 from members.importing.blanks import fillable_fields
 from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PAGE, REQUIRED, FirmColumns
 from members.importing.licences import lost_zeros, pad_licences
@@ -48,6 +49,8 @@ SAME_NAME = gettext_lazy(
     "If they are two firms, give each its national ID or licence number."
 )
 SAME_FIRM = gettext_lazy("Rows %(row)s and %(own)s refer to the same existing firm. Delete one of them.")
+SIMILAR_NAME = gettext_lazy("“%(name)s” resembles “%(other)s” in row %(row)s. If they are one firm, delete one row.")
+NAME_KEPT = gettext_lazy("The file has a different name for an existing firm. The firm keeps its current name.")
 ONLY_A_NAME = gettext_lazy("The row has only a name: “%(name)s”. If this is a note, delete it from the file.")
 FILLS_BLANKS = gettext_lazy("A member’s missing details are filled in. The member is notified, if it can be reached.")
 PUBLIC_CITY = gettext_lazy("The member is listed in the directory, so its city becomes public.")
@@ -177,7 +180,7 @@ def settle(checked: Checked, names: set[str], said: dict[str, Any], by: User | N
     if said.get("digits"):
         pad_licences(checked.rows, said["digits"])
     doubtful = find_standing(checked.rows, said.get("alike", {}))
-    asked_about = {pair["key"] for pair in doubtful}
+    asked_about = {pair["row_key"] for pair in doubtful}
     new = [row for row in checked.rows if row.there is None and row.key not in asked_about]
     missing = fill_missing(new, checked, names, said.get("values"))
     for row in checked.rows:
@@ -191,6 +194,7 @@ def settle(checked: Checked, names: set[str], said: dict[str, Any], by: User | N
     checked.problems.sort(key=lambda one: (one[3:], one[0]))
     if checked.problems:
         return
+    warn_of_similar_rows(new, checked)
     licensed = [row for row in checked.rows if "licence_number" in row.fills] + [row for row in new if not row.is_other]
     checked.questions = {
         name: question
@@ -198,6 +202,7 @@ def settle(checked: Checked, names: set[str], said: dict[str, Any], by: User | N
             "missing": missing,
             "words": words_asked(checked),
             "alike": doubtful[:MOST_ASKED],
+            "more_alike": len(doubtful[MOST_ASKED:]),
             "zeros": None if "digits" in said else lost_zeros(licensed),
         }.items()
         if question
@@ -276,6 +281,16 @@ def refuse_twins(checked: Checked) -> None:
             checked.refuse(row, name, ValidationError(text % places))
 
 
+def warn_of_similar_rows(new: list[Row], checked: Checked) -> None:
+    rows = [row for row in new if not row.as_typed.is_producer]
+    unnumbered = [row for row in rows if not row.has_number]
+    found = similar_firms([row.as_typed for row in unnumbered], [row.as_typed for row in rows])
+    for row, positions in zip(unnumbered, found, strict=True):
+        if other := next((rows[position] for position in positions if rows[position] is not row), None):
+            names = {"name": row.name, "other": other.name, "row": place_in_words(other, row)}
+            checked.layout.warnings.add(SIMILAR_NAME % names, row.sheet, row.number)
+
+
 def check_producers(new: list[Row], checked: Checked) -> None:
     """Refuse them where the cluster has none, and say what a reader of the preview may overlook."""
     producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
@@ -297,6 +312,8 @@ def compare(row: Row, checked: Checked, by: User | None) -> None:
     """Unchanged, changed, or a mistake: apart from a member's blanks, a reviewed firm is changed on its own page."""
     different = [name for name in row.given if differs(row, name)]
     row.action = "changed" if different else "unchanged"
+    if row.keeps_name:
+        checked.layout.warnings.add(NAME_KEPT, row.sheet, row.number)
     if different and not is_untouched(row.there):
         fillable = fillable_fields(row, row.there, by)
         text = _("“%(firm)s” already exists (“%(state)s”) with a different value. Change it on the firm’s own page.")

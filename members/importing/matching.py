@@ -8,6 +8,7 @@ from django.http import HttpRequest, QueryDict
 from django.utils.translation import gettext as _
 
 from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, FirmColumns
+from members.importing.standing import OTHER, SAME
 from members.models import ImportJob
 from members.services.imports import answer_import
 from persian.numbers import number
@@ -18,7 +19,6 @@ from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unkn
 from spreadsheets.importing.wizard import shown
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
 
-ANSWERS = ("same", "other")
 State = ImportJob.State
 MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can be
 
@@ -129,10 +129,16 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
 
 
 def answers_alike(rows: list[dict[str, Any]], said: QueryDict) -> dict[str, str]:
-    """{row: same or other}. The answer for all rows is the default."""
-    keys = ["*", *(str(row.get("key", row["row"])) for row in rows)]
-    found = {key: said.get(f"alike-{key}", "") for key in keys}
-    found = {key: text for key, text in found.items() if text in ANSWERS}
-    if rows and "*" not in found and len(found) < len(rows):
-        raise ValidationError(_("For each row, specify whether it is the existing firm."))
+    """{question: same or other}. Similar names may be sister firms, so only "other" can be answered for all."""
+    found = {"*": OTHER} if said.get("alike-*") == OTHER else {}
+    matched = set()
+    for row in rows:
+        key = str(row.get("key", row["row"]))
+        found[key] = said.get(f"alike-{key}") or found.get("*", "")
+        if found[key] not in (SAME, OTHER):
+            raise ValidationError(_("For each row, specify whether it is the existing firm."))
+        if found[key] == SAME:
+            if row.get("row_key", key) in matched:
+                raise ValidationError(_("Row %(row)s can match only one existing firm.") % {"row": number(row["row"])})
+            matched.add(row.get("row_key", key))
     return found

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from copy import copy
 from dataclasses import dataclass, field
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -43,6 +43,7 @@ class Row:
     there: Firm | None = None
     is_named: bool = False
     is_other: bool = False
+    keeps_name: bool = False  # the existing firm's name differs from the row's, and stays
     firm: Firm = BLANK
     lists: dict[str, list[Any]] = field(default_factory=dict)
     given: tuple[str, ...] = ()
@@ -73,6 +74,14 @@ class Row:
             return producer_key(self.mobile, self.name)
         name = "national_id" if self.legal_kind == Kind.COMPANY else "licence_number"
         return (name, self.values.get(name)) if self.has_number else ("name", match_key(self.name) or None)
+
+    @cached_property
+    def as_typed(self) -> Firm:
+        """An unsaved firm with the row's names and numbers, for comparing names."""
+        values = {name: self.values.get(name, "") for name in ("name", "name_en", *NUMBERS)}
+        firm = Firm(legal_kind=self.legal_kind, **values)
+        firm.set_match_keys()
+        return firm
 
     @property
     def has_number(self) -> bool:
@@ -161,6 +170,8 @@ def make_firm(row: Row, emptied: Iterable[str], asked: Iterable[str]) -> dict[st
     ``emptied``: blank cells that clear a value. ``asked``: columns with an open question.
     """
     said = row.values | dict.fromkeys(emptied)
+    if row.keeps_name:
+        del said["name"]
     if row.there and row.has_number and not (row.there.official_number or row.there.is_producer):
         said["legal_kind"] = row.legal_kind  # its first number shows whether it is a company or a shop
     row.given = tuple(said)

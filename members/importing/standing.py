@@ -1,19 +1,20 @@
 """Match imported rows to existing firms by number, name, export code or the user's answer."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q, QuerySet, prefetch_related_objects
 
 from members.domain.matching import match_key
+from members.domain.similar_names import name_keys, names_overlap, similar_firms
 from members.importing.columns import LISTS
 from members.importing.rows import Row, producer_key
 from members.models import Firm, FirmReview
-from members.services.duplicates import name_keys, spellings
+from members.services.duplicates import STANDING, spellings
 
 AT_A_TIME = 500
 MOST_ZEROS = 4  # that a licence number begins with
-SAME = "same"
+SAME, OTHER = "same", "other"
 Key = tuple[str, str | None]
 LOOKUPS = {  # by the column that identifies a row: the stored field, and the firms that are known by it
     "national_id": ("national_id", Q(legal_kind=Firm.LegalKind.COMPANY)),
@@ -27,9 +28,9 @@ GONE = (Firm.State.LEFT, Firm.State.MERGED)  # a former member gets its old reco
 def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]:
     """Set each row's ``there`` and return the doubtful matches.
 
-    ``said``: the user's answers by row; ``*`` applies to all others.
+    ``said``: the user's answers by question; ``*`` can answer "other" for all the rest.
     """
-    doubtful = []
+    doubtful, similar = [], similar_by_row(rows)
     for start in range(0, len(rows), AT_A_TIME):
         some = rows[start : start + AT_A_TIME]
         there = by_number([row.identifier for row in some])
@@ -38,22 +39,56 @@ def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]
             own = named.get(row.code) or named.get(row.page)
             row.is_named = is_own(row, own)
             row.there = own if row.is_named else there.get(row.identifier)
-        for row, firm in look_alike([row for row in some if row.there is None]):
-            answer = said.get(row.key) or said.get("*")
-            if answer is None:
-                facts = {
-                    "name": row.name,
-                    "there": str(firm),
-                    "number": firm.official_number or firm.contact_phone,
-                }
-                doubtful.append({"row": row.number, "key": row.key} | facts)
-            elif answer != SAME:
-                row.is_other = True
-            else:
-                row.there = firm
+        keep_names(some)
+        unmatched = [row for row in some if row.there is None]
+        closest = {row.key: firm for row, firm in look_alike(unmatched)}
+        for row in unmatched:
+            doubtful += apply_answers(row, closest.get(row.key), similar.get(row.key, ()), said)
+        prefetch_related_objects([row.there for row in unmatched if row.there], *LISTS, "reviews")
         for row in some:
             give_back_zeros(row)
     return doubtful
+
+
+def similar_by_row(rows: list[Row]) -> dict[str, Iterable[Firm]]:
+    """The members and waiting applications with a similar name, producers aside. One query."""
+    rows = [row for row in rows if not row.as_typed.is_producer]
+    firms = list(Firm.objects.filter(state__in=STANDING).exclude(legal_kind=Firm.LegalKind.PRODUCER))
+    found = similar_firms([row.as_typed for row in rows], firms)
+    return {row.key: (firms[position] for position in positions) for row, positions in zip(rows, found, strict=True)}
+
+
+def apply_answers(
+    row: Row, closest: Firm | None, similar: Iterable[Firm], said: dict[str, str]
+) -> list[dict[str, Any]]:
+    """Match the row to the firm that the user called the same, or else return its open questions."""
+    candidates = {row.key: closest} if closest else {}
+    candidates |= {f"{row.key}/{firm.pk}": firm for firm in similar if firm != closest}
+    questions = []
+    for key, firm in candidates.items():
+        if said.get(key) == SAME:
+            row.there, row.keeps_name = firm, has_other_name(row, firm)
+            return []
+        if OTHER not in (said.get(key), said.get("*")):
+            facts = {"name": row.name, "there": str(firm), "number": firm.official_number or firm.contact_phone}
+            questions.append({"row": row.number, "row_key": row.key, "key": key} | facts)
+    row.is_other = bool(candidates) and not questions
+    return questions
+
+
+def has_other_name(row: Row, firm: Firm) -> bool:
+    """A producer's row and a row with an export code state the name, so theirs is compared like any other value."""
+    return row.name not in ("", firm.name) and not (row.is_named or firm.is_producer)
+
+
+def keep_names(rows: list[Row]) -> None:
+    """A firm that resembles its row keeps its name. A file still corrects an application imported with a number."""
+    pairs = [(row, row.there) for row in rows if row.there and has_other_name(row, row.there)]
+    versions = Firm.history.filter(id__in=[firm.pk for _row, firm in pairs], national_id=None, licence_number=None)
+    once_unnumbered = set(versions.values_list("id", flat=True))
+    for row, firm in pairs:
+        resembles = names_overlap(row.as_typed, firm) or bool(row.mobile and row.mobile == firm.contact_mobile)
+        row.keeps_name = resembles and (firm.pk in once_unnumbered or not is_untouched(firm))
 
 
 def full(firms: QuerySet[Firm]) -> QuerySet[Firm]:
@@ -148,7 +183,7 @@ def look_alike(rows: list[Row]) -> list[tuple[Row, Firm]]:
 
 
 def names_of(row: Row) -> list[str]:
-    return [key for name in (row.name, row.values.get("name_en", "")) if (key := match_key(name))]
+    return [key for key in (row.as_typed.match_key, row.as_typed.match_key_en) if key]
 
 
 def differs(row: Row, name: str) -> bool:

@@ -17,6 +17,7 @@ from members.importing.rows import Row
 from members.importing.standing import is_undone, is_untouched
 from members.models import Firm, FirmReview
 from members.services.directory import publish_firms
+from members.services.duplicates import STANDING
 from spreadsheets.importing.undo import Undo, dependents, in_chunks, lock_rows
 
 
@@ -71,10 +72,10 @@ class UndoFirms(Undo[User]):
 
 
 def is_as_filled(firm: Firm, former: dict[str, Any]) -> bool:
-    """Whether it is still a member, with the values that the import gave it."""
+    """Whether it is still a member or an applicant, with the values that the import gave it."""
     filled = firm.history.filter(history_id__gt=former["version"] or 0).earliest("history_id")
     is_same = all(getattr(firm, name) == getattr(filled, name) for name in (*former["fields"], "guild"))
-    return is_same and firm.state in Firm.MEMBER_STATES
+    return is_same and firm.state in STANDING
 
 
 def close_applications(firms: list[Firm], by: User, reason: str) -> None:

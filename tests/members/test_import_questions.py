@@ -209,7 +209,7 @@ def test_a_licence_that_came_as_a_number_is_asked_about_though_no_firm_is_there(
     assert sent(xlsx([HEADS, [*other[:3], 17654321.0, *other[4:]]])).state == State.READY
 
 
-def test_one_answer_holds_for_all_rows_that_look_like_firms(client, facilitator):
+def test_several_rows_are_matched_on_one_page(client, facilitator):
     client.force_login(facilitator)
     rows = [[f"فروشگاه {number}", *NAKHL[1:3], f"0{number}234567", *NAKHL[4:]] for number in range(1, 4)]
     written(client, sent(xlsx([HEADS, *rows]), by=facilitator))
@@ -217,7 +217,7 @@ def test_one_answer_holds_for_all_rows_that_look_like_firms(client, facilitator)
     job = sent(text([HEADS, *lost]), "firms.csv", by=facilitator)
     assert len(job.findings["questions"]["alike"]) == 3
 
-    job = answered(client, job, **{"alike-*": "same"})
+    job = answered(client, job, **{f"alike-{row}": "same" for row in (2, 3, 4)})
 
     assert job.counts == {"new": 0, "changed": 0, "unchanged": 3}
 
