@@ -9,17 +9,20 @@ class ReachConfig(AppConfig):
     def ready(self) -> None:
         from accounts.registries import mistakes, personal_data, waiting
         from actionplans.registries import measures
+        from filing import data_checks
         from members.registries import staff_page as registry
         from members.registries.merging import Move, register
         from members.services.erasure import register_eraser
         from reach.domain import timeline
         from reach.hooks import erasing, panels
+        from reach.hooks.data_checks import JOINING_DATES
         from reach.hooks.measures import MEASURES
 
         register("reach.Visit.firm", Move())
         mistakes.register("reach.Visit.firm", mistakes.Delete())
         register_eraser(erasing.erase_notes)
         personal_data.register("notes of visits", erasing.erase_person)
+        data_checks.register(JOINING_DATES)
         waiting.register(28, panels.waiting_items, is_cacheable=True)
         registry.actions.register(70, panels.record_visit)
         registry.cards.register(10, panels.follow_ups)

@@ -1,5 +1,6 @@
 """Staff approve the members of an import in one step, with their consent to be listed, and invite their contacts."""
 
+import datetime as dt
 from collections.abc import Iterable
 from typing import Any
 
@@ -13,6 +14,7 @@ from members.importing.standing import by_number, identifier
 from members.models import Firm, FirmReview, ImportJob
 from members.models.firm import CONFIRMED_FOR
 from members.services.directory import publish_firms
+from members.services.membership import require_past
 from members.services.profile import has_chosen
 from members.services.rejoining import readmit_with
 from members.services.review import told
@@ -70,12 +72,14 @@ def invitable(job: ImportJob) -> Any:
     return firms.exclude(pk__in=[firm.pk for firm in once_represented if not takeover_address(firm)])
 
 
-def approve_imported(*, firms: Iterable[Firm], by: User, channel: str = "") -> int:
+def approve_imported(*, firms: Iterable[Firm], by: User, channel: str = "", joined_on: dt.date | None = None) -> int:
     """Returns how many are members now. With ``channel``, all of them have agreed to be listed in that way.
 
     Only firms that came by a file and that nobody has reviewed since. A former member gets its old record back. A
     hundred at a time, each batch in its own transaction. Raises ValidationError; what was approved before stays.
+    New members without a date in the file joined on ``joined_on``, or today.
     """
+    require_past(joined_on or today())
     waiting = sorted(firms, key=lambda firm: firm.pk)
     for start in range(0, len(waiting), APPROVED_AT_A_TIME):
         batch = waiting[start : start + APPROVED_AT_A_TIME]
@@ -85,17 +89,18 @@ def approve_imported(*, firms: Iterable[Firm], by: User, channel: str = "") -> i
         }
         for pk, old in returning.items():
             _readmit(pk, old, by, channel)
-        approve_batch([firm.pk for firm in batch if firm.pk not in returning], by, channel)
+        approve_batch([firm.pk for firm in batch if firm.pk not in returning], by, channel, joined_on)
     return len(waiting)
 
 
 @transaction.atomic
-def approve_batch(keys: list[int], by: User, channel: str = "") -> int:
+def approve_batch(keys: list[int], by: User, channel: str = "", joined_on: dt.date | None = None) -> int:
+    require_past(joined_on or today())
     firms = _lock_unreviewed(keys, by)
     for firm in firms:
-        firm.active_since = firm.active_since or today()  # the file may say that it was a member before the portal
+        _list(firm, channel)  # before the dates are set: undoing the admission restores the version that this saves
+        firm.active_since = firm.active_since or joined_on or today()
         firm.confirmed_until = today() + CONFIRMED_FOR
-        _list(firm, channel)
         try:
             with transaction.atomic():
                 move_firm(firm, state=State.ACTIVE, act=Act.APPROVED, by=by)

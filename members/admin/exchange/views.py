@@ -8,11 +8,13 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils.http import urlencode
 from django.utils.translation import gettext as _
 
 from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may, framed
 from filing.idempotency import claim
+from members.forms.import_approval import ApprovalForm
 from members.importing.columns import COLUMNS
 from members.importing.matching import answer, shown_job
 from members.importing.undo import UndoFirms
@@ -83,6 +85,7 @@ def import_job(request, pk):
     refused = request.POST if request.POST.get("act") == "answer" and job.state == State.MATCHING else None
     waiting = imported_by(job).count() if job.state == State.DONE else 0
     decides = job.state == State.DONE and request.user.has_perm("members.approve_firm")
+    is_undated = decides and approvable(job, request.user).filter(active_since=None).exists()
     context = frame(
         request,
         title=_("Firm import"),
@@ -90,6 +93,8 @@ def import_job(request, pk):
         waiting=waiting,
         written=undo.batches(request.user).first() if job.state == State.DONE else None,
         may_approve=decides and waiting > 0 and approvable(job, request.user).exists(),
+        approval=ApprovalForm(initial=(request.POST or request.GET).dict()) if is_undated else None,
+        channel=request.POST.get("channel", "no"),
         channels=Channel.choices if asks_for_consent(job) else [],
         invitable=invitable(job).count() if decides else 0,
         states=State,
@@ -106,20 +111,25 @@ def asks_for_consent(job):
 
 
 def approve(request, job):
-    """As many as one request has time for; the button stays for the others."""
+    """As many as one request has time for. If others remain, returns the page's URL with the date filled in."""
+    form = ApprovalForm(request.POST)
+    if not form.is_valid():
+        raise ValidationError(form.errors["joined_on"])
     channel = request.POST.get("channel", "")
     channel = channel if channel in Channel.values and asks_for_consent(job) else ""
     approved, end = 0, time.monotonic() + APPROVING_FOR
     while firms := approvable(job, request.user).order_by("pk")[:APPROVED_AT_ONCE]:
-        approved += approve_imported(firms=firms, by=request.user, channel=channel)
+        approved += approve_imported(firms=firms, by=request.user, channel=channel, **form.cleaned_data)
         if time.monotonic() > end:
             break
     messages.success(request, _("%(count)s firms are now members.") % {"count": localised(approved)})
     if left := approvable(job, request.user).count():
         text = _("%(count)s firms are still pending. Click the button again to process them.")
         messages.warning(request, text % {"count": localised(left)})
-    elif "invite" in request.POST:
+        return f"{request.path}?{urlencode({'joined_on': request.POST.get('joined_on', '')})}"
+    if "invite" in request.POST:
         invite(request, job, end)
+    return request.path
 
 
 def invite(request, job, end):
@@ -149,6 +159,6 @@ def import_actions(request, job):
         step("empty", perform=partial(answer_import, job=job, empties=True)),
         step("empty-ticked", perform=partial(answer_import, job=job, empties=ticked) if ticked else None),
         step("drop", perform=partial(drop_import, job=job, by=request.user), done=discarded),
-        decision("approve", perform=partial(approve, request, job)),
+        decision("approve", perform=partial(approve, request, job), success_url=lambda url: url),
         decision("invite", perform=lambda: invite(request, job, time.monotonic() + APPROVING_FOR)),
     ]

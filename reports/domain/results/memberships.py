@@ -26,14 +26,16 @@ class Memberships:
         """Whether each is sample data, for the firms that were members in that period, even if they left.
 
         A ``contacted`` member counts even if it was entered later, as when earlier years are recorded afterwards.
+        If nobody had joined by then, the members are unknown: the contacted ones alone would always make 100%.
         """
         firms, endings, gaps = self._rows
         left_later = {firm for firm, day in endings if day >= first}
         away = {firm for firm, left_on, rejoined_on in gaps if left_on < first and rejoined_on > last}
-        return {
+        members = {
             pk: is_sample
             for pk, state, since, is_sample in firms
             if (state in Firm.MEMBER_STATES or pk in left_later)
             and pk not in away
             and (since <= last or pk in contacted)
         }
+        return members if any(since <= last for pk, _state, since, _is_sample in firms if pk in members) else {}
