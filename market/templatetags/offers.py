@@ -7,13 +7,11 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from market.admin.status import request_status
-from members.domain.contacts import current_contact
 from persian.digits import localised
 from persian.jalali import day_and_month, today
 
 register = template.Library()
 register.filter(request_status)
-register.filter(current_contact)
 
 
 @register.filter

@@ -16,7 +16,7 @@ def follow_address(change: AddressChange) -> None:
     change.move(Enquiry.objects.all(), "contact")
     change.move(RegistrationDraft.objects.filter(confirmed_at__isnull=False), "contact")
     change.move(RepresentativeInvitation.objects.filter(used_at=None, expires_at__gt=timezone.now()), "contact")
-    firms = Firm.objects.filter(pk__in=Representative.objects.filter(user=change.user).values("firm"))
+    firms = Firm.objects.filter(pk__in=Representative.objects.current().filter(user=change.user).values("firm"))
     field = "contact_email" if change.is_email else "contact_phone"
     new = change.new if change.is_email else read_phone(change.new)
     firms.filter(**{f"{field}__in": as_written({change.old})}).update(**{field: new}, row_version=F("row_version") + 1)

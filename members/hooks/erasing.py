@@ -62,6 +62,9 @@ def erase_paused_addresses(firm: Firm, user: User) -> None:
     addresses = paused_addresses(firm, leaver=user).difference(*others)
     if firm.is_producer:
         addresses.discard(firm.contact_mobile)
+    invitations = [f"firm-invitation/{pk}" for pk in firm.invitations.values_list("pk", flat=True)]
+    messages = Message.objects.filter(Q(facts__firm=firm.pk) | Q(key__in=invitations), to__in=addresses)
+    blank_letters(messages, to=pseudonym_address(user.pk))
     firm.invitations.filter(contact__in=addresses).update(contact=pseudonym_address(user.pk))
     erase_contacts(user, addresses, Firm.objects.filter(pk__in=firm.records))
 

@@ -106,7 +106,8 @@ class FirmQuerySet(models.QuerySet):
     def with_people(self):
         """Prefetch ``people`` for staff's lists of whom to phone. Messages go by ``members.domain.recipients``."""
         people = Representative.objects.current().filter(user__is_active=True).select_related("user")
-        return self.prefetch_related(models.Prefetch("representatives", people, to_attr="people"))
+        everyone = models.Prefetch("representatives", Representative.objects.select_related("user"))
+        return self.prefetch_related(models.Prefetch("representatives", people, to_attr="people"), everyone)
 
     def awaiting_review(self):
         """Firms whose application waits for a reviewer, the oldest first."""

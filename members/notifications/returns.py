@@ -104,7 +104,7 @@ def unanswered(return_round):
 
 
 def late_firms(return_round):
-    """``unanswered()`` with the people whom staff can phone. Two queries once it is read."""
+    """``unanswered()`` with the people whom staff can phone. Three queries once it is read."""
     return unanswered(return_round).with_people()
 
 

@@ -21,7 +21,7 @@ from tests.support import build
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 NUMBER, OTHER_NUMBER = build_firms.entity_id(900_001), build_firms.entity_id(900_002)
-SAME = {"alike": dict.fromkeys("2345", "same"), "digits": 0}
+SAME = {"alike": {"*": "same"}, "digits": 0}
 
 
 def member(name="Looms", **fields):
@@ -99,7 +99,7 @@ def test_shop_of_a_guild_gets_its_licence(staff):
 def test_lost_zeros_are_asked_about(staff):
     member()
     build_firms.firm(legal_kind="guild", licence_number="0123456")
-    checked = check(staff, "Company,Licence", "Looms,654321", answers={"alike": {"2": "same"}})
+    checked = check(staff, "Company,Licence", "Looms,654321", answers={"alike": {"*": "same"}})
     assert list(checked.questions) == ["zeros"]
 
 

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from accounts.registries.personal_data import pseudonymise_user
 from accounts.services.editing import facts_of, settle_edit
+from accounts.services.proof import settle_addresses
 from members.domain.contacts import current_contact
 from members.domain.recipients import is_reachable
 from members.models import Firm
@@ -16,8 +17,10 @@ from members.services.colleagues import remove_representative, restore_represent
 from members.services.merging import merge_firms
 from members.services.people import accept_as_new, accept_invitation, invite_representative, is_open, stop_representing
 from members.services.staff_entry import edit_member, invite_contact, takeover_address
+from persian.jalali import today
 from post.models import Message
 from tests.members import build_firms
+from tests.spreadsheets.importers import Wizard
 from tests.support import build
 from tests.support.forms import submit_form
 
@@ -230,3 +233,48 @@ def test_erasing_an_assistant_leaves_the_producers_mobile(clerk):
     erase(build_firms.representative(producer, build.user(email=EMAIL)).user, clerk)
     assert contact(producer).phone == PHONE
     assert producer.contact_email == ""
+
+
+def test_changing_his_number_back_is_not_typing(firm, reza, clerk):
+    remove(reza, clerk)
+    for mobile, city in [("+989169990000", "Yazd"), (MOBILE, "Qom")]:
+        old, reza.mobile = reza.mobile, mobile
+        reza.save()
+        settle_addresses(reza, [old])
+        edit(firm, clerk, city=city)
+    assert contact(firm).former == [PHONE, EMAIL]
+
+
+def test_erasure_clears_only_this_firms_messages(firm, clerk):
+    edit(firm, clerk, city="Yazd")
+    invite_representative(firm=firm, contact=EMAIL, by=clerk)
+    edit(other := build_firms.firm(contact_email=EMAIL), clerk, city="Yazd")
+    assert Message.objects.filter(to=EMAIL).count() == 3
+    erase(build_firms.representative(firm, build.user(email=None, mobile=MOBILE)).user, clerk)
+    assert Message.objects.get(to=EMAIL).facts["firm"] == other.pk
+
+
+def test_call_list_leaves_it_out(client, firm, reza, clerk):
+    Firm.objects.update(confirmed_until=today() - dt.timedelta(days=100))
+    url = reverse("admin:members_review_queue")
+    assert EMAIL in client.get(url).text
+    remove(reza, clerk)
+    assert EMAIL not in client.get(url).text
+
+
+def test_invited_address_follows_two_merges(firm, clerk):
+    accept_invitation(invitation=invite_contact(firm=firm, by=clerk), user=(user := build.user()))
+    remove(user, clerk)
+    second, third = build_firms.firm(), build_firms.firm()
+    merge_firms(keep=second, duplicate=firm, by=clerk)
+    merge_firms(keep=third, duplicate=second, by=clerk)
+    assert contact(third).former == [PHONE, EMAIL]
+
+
+def test_import_does_not_invite_him_again(client, clerk):
+    rows = [["Company", "Size", "Contact phone", "Contact email"], ["Looms", "small", PHONE, EMAIL]]
+    wizard = Wizard(client, "firms", rows).press("write").press("approve", {"invite": "on"})
+    firm = Firm.objects.get(contact_email=EMAIL)
+    remove(accept_as_new(invitation=firm.invitations.get(), full_name="Reza"), clerk)
+    wizard.post({"act": "invite"})
+    assert firm.invitations.count() == 1

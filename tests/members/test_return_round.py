@@ -255,7 +255,7 @@ def test_the_page_of_a_round_asks_the_same_number_of_questions(client, staff, op
         build_firms.representative(build_firms.firm(), build.user())
     client.force_login(staff)
 
-    with django_assert_num_queries(14):
+    with django_assert_num_queries(15):
         client.get(reverse("admin:members_returnround_change", args=[opened.pk]))
 
 
