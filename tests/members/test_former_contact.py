@@ -26,10 +26,11 @@ def clerk(client):
     return user
 
 
-@pytest.fixture
-def removed(clerk):
+@pytest.fixture(params=[{"email": EMAIL}, {"email": None, "mobile": MOBILE}], ids=["email", "mobile"])
+def removed(clerk, request):
+    """His account has only one of the contact's two addresses."""
     firm = build_firms.firm(contact_person="Reza", contact_email=EMAIL, contact_phone=PHONE)
-    row = build_firms.representative(firm, build.user("Reza", email=EMAIL, mobile=MOBILE))
+    row = build_firms.representative(firm, build.user("Reza", **request.param))
     remove_representative(representative=row, by=clerk, reason="Dismissed")
     return row
 

@@ -67,6 +67,7 @@ class Cluster(Simulation):
         self.secrets, self.links, self.open_forms, self.seen, self.delivered = [], [], [], None, set()
         self.public_total, self.unpublished, self.focus = None, set(), AREAS[0]
         self.aimed_firms, self.aimed_people = [], []
+        self.work_mobiles = {}  # a contact's number that is on no account: its holder
         self.year, self.capability = build.year(1403), build_firms.capability()
         self.facilitator, self.secretary, self.administrator = self.office = [
             Person(role, [f"{role}@cast.example"], make_person(role))
@@ -108,6 +109,9 @@ class Cluster(Simulation):
     def add_firm(self, people, **fields):
         name, first = self.unique("Firm"), people[0]
         fields |= {"contact_person": first.name, "contact_email": first.address if "@" in first.address else ""}
+        if fields["contact_email"]:
+            fields["contact_phone"] = f"0917{self.serial:07}"
+            self.work_mobiles[fields["contact_phone"]] = first
         fields.setdefault("confirmed_until", self.today + dt.timedelta(days=40 + 9 * len(self.firms)))
         row = build_firms.firm(name, capabilities=[self.capability], wants_requests=True, **fields)
         for person in people:

@@ -5,6 +5,7 @@ from collections import Counter
 
 from market.models import NeedAnswer
 from members.domain.checklist import CHECKS, RIGHT
+from members.domain.contacts import current_contact
 from members.domain.surveys.aggregates import MEASURES
 from members.models import Firm, FirmReturn, ReturnRound
 from members.registries import merging as rules
@@ -162,3 +163,9 @@ class RecordActions:
             counted = sum(amounts[MEASURES.index("staff")] for amounts in survey.sums.values())
             responses = FirmReturn.objects.filter(firm__in=[firm.row for firm in self.firms])
             assert counted == sum(responses.values_list("staff", flat=True)), f"The survey counts {counted} people."
+
+    @invariant(every=10)
+    def a_former_contacts_other_address_is_paused(self):
+        for firm in self.firms:
+            holder = self.work_mobiles.get(current_contact(Firm.objects.get(pk=firm.row.pk)).phone)
+            assert holder is None or holder in firm.staff, f"{firm} is still reached through {holder}."
