@@ -3,8 +3,8 @@
 ``answers`` is what the person said about this file: ``columns`` {key of a head: column, '' for none}; ``words``
 {column: {word of the file: what it means, '' for nothing}}; ``values`` {column: value of all new firms that have none},
 with the answers about the file's layout;
-``alike`` {question: "same" or "other", *: "other"}; ``digits`` of a licence number; ``empties``: the blank cells
-that empty what is there, as "row:column", or True for all.
+``alike`` {question, or * for the rest: "same" or "other"}; ``digits`` of a licence number; ``empties``: the blank
+cells that empty what is there, as "row:column", or True for all.
 """
 
 from collections import Counter
@@ -24,7 +24,7 @@ from members.importing.blanks import fillable_fields
 from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, LISTS, PAGE, REQUIRED, FirmColumns
 from members.importing.licences import lost_zeros, pad_licences
 from members.importing.rows import NUMBERS, Row, make_firm, read_row
-from members.importing.standing import by_number, differs, find_standing, is_untouched
+from members.importing.standing import MOST_ASKED, by_number, differs, find_standing, is_untouched
 from members.models import Firm
 from members.models.firm import NO_PRODUCERS
 from persian.contacts import read_mobile
@@ -38,7 +38,7 @@ from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
 from spreadsheets.reading.sheets import Sheet, read_sheets
 
 MOST_PROBLEMS = 200
-MOST_ASKED, MOST_TICKED = 40, 100  # rows or words of a column; blank cells
+MOST_TICKED = 100  # blank cells
 EVERY = 200  # rows between two words about how far it is
 KNOWN_BY = {"name", "tracking_code", PAGE.name, *NUMBERS}
 SHARED_MOBILE = gettext_lazy("Several producers share this mobile number. Each of them is imported.")
@@ -202,7 +202,7 @@ def settle(checked: Checked, names: set[str], said: dict[str, Any], by: User | N
             "missing": missing,
             "words": words_asked(checked),
             "alike": doubtful[:MOST_ASKED],
-            "more_alike": len(doubtful[MOST_ASKED:]),
+            "more_alike": len(doubtful) > MOST_ASKED,
             "zeros": None if "digits" in said else lost_zeros(licensed),
         }.items()
         if question

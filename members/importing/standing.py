@@ -1,6 +1,7 @@
 """Match imported rows to existing firms by number, name, export code or the user's answer."""
 
 from collections.abc import Collection, Iterable
+from itertools import islice
 from typing import Any
 
 from django.db.models import Q, QuerySet, prefetch_related_objects
@@ -13,6 +14,7 @@ from members.models import Firm, FirmReview
 from members.services.duplicates import STANDING, spellings
 
 AT_A_TIME = 500
+MOST_ASKED = 40  # matches, or words of a column, on one page
 MOST_ZEROS = 4  # that a licence number begins with
 SAME, OTHER = "same", "other"
 Key = tuple[str, str | None]
@@ -28,9 +30,10 @@ GONE = (Firm.State.LEFT, Firm.State.MERGED)  # a former member gets its old reco
 def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]:
     """Set each row's ``there`` and return the doubtful matches.
 
-    ``said``: the user's answers by question; ``*`` can answer "other" for all the rest.
+    ``said``: the user's answers by question; ``*`` answers the rest, but never "same" for part of a name.
     """
-    doubtful, similar = [], similar_by_row(rows)
+    doubtful: list[dict[str, Any]] = []
+    similar, answered = similar_by_row(rows), {*said, *(key.rpartition("/")[0] for key in said)}
     for start in range(0, len(rows), AT_A_TIME):
         some = rows[start : start + AT_A_TIME]
         there = by_number([row.identifier for row in some])
@@ -43,7 +46,10 @@ def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]
         unmatched = [row for row in some if row.there is None]
         closest = {row.key: firm for row, firm in look_alike(unmatched)}
         for row in unmatched:
-            doubtful += apply_answers(row, closest.get(row.key), similar.get(row.key, ()), said)
+            firms = similar.get(row.key, ())
+            if row.key not in answered and (len(doubtful) > MOST_ASKED or said.get("*") == OTHER):
+                firms = islice(firms, 1)  # none will be shown, and a common word may be part of thousands of names
+            doubtful += apply_answers(row, closest.get(row.key), firms, said)
         prefetch_related_objects([row.there for row in unmatched if row.there], *LISTS, "reviews")
         for row in some:
             give_back_zeros(row)
@@ -66,10 +72,11 @@ def apply_answers(
     candidates |= {f"{row.key}/{firm.pk}": firm for firm in similar if firm != closest}
     questions = []
     for key, firm in candidates.items():
-        if said.get(key) == SAME:
+        answer = said.get(key) or said.get("*")
+        if answer == SAME and (key in said or firm == closest):
             row.there, row.keeps_name = firm, has_other_name(row, firm)
             return []
-        if OTHER not in (said.get(key), said.get("*")):
+        if answer != OTHER:
             facts = {"name": row.name, "there": str(firm), "number": firm.official_number or firm.contact_phone}
             questions.append({"row": row.number, "row_key": row.key, "key": key} | facts)
     row.is_other = bool(candidates) and not questions

@@ -1,9 +1,12 @@
 """A later list that writes a firm's name in a longer or shorter form does not admit it twice."""
 
+from unittest.mock import patch
+
 import pytest
 from django.urls import reverse
 
 from filing.models import ImportBatch
+from members.domain import similar_names
 from members.importing.checking import NAME_KEPT, check_file
 from members.importing.undo import UndoFirms
 from members.models import Firm
@@ -145,7 +148,7 @@ def test_same_is_answered_singly(send):
 def test_different_is_answered_for_all(send):
     member()
     wizard = send(*([f"{LONG} {number}"] for number in range(10, 52)))
-    assert "Questions after this page: 2." in wizard.text()
+    assert "More questions follow" in wizard.text()
     wizard.press("answer", {"alike-*": "other"}).write()
     assert Firm.objects.count() == 43
 
@@ -189,3 +192,43 @@ def test_queries_do_not_grow_with_matches(django_assert_num_queries, count):
     with django_assert_num_queries(6):
         checked = check(*([f"مهندسی {firm.name}"] for firm in firms), alike=answers)
     assert checked.counts["unchanged"] == count
+
+
+@pytest.mark.parametrize(
+    "typed", [{"legal_kind": "producer", "contact_phone": PHONE}, {"legal_kind": "guild", "licence_number": "1234567"}]
+)
+def test_member_form_reads_the_legal_type(client, staff, typed):
+    build_firms.allow_producers()
+    member("Sara Ahmadi Carpets", NUMBER)
+    client.force_login(staff)
+    submit_form(client, reverse("admin:members_firm_add"), {"name": "Sara Ahmadi", "size": "small"} | typed).accepted()
+
+
+def test_list_of_names_and_mobiles_is_asked_about():
+    member()
+    assert asked(check_file(csv_bytes([[LONG, PHONE]], ["Company", "Contact phone"]), "firms.csv")) == [SHORT]
+
+
+def test_number_is_gained_when_the_size_is_not_given(client, staff):
+    member()
+    client.force_login(staff)
+    wizard = Wizard(client, "firms", [["Company", "Licence"], [LONG, "1234567"]])
+    wizard.press("answer", dict.fromkeys(boxes(wizard), "same")).write()
+    assert list(Firm.objects.values_list("name", "licence_number")) == [(SHORT, "1234567")]
+
+
+@pytest.mark.parametrize("alike", [{}, {"*": "other"}])
+def test_common_word_is_not_compared_pair_by_pair(alike):
+    for number in range(10, 30):
+        member(f"{SHORT} {number}")
+    rows = [["رایانه", build_firms.entity_id(900_000 + number)] for number in range(20)]
+    with patch.object(similar_names, "has_similar_name", wraps=similar_names.has_similar_name) as compare:
+        check(*rows, alike=alike)
+    assert compare.call_count == (20 if alike else 3 * 20 + 17)
+
+
+def test_later_pages_ask_the_rest(send):
+    member(), member("مهندسی رایانه")
+    wizard = send(*([f"{LONG} {number}"] for number in range(10, 35)))
+    wizard.press("answer", dict.fromkeys(boxes(wizard), "other"))
+    assert len(boxes(wizard)) == 10

@@ -103,7 +103,7 @@ class MemberForm(ReviewedForm):
     def find_duplicates(self) -> list[tuple[Firm, list[str]]]:
         """Those that the changes bring; staff are not asked again about the others."""
         typed = copy(self.instance)
-        for name in IDENTIFYING & set(self.cleaned_data):
+        for name in {*IDENTIFYING, "legal_kind"} & set(self.cleaned_data):
             setattr(typed, name, self.cleaned_data[name])
         typed.set_match_keys()
         others = possible_duplicates(typed).filter(state__in=TO_SETTLE)
