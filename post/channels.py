@@ -78,6 +78,10 @@ def can_send_messages() -> bool:
     return bool(can_send_mail() or can_send_sms())
 
 
+def has_both_channels() -> bool:
+    return bool(can_send_mail() and can_send_sms())
+
+
 def sender_address():
     """``portal@example.org`` of «Portal <portal@example.org>», which DEFAULT_FROM_EMAIL may be."""
     return parseaddr(settings.DEFAULT_FROM_EMAIL)[1]

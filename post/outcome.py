@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from persian.digits import localised
-from post.channels import can_send_mail, can_send_messages, can_send_sms
+from post.channels import can_send_mail, can_send_messages, can_send_sms, has_both_channels
 from post.models import Message
 from post.services import send_missing, written
 
@@ -70,12 +70,23 @@ def can_reach(address: str | None) -> bool:
     return can_send_mail() if "@" in address else can_send_sms()
 
 
+def best_address(addresses: Iterable[str | None]) -> str:
+    """The first address that can be reached; failing that, the first one."""
+    return max(filter(None, addresses), key=can_reach, default="")
+
+
 def if_sent(promise: object, otherwise: object = "") -> str:
     """A sentence that promises a message, or ``otherwise`` in a portal without email and SMS."""
     return str(promise if can_send_messages() else otherwise)
 
 
+def if_all_sent(promise: object, otherwise: object = "") -> str:
+    """A sentence that promises everybody a message, or ``otherwise`` if email or SMS is missing."""
+    return str(promise if has_both_channels() else otherwise)
+
+
 if_sent_lazy = lazy(if_sent, str)
+if_all_sent_lazy = lazy(if_all_sent, str)
 
 
 def queue(made: Iterable[Message | None], *, unreachable: Iterable[object] = ()) -> Outcome:

@@ -1,3 +1,5 @@
+from functools import partial
+
 import allauth.account.admin
 import allauth.mfa.admin
 import allauth.usersessions.admin
@@ -19,10 +21,10 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts import services
 from accounts.admin.erasure_page import confirm_erasure
-from accounts.admin.invitation_page import invitation_link
+from accounts.admin.invitation_page import invitation_link, warn_if_locked_out
 from accounts.domain import roles
 from accounts.domain.access import assignable_groups, may_control, role_labels
-from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.verified_addresses import can_get_code, is_reachable, proved_addresses
 from accounts.forms import GroupForm, PasswordByAdministratorForm, UserAddForm, UserForm
 from accounts.models import User
 from accounts.notifications.invitations import copy_obstacle, tell_appointed
@@ -33,7 +35,7 @@ from core.admin.pages import for_who_may
 from core.admin.tabs import tab_filter
 from filing.versions import VersionedAdmin
 from post.channels import can_send_messages
-from post.outcome import Outcome, can_reach
+from post.outcome import Outcome
 
 # Addresses, second factors and sessions belong to their owners: the desk sees the user's row only.
 # Their admins are imported above, because this package can load before autodiscovery reaches them.
@@ -199,15 +201,20 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     def response_add(self, request, obj, post_url_continue=None):
         """The form is complete, so it does not lead on to a second one as Django's does."""
-        if not can_send_messages():
+        if is_reachable(obj):
+            messages.success(request, _("An invitation is being sent to %(person)s.") % {"person": obj})
+        else:
             messages.success(request, _("Pass the invitation link on to %(person)s yourself.") % {"person": obj})
             if not {"_popup", "_addanother"} & set(request.POST):
                 return redirect("admin:accounts_user_invitation", obj.pk)
-        elif can_reach(obj.get_username()):
-            messages.success(request, _("An invitation is being sent to %(person)s.") % {"person": obj})
-        else:
-            Outcome(unreachable=(str(obj),)).report(request)
         return admin.ModelAdmin.response_add(self, request, obj, post_url_continue)
+
+    def response_change(self, request, obj):
+        response = super().response_change(request, obj)
+        if obj == request.user and not (obj.has_usable_password() or can_get_code(obj)):
+            return redirect("account_set_password")
+        warn_if_locked_out(request, obj)
+        return response
 
     @admin.display(description=_("Role"))
     def shown_roles(self, user):
@@ -236,7 +243,8 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     )
     def invite_again(self, request, queryset):
         people = [user for user in queryset.filter(is_active=True) if not proved_addresses(user)]
-        sent = [user for user in people if can_reach(user.get_username()) and tell_appointed(user, account_words)]
+        invite = partial(tell_appointed, is_address_checked=True)
+        sent = [user for user in people if is_reachable(user) and invite(user, account_words)]
         Outcome(len(sent), unreachable=tuple(str(user) for user in people if user not in sent)).report(request)
 
     @admin.action(

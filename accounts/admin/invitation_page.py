@@ -1,5 +1,6 @@
-"""The admin page that shows a colleague's invitation link, in a portal that cannot send it."""
+"""The admin page that shows the invitation link of a person whom no message can reach."""
 
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
@@ -7,9 +8,11 @@ from django.utils.translation import gettext as _
 
 from accounts.domain.access import may_control
 from accounts.domain.current_user import signed_in_user
+from accounts.domain.verified_addresses import message_address, proved_addresses
 from accounts.models import User
 from accounts.notifications.invitations import copy_invitation, copy_obstacle
 from core.admin.pages import REFUSED, for_who_may, framed
+from post.outcome import can_reach
 
 
 @for_who_may("accounts.change_user")
@@ -26,3 +29,15 @@ def invitation_link(request: HttpRequest, object_id: int) -> HttpResponse:
             obstacle, status = refusal.messages[0], REFUSED
     context = framed(User)(request, title=_("Invitation link"), person=person, link=link, obstacle=obstacle)
     return render(request, "admin/accounts/invitation_link.html", context, status=status)
+
+
+def warn_if_locked_out(request: HttpRequest, person: User) -> None:
+    """Tell staff what a person needs before they can sign in."""
+    if not person.is_active or can_reach(message_address(person, proved_addresses(person))):
+        return
+    if not copy_obstacle(person):
+        text = _("No message can reach %(person)s. An administrator can copy their invitation link under “Users”.")
+        messages.warning(request, text % {"person": person})
+    elif not person.has_usable_password():
+        text = _("No sign-in code can reach %(person)s. An administrator can set their password under “Users”.")
+        messages.warning(request, text % {"person": person})

@@ -9,13 +9,13 @@ from django.utils.translation import gettext
 
 from accounts.domain import roles
 from accounts.domain.access import is_last_administrator
+from accounts.domain.verified_addresses import can_get_code
 from accounts.models import User
 from accounts.notifications.letters import notify
 from accounts.services.sessions import end_sessions
 from core.governance import gettext_lazy as _
 from persian.forms import NormalisedCharField
 from persian.text import search_key
-from post.channels import can_send_messages
 
 VERBS = {"add": _("add"), "change": _("change"), "delete": _("delete"), "view": _("view")}
 
@@ -117,7 +117,7 @@ class PasswordByAdministratorForm(AdminPasswordChangeForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        if not can_send_messages():  # nobody can sign in with a code
+        if not can_get_code(self.user):
             self.fields.pop("usable_password", None)
 
     def save(self, commit=True):

@@ -1,7 +1,6 @@
 """Fields of the sign-in pages: they take digits of any script and give what we keep."""
 
 from django import forms
-from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.utils.functional import lazy
 from django.utils.translation import gettext_lazy as _
@@ -36,8 +35,7 @@ def refuse_unreachable(address):
         raise ValidationError(
             _("Enter an email address. The portal cannot send SMS messages at the moment."), code="no_sms"
         )
-    takes_email = can_send_mail() or not can_send_sms() or settings.PLAIN_HTTP  # a local portal prints its emails
-    if address and "@" in address and not takes_email:
+    if address and "@" in address and can_send_sms() and not can_send_mail():
         raise ValidationError(_("Enter a mobile number. The portal cannot send email at the moment."), code="no_mail")
 
 
@@ -62,7 +60,7 @@ class IdentifierField(forms.CharField):
     """Either address, as one canonical text."""
 
     def __init__(self, **kwargs):
-        kwargs.setdefault("label", by_gateway(EITHER, MAIL_ONLY))
+        kwargs.setdefault("label", EITHER)
         kwargs.setdefault("widget", latin_input(autocomplete="username", autocapitalize="none", spellcheck="false"))
         super().__init__(**({"max_length": 254} | kwargs))
 
@@ -71,19 +69,22 @@ class IdentifierField(forms.CharField):
         return next(iter(canonical(value).values())) or ""
 
 
-class AddressField(IdentifierField):
+class AnyAddressField(IdentifierField):
+    """A valid email address or mobile number, whether or not a message can reach it."""
+
+    def to_python(self, value):
+        value = super().to_python(value)
+        return canonical_address(value) if value else value
+
+
+class AddressField(AnyAddressField):
     """Either address, and it must be one that can be written to. ``mail_help``: the help text while no SMS leaves."""
 
-    def __init__(self, *, help_text="", mail_help="", **kwargs):
-        super().__init__(help_text=if_sent_lazy(by_gateway(help_text, mail_help)), **kwargs)
+    default_validators = [refuse_unreachable]
 
-    def clean(self, value):
-        value = super().clean(value)
-        if not value:
-            return value
-        address = canonical_address(value)
-        refuse_unreachable(address)
-        return address
+    def __init__(self, *, help_text="", mail_help="", **kwargs):
+        kwargs.setdefault("label", by_gateway(EITHER, MAIL_ONLY))
+        super().__init__(help_text=if_sent_lazy(by_gateway(help_text, mail_help)), **kwargs)
 
 
 class ContactField(AddressField):

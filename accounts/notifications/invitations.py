@@ -15,13 +15,13 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
 from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, read_legacy
-from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.verified_addresses import is_reachable, message_address, proved_addresses
 from accounts.models import User
 from accounts.notifications.message_kinds import APPOINTMENT, INVITATION
-from accounts.services.proof import needs_password, take_over
+from accounts.services.proof import needs_invitation, take_over
 from filing.services import record_change
-from post.channels import can_send_messages
 from post.models import Message
+from post.outcome import can_reach
 from post.services import send_letter
 
 OPEN_FOR = dt.timedelta(days=14)
@@ -43,19 +43,26 @@ LINK = PersonalLink(
 
 
 @transaction.atomic
-def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:home") -> Message | None:
+def tell_appointed(
+    user: User, what: Callable[[], str], page: str = "accounts:home", *, is_address_checked: bool = False
+) -> Message | None:
     """Notify a user of an appointment. ``what()`` returns a full sentence and runs in their language.
 
     ``page`` names the page to link to. Sample users get nothing, because their addresses are invented.
+    ``is_address_checked``: an administrator has just entered the address, or asked to invite it.
     """
     if user.is_sample or not user.is_active:
         return None
     proved = proved_addresses(user)
-    to = next((address for address in (user.email, user.mobile) if address in proved), user.email or user.mobile)
+    to = message_address(user, proved)
     is_invited = not proved
-    if is_invited and (can_send_messages() or not needs_password(user)):
+    if is_invited:
+        if needs_invitation(user, to) and not (is_address_checked and can_reach(to)):
+            return None
         user.invited_at = timezone.now()
         user.save(update_fields=["invited_at"])
+    if not can_reach(to):
+        return None
     with translation.override(user.language):
         context = {
             "person": user,
@@ -81,7 +88,7 @@ def tell_appointed(user: User, what: Callable[[], str], page: str = "accounts:ho
 
 def copy_obstacle(user: User) -> str:
     """Why staff may not see this person's invitation link; empty if they may."""
-    if can_send_messages():
+    if is_reachable(user):
         return _("The portal sends invitations itself. Resend this one from the list of users.")
     if not user.is_active:
         return _("This account is closed.")
@@ -125,6 +132,6 @@ def accept(token: str) -> User | None:
     """Verify the invited address. Only one of two concurrent requests succeeds."""
     found = find_invited(token)
     try:
-        return found[0] if found and take_over(*found) else None
+        return found[0] if found and take_over(*found, by_link=True) else None
     except ValidationError:  # changed concurrently
         return None

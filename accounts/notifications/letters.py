@@ -9,7 +9,7 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.verified_addresses import message_address, proved_addresses
 from accounts.notifications.message_kinds import CODE, NOTICE
 from persian.digits import localised
 from post.services import send_letter
@@ -51,11 +51,9 @@ def write_code(recipient, code, purpose):
 
 def notify(user, text):
     """Tell the owner of an account what happened to it, in their language; ``text`` is a lazy sentence."""
-    proved = proved_addresses(user)
-    recipient = next((address for address in (user.email, user.mobile) if address in proved), None)
-    if recipient:
+    if proved := proved_addresses(user):
         with translation.override(user.language):
-            write("notice", recipient, text=str(text))
+            write("notice", message_address(user, proved), text=str(text))
 
 
 def addresses():

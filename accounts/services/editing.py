@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.domain.access import follow_roles
-from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.verified_addresses import is_reachable, message_address, proved_addresses
 from accounts.models import User
 from accounts.notifications import letters
 from accounts.notifications.invitations import tell_appointed
@@ -20,7 +20,6 @@ from accounts.registries import closures
 from accounts.services import ROLE_TAKEN
 from accounts.services.proof import note_new_addresses, settle_addresses
 from filing.services import record_change
-from post.channels import can_send_messages
 
 FLAGS = {
     "is_staff": ("desk opened", "desk closed"),
@@ -58,7 +57,7 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
             handler(user)
     new = note_new_addresses(user, before)
     settle_addresses(user, before.get("proved", ()))
-    if before.get("proved") and not proved_addresses(user) and not can_send_messages():
+    if before.get("proved") and not proved_addresses(user) and not is_reachable(user):
         user.invited_at = None  # no invitation reaches the new address: see ``proof.needs_password``
         user.save(update_fields=["invited_at"])
     tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
@@ -76,6 +75,7 @@ def following_roles(groups: Iterable[Group], by: User) -> Iterator[None]:
 
 
 def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *, is_opened: bool) -> None:
+    proved = proved_addresses(user)
     lost = [address for address in before.get("proved", ()) if address not in (user.email, user.mobile)]
     with translation.override(user.language):
         for address in lost:
@@ -86,14 +86,14 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
                     "The email or mobile number on your account was changed. You can no longer sign in with this one."
                 ),
             )
-        if before["is_active"] and not user.is_active:
-            address = next(iter(proved_addresses(user)), None)
-            if address:
-                letters.write("notice", address, text=_("Your account was closed."))
+        if before["is_active"] and not user.is_active and proved:
+            letters.write("notice", message_address(user, proved), text=_("Your account was closed."))
+    is_readdressed, is_added = bool(new or lost), "proved" not in before
     if given or is_opened:
-        tell_appointed(user, lambda: role_words(given), "admin:index" if user.is_staff else "accounts:home")
-    elif new and not proved_addresses(user):
-        tell_appointed(user, account_words)
+        page = "admin:index" if user.is_staff else "accounts:home"
+        tell_appointed(user, lambda: role_words(given), page, is_address_checked=is_readdressed)
+    elif is_readdressed and not proved and (is_added or is_reachable(user)):
+        tell_appointed(user, account_words, is_address_checked=True)
 
 
 def tell_of_reversals(user: User, taken: list[str], *, is_reopened: bool) -> None:
@@ -109,7 +109,7 @@ def tell_of_reversals(user: User, taken: list[str], *, is_reopened: bool) -> Non
             if proved_addresses(user):
                 letters.notify(user, text)
             elif user.invited_at:
-                letters.write("notice", user.get_username(), text=text)
+                letters.write("notice", message_address(user, set()), text=text)
 
 
 def account_words() -> str:

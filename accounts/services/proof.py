@@ -17,11 +17,13 @@ from django.db.models import Exists, OuterRef, ProtectedError, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.verified_addresses import is_reachable, proved_addresses
 from accounts.models import User
+from accounts.notifications.message_kinds import INVITATION
 from accounts.registries import address_changes
 from accounts.services.sessions import end_sessions
 from filing.services import record_change
+from post.models import Message
 
 
 def never_confirmed(before: dt.datetime) -> QuerySet[User]:
@@ -51,15 +53,27 @@ def opens(contact: str, user: User | None) -> bool:
 def needs_password(user: User) -> bool:
     """Whether staff replaced the last verified address and no invitation went to the new one.
 
-    It may be a typo, so a code that is sent there later must not open the account.
+    An earlier link must not work again if staff put its address back.
     """
     is_uninvited = user.invited_at is None and user.has_usable_password()
     return is_uninvited and user.earlier_addresses.exists() and not proved_addresses(user)
 
 
+def needs_invitation(user: User, contact: str) -> bool:
+    """Whether this unverified address replaced a verified one, and no invitation was sent to it.
+
+    It may be a typo, so nothing that is sent there once its channel works may open the account.
+    """
+    sent = Message.objects.filter(owner=user, to=contact, kind_name=INVITATION.name)
+    sent = sent.filter(state__in=[Message.State.WAITING, Message.State.SENT])
+    return user.earlier_addresses.exists() and not sent.exists()
+
+
 @transaction.atomic
 def confirm_by_password(user: User, contact: str) -> None:
     """Where no code can be sent: the owner of an activated account signed in with an address that staff entered."""
+    if is_reachable(user):
+        return
     proved = proved_addresses(user)
     if contact not in proved and (proved or user.earlier_addresses.exists()):
         confirm(user, contact)
@@ -67,7 +81,7 @@ def confirm_by_password(user: User, contact: str) -> None:
 
 
 @transaction.atomic
-def take_over(user: User, contact: str) -> bool:
+def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
     """Mark ``contact`` as verified. If it was not, reset the credentials and return True.
 
     A stranger may have created the password, second factors and sessions. Raises ValidationError if the address was
@@ -83,7 +97,7 @@ def take_over(user: User, contact: str) -> bool:
             _("The email or mobile number on your account was changed. You can no longer sign in with this one."),
             code="changed",
         )
-    if needs_password(user):
+    if needs_password(user) or (not by_link and needs_invitation(user, contact)):
         raise ValidationError(_("Sign in with your password first, or ask the secretariat for an invitation."))
     factors = Authenticator.objects.filter(user=user)
     if factors.exists():

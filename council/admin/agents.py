@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.admin.invitation_page import warn_if_locked_out
 from accounts.models import canonical_address
 from core.admin.tabs import period_tabs
 from council.admin.base import CouncilAdmin
@@ -73,6 +74,7 @@ class InstitutionAgentAdmin(CouncilAdmin, admin.ModelAdmin):
             by=request.user,
         )
         obj.pk, obj.user_id = made.pk, made.user_id
+        warn_if_locked_out(request, made.user)
 
     @admin.action(description=gettext_lazy("Remove as representative"), permissions=["change"])
     def dismiss(self, request, queryset):

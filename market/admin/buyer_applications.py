@@ -11,6 +11,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.admin.invitation_page import warn_if_locked_out
 from accounts.models import User
 from accounts.registries.waiting import Kind, WaitingItem
 from core.admin.pages import for_who_may, framed
@@ -63,6 +64,7 @@ def decide(request: Any) -> str:
     if institution is None:
         raise ValidationError(_("Choose the institution that the applicant represents."))
     services.approve_application(application=application, institution=institution, by=request.user)
+    warn_if_locked_out(request, User.objects.find(application.contact))
     return _("%(person)s can now post requests for %(institution)s.") % {
         "person": application.name,
         "institution": institution,

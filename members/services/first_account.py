@@ -1,4 +1,4 @@
-"""A member's first account, in a portal that cannot send it an invitation."""
+"""A member's first account, where no invitation can reach it."""
 
 from typing import Any
 
@@ -11,10 +11,12 @@ from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
 from accounts.services import give_role, open_account
 from filing.services import record_change
+from members.domain.contacts import current_contact
 from members.domain.matching import match_key
 from members.models import Firm, Representative
 from members.services.states import lock_firm
-from post.channels import can_send_messages
+from post.channels import has_both_channels
+from post.outcome import can_reach
 
 # The account opens the firm's sealed bids, so it is left to those who can open any account anyway.
 ADMINISTER = ("accounts.add_user", "accounts.change_user", "auth.change_group")
@@ -26,16 +28,24 @@ def unrepresented(firms: Any) -> QuerySet[Firm]:
     return members
 
 
-def require_no_messages() -> None:
-    if can_send_messages():
+def sends_invitation(firm: Firm | None) -> bool:
+    """Whether the portal invites this member itself; without a firm, every member."""
+    if has_both_channels():
+        return True
+    contact = current_contact(firm) if firm else None
+    return contact is not None and (can_reach(contact.email) or can_reach(contact.mobile))
+
+
+def require_no_messages(firm: Firm | None = None, contact: str = "") -> None:
+    if sends_invitation(firm) or can_reach(contact):
         raise ValidationError(_("The portal sends invitations itself. Invite the contact from the member’s page."))
 
 
 @transaction.atomic
 def create_member_account(*, firm: Firm, full_name: str, contact: str, by: User) -> User:
     """Make a person the firm's only representative, with a new account unless they have one. Raises ValidationError."""
-    require_no_messages()
     firm = lock_firm(firm)
+    require_no_messages(firm, contact)
     if not unrepresented(Firm.objects.filter(pk=firm.pk)).exists():
         raise ValidationError(_("This is not possible for this member now."))
     user: User | None = User.objects.find(contact)

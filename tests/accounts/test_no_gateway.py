@@ -52,7 +52,7 @@ def test_with_a_gateway_every_door_offers_it(client, doors, settings):
 
 def test_who_has_a_mobile_number_still_signs_in_by_password(client):
     build.user(email=None, mobile="+989121234567")
-    assert "همراه" not in client.get(reverse("account_login")).text
+    assert "همراه" in client.get(reverse("account_login")).text
 
     answer = client.post(reverse("account_login"), {"login": MOBILE, "password": "a long test password"})
 

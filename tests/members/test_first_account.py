@@ -76,9 +76,24 @@ def test_only_unrepresented_members(administrator):
 
 def test_refused_where_mail_works(client, firm, administrator, settings):
     settings.EMAIL_BACKEND = MAIL
+    by_phone = build_firms.firm(contact_email="", contact_phone="09121234567")
+    for member, contact in ((firm, "09121234567"), (by_phone, "reza@example.org")):
+        with pytest.raises(ValidationError, match="sends invitations itself"):
+            create_member_account(firm=member, full_name="Reza", contact=contact, by=administrator)
+
+
+def test_refused_with_both_channels(client, firm, settings):
+    settings.EMAIL_BACKEND, settings.SMS_GATEWAY = MAIL, "tests.support.gateway.SilentSms"
     assert "sends invitations itself" in client.get(URL).text
-    with pytest.raises(ValidationError, match="sends invitations itself"):
-        create_member_account(firm=firm, full_name="Reza", contact="reza@example.org", by=administrator)
+
+
+def test_unreachable_member_gets_a_link(client, settings):
+    settings.EMAIL_BACKEND = MAIL
+    firm = build_firms.firm(contact_person="Reza", contact_email="", contact_phone="09121234567")
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+    url = f"{URL}?firm={firm.tracking_code}"
+    assert url in client.get(reverse("admin:members_firm_change", args=[firm.pk])).text
+    assert "Show the link" in submit_form(client, url, button="Create a member’s account").text
 
 
 def test_existing_account_gets_no_link(client, firm):
@@ -126,3 +141,8 @@ def test_first_steps_ask_for_a_phone(client, firm):
     assert not step.is_done
     submit_form(client, step.buttons[0].url, {"office_phone": "06133330000"}).accepted()
     assert phone_steps()[0].is_done
+
+
+def test_empty_list_is_explained(client, administrator):
+    client.force_login(administrator)
+    assert client.get(URL).text.count("Only members without a representative") == 1

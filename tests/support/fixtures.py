@@ -1,6 +1,7 @@
 """Small fixtures that tests of several apps use."""
 
 import time
+from types import SimpleNamespace
 
 import pytest
 import time_machine
@@ -90,6 +91,20 @@ def no_messages(settings):
     """Neither email nor SMS is configured."""
     settings.EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
     settings.SMS_GATEWAY = ""
+
+
+@pytest.fixture(params=["email", "mobile"], ids=["mail only", "SMS only"])
+def one_channel(request, settings, no_messages):
+    """Only one channel is configured. ``on`` and ``off`` name the address fields that can and cannot be reached."""
+
+    def enable(field):
+        if field == "email":
+            settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+        else:
+            settings.SMS_GATEWAY = "tests.support.gateway.SilentSms"
+
+    enable(request.param)
+    return SimpleNamespace(on=request.param, off="mobile" if request.param == "email" else "email", enable=enable)
 
 
 @pytest.fixture

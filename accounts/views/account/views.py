@@ -14,6 +14,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.domain.access import can_open_admin
+from accounts.domain.verified_addresses import can_get_code
 from accounts.forms.own_form import OwnNameForm
 from accounts.notifications import invitations
 from accounts.registries.start import groups_for
@@ -24,7 +25,6 @@ from accounts.views.demo_sign_in import is_demo_request
 from accounts.views.sign_in import known_browsers
 from core.admin.pages import REFUSED, read_or_write
 from post import printed
-from post.channels import can_send_messages
 
 
 def second_factors(user):
@@ -70,7 +70,7 @@ def account_invitation(request, token):
     if user is not None:
         begin_session(request, user)
         home = reverse("admin:index" if can_open_admin(user) else "accounts:home")
-        response = redirect(home if can_send_messages() else reverse("account_set_password", query={"next": home}))
+        response = redirect(home if can_get_code(user) else reverse("account_set_password", query={"next": home}))
         known_browsers.remember(request, response, user)
         return response
     person, address = invitations.find_invited(token) or (None, "")

@@ -20,7 +20,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts.domain import waits, words
 from accounts.domain.access import can_open_admin
 from accounts.domain.allauth_internals import ratelimit
-from accounts.domain.verified_addresses import proved_addresses
+from accounts.domain.verified_addresses import message_address, proved_addresses
 from accounts.forms.sign_in_fields import MobileField
 from accounts.models import canonical
 from accounts.notifications import letters
@@ -179,7 +179,7 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def send_notification_mail(self, template_prefix, user, context=None, email=None):
         """Tell the owner that something was changed, at the old address when the address is what changed."""
-        text, recipient = letters.notice_text(template_prefix), email or user.email or user.mobile
+        text, recipient = letters.notice_text(template_prefix), email or message_address(user, proved_addresses(user))
         if text and recipient:
             letters.write("notice", recipient, text=text)
 
@@ -220,7 +220,6 @@ class SecondFactorAdapter(DefaultMFAAdapter):
 
     error_messages = DefaultMFAAdapter.error_messages | {
         "incorrect_code": _("Incorrect code. Check it and try again."),
-        "unverified_email": _("Confirm your email address first."),
     }
 
     def encrypt(self, text):

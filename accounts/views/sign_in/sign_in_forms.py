@@ -14,15 +14,18 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.domain import allauth_internals, waits, words
 from accounts.domain.verified_addresses import proved_addresses
-from accounts.forms.sign_in_fields import AddressField, CodeField, IdentifierField
+from accounts.forms.sign_in_fields import AddressField, CodeField, IdentifierField, refuse_unreachable
 from accounts.models import canonical
 from accounts.notifications.letters import notify
 from accounts.services.proof import confirm_by_password, give_up_claim, opens, take_over
 from accounts.views.sign_in import known_browsers
 from persian.forms import EmailField, NormalisedCharField
-from post.channels import can_send_messages
 
 PASSWORD_HINT = _("Use at least ten characters. It cannot be all digits or a commonly used password.")
+NO_CODE = {
+    "no_sms": _("The portal cannot send SMS messages. Sign in with your password, or contact the secretariat."),
+    "no_mail": _("The portal cannot send email. Sign in with your password, or contact the secretariat."),
+}
 
 
 def new_password(label, **kwargs):
@@ -61,9 +64,8 @@ class SignInForm(account.LoginForm):
         return {kind_of(login): login, "password": self.cleaned_data["password"]}
 
     def login(self, request, redirect_url=None):
-        if not can_send_messages():
-            (address,) = canonical(self.cleaned_data["login"]).values()
-            confirm_by_password(self.user, address)
+        (address,) = canonical(self.cleaned_data["login"]).values()
+        confirm_by_password(self.user, address)
         return super().login(request, redirect_url)
 
 
@@ -118,7 +120,7 @@ class RequestCodeForm(account.RequestLoginCodeForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields = {"login": AddressField()}
+        self.fields = {"login": AddressField(error_messages=NO_CODE)}
 
     def clean_login(self):
         address = self.cleaned_data["login"]
@@ -141,7 +143,7 @@ class RequestCodeForm(account.RequestLoginCodeForm):
 class ForgottenPasswordForm(account.ResetPasswordForm):
     """allauth's ``email`` holds a mobile number where one was given: the adapter writes to either."""
 
-    email = AddressField()
+    email = AddressField(error_messages=NO_CODE)
 
     def clean_email(self):
         user = reachable(self.cleaned_data["email"])
@@ -237,7 +239,7 @@ class ChangePasswordForm(TwoNewPasswords, account.ChangePasswordForm):
 
 
 class ChangeEmailForm(account.AddEmailForm):
-    email = EmailField(label=_("New email address"), max_length=254)
+    email = EmailField(label=_("New email address"), max_length=254, validators=[refuse_unreachable])
 
 
 class ChangeMobileForm(account.ChangePhoneForm):

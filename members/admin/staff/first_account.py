@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from accounts.forms.sign_in_fields import AddressField
+from accounts.forms.sign_in_fields import AnyAddressField
 from accounts.models import User
 from accounts.notifications.invitations import copy_obstacle
 from core.admin.confirmation import confirm_step
@@ -28,12 +28,13 @@ class AccountForm(forms.Form):
         to_field_name="tracking_code",
     )
     full_name = NormalisedCharField(label=_("Full name"), max_length=120)
-    contact = AddressField(widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}))
+    contact = AnyAddressField(widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}))
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         choice: Any = self.fields["firm"]
         choice.queryset = unrepresented(Firm.objects.only("name", "name_en", "tracking_code"))
+        choice.empty_hint = choice.help_text
 
 
 @for_who_may(ADMINISTER)

@@ -17,12 +17,11 @@ from members.models import Firm, FirmReview, JointAction
 from members.registries import staff_page as registry
 from members.registries.staff_page import Action, Entry, Figure, Kind
 from members.services.directory import is_stale
-from members.services.first_account import ADMINISTER, unrepresented
+from members.services.first_account import ADMINISTER, sends_invitation, unrepresented
 from members.services.membership import left_day
 from persian.jalali import format_day
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy
-from post.channels import can_send_messages
 
 Act, State = FirmReview.Act, Firm.State
 MEMBERSHIP = Kind("membership", gettext_lazy("Membership"))
@@ -63,7 +62,7 @@ def menu_of(firm: Firm, user: User) -> list[Action]:
             url = reverse("admin:members_firm_action", args=[firm.pk, name])
             is_next = name == "confirm" and is_stale(firm)
             found.append(Action(action.title, url, "check" if is_next else "", is_next, action.is_dangerous))
-    if user.has_perms(ADMINISTER) and not can_send_messages() and unrepresented(Firm.objects.filter(pk=firm.pk)):
+    if user.has_perms(ADMINISTER) and not sends_invitation(firm) and unrepresented(Firm.objects.filter(pk=firm.pk)):
         url = reverse("admin:members_firm_account", query={"firm": firm.tracking_code})
         found.append(Action(_("Create an account"), url, "members", is_default=True))
     found += correction_links(firm, user, CORRECTIONS)
