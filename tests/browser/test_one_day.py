@@ -133,7 +133,7 @@ def hold_the_course(person, user, course, learner):
     person.follows("پایان دوره و ثبت نتایج")
     person.presses("پایان دوره با این نتایج")
     person.follows("صدور گواهی‌نامه‌ها", "main")
-    person.presses("صدور ۱ گواهی‌نامه و ارسال پیام")
+    person.presses("صدور ۱ گواهی‌نامه")
     call_command("worker", "--once")
     learner.opens(letters_to(SARA).get(key__startswith="certificate/"), 1)  # the first is the PDF
     assert "سارا کریمی" in learner.reads()

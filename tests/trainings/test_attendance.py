@@ -245,7 +245,7 @@ def test_a_course_of_the_next_week_waits_until_it_is_full(facilitator):
     build_trainings.course(days=(1,), state=Course.State.DRAFT)
 
     assert set(queues.soon_not_full()) == {offered, free}
-    assert counts(facilitator) == [2, 0, 0, 0]
+    assert counts(facilitator) == [0, 2, 0, 0, 0]
 
 
 def test_a_list_waits_from_the_day_after_until_everybody_is_marked(facilitator):
@@ -271,11 +271,11 @@ def test_a_course_waits_for_its_end_and_for_its_certificates(client, facilitator
 
     items = queues.waiting_items(facilitator)
 
-    assert [item.count for item in items] == [0, 0, 1, 1]
+    assert [item.count for item in items] == [0, 0, 0, 1, 1]
     lists = [client.get(item.url).context["cl"].result_list for item in items]
-    assert [list(rows) for rows in lists] == [[], [], [over], [ended]]
+    assert [list(rows) for rows in lists] == [[], [], [], [over], [ended]]
     Certificate.objects.create(enrolment=done, code="C", payload={}, sha256="0" * 64)
-    assert counts(facilitator)[3] == 0
+    assert counts(facilitator)[4] == 0
 
 
 def test_only_who_runs_courses_has_these_queues(cast):

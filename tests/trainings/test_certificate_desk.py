@@ -55,7 +55,7 @@ def test_the_page_says_who_gets_one_and_who_not_and_why(client, facilitator):
         ("مینا صالحی", None, "Attended 2 of 4 sessions; at least 75% is required."),
         ("علی مرادی", None, "Attended 0 of 4 sessions; at least 75% is required."),
     ]
-    assert "Issue 2 certificates and send the messages" in response.text
+    assert "Issue 2 certificates" in response.text
 
 
 def test_links_lead_from_the_list_and_from_the_desk_of_an_ended_course_to_its_certificates(client, facilitator):

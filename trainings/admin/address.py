@@ -11,11 +11,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.domain.current_user import signed_in_user
-from accounts.forms.sign_in_fields import AddressField
+from accounts.forms.sign_in_fields import AnyAddressField
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from persian.templatetags.persian import contact
-from post.outcome import if_sent
+from post.outcome import if_all_sent
 from trainings.models import Learner
 from trainings.services.addresses import correct_address
 
@@ -23,7 +23,7 @@ from trainings.services.addresses import correct_address
 class CorrectForm(forms.Form):
     error_fields = {NON_FIELD_ERRORS: "contact"}
 
-    contact = AddressField(
+    contact = AnyAddressField(
         label=gettext_lazy("Correct email address or mobile number"),
         help_text=gettext_lazy("This replaces the existing email address or mobile number, whichever you enter."),
         widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}),
@@ -44,11 +44,11 @@ def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
         model=Learner,
         title=_("Correct contact details"),
         subject=learner,
-        consequences=[*(contact(one) for one in (learner.email, learner.mobile) if one), if_sent(told, kept)],
+        consequences=[*(contact(one) for one in (learner.email, learner.mobile) if one), if_all_sent(told, kept)],
         form_class=CorrectForm,
         perform=partial(correct_address, learner=learner, by=signed_in_user(request)),
         back=reverse("admin:trainings_learner_change", args=[pk]),
-        done=if_sent(
+        done=if_all_sent(
             _("The contact details were corrected. Both the old and new contacts will be notified."), _("Saved.")
         ),
     )

@@ -28,7 +28,7 @@ from persian.forms import RialOrZeroField
 from persian.holidays import warn_of_holidays
 from persian.jalali import format_day
 from persian.widgets import RialInput
-from post.outcome import if_sent
+from post.outcome import if_all_sent
 from trainings.admin import acts, corrections, desk, export, pattern, tabs
 from trainings.admin.forms import PATTERN_LINES, CourseForm, SessionFormSet
 from trainings.admin.untold import remind_to_tell
@@ -149,7 +149,7 @@ class CourseAdmin(
             return InstitutionField(label=db_field.formfield().label)
         if db_field.name == "payment":
             plain = _("An account number, a payment page, or where and by when to pay.")
-            kwargs["help_text"] = if_sent(db_field.help_text, plain)
+            kwargs["help_text"] = if_all_sent(db_field.help_text, plain)
         return super().formfield_for_dbfield(db_field, request, **kwargs)
 
     def get_form(self, request, obj=None, change=False, **kwargs):

@@ -9,7 +9,7 @@ from django.utils.dates import WEEKDAYS_ABBR
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from accounts.forms.sign_in_fields import AddressField
+from accounts.forms.sign_in_fields import AnyAddressField
 from core.forms.reasons import reason_form
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
@@ -20,7 +20,7 @@ from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
 from persian.jalali import format_day
 from persian.numbers import number
 from persian.text import normalise
-from post.outcome import if_sent_lazy
+from post.outcome import if_all_sent_lazy
 from trainings.forms.fee_change import FeeChangeForm
 from trainings.models import Course
 from trainings.services.fees import affected_by_fee
@@ -32,7 +32,7 @@ PATTERN_LINES = ["weekdays", ("first_on", "count"), ("starts_at", "ends_at"), "s
 
 
 class TeacherForm(forms.Form):
-    teacher_contact = AddressField(
+    teacher_contact = AnyAddressField(
         label=_("teacher’s email or mobile number"),
         required=False,
         widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}),
@@ -156,7 +156,7 @@ class SeriesForm(forms.Form):
 CancelForm = reason_form(
     _("Reason for cancelling"),
     max_length=500,
-    help_text=if_sent_lazy(
+    help_text=if_all_sent_lazy(
         _("This is sent to everyone enrolled and shown publicly on the course page."),
         _("This is shown publicly on the course page."),
     ),

@@ -8,14 +8,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from persian.digits import localised
-from post.outcome import NOT_SENT, if_sent
+from post.outcome import NOT_SENT, Outcome, if_sent
+from trainings.domain.recipients import unreachable_among
 from trainings.models import Course
 from trainings.notifications.terms import untold_of
 from trainings.services.changes import GRACE
 
 
 def remind_to_tell(request: HttpRequest, course: Course) -> None:
-    """Warn if anybody has outdated details. Three queries."""
+    """Warn if anybody has outdated details."""
     people = sum(one.people for one in untold_of(course, list(course.sessions.all())))
     if people:
         text = ngettext(
@@ -30,3 +31,5 @@ def remind_to_tell(request: HttpRequest, course: Course) -> None:
         }
         words = f"{text % {'count': localised(people)}} {later}"
         messages.warning(request, format_html('{} <a href="{}">{}</a>', words, desk, _("Review and notify them")))
+        if names := tuple(row.learner.full_name for row in unreachable_among(course.enrolments.live())):
+            messages.warning(request, Outcome(unreachable=names).unreachable_text)

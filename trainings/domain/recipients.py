@@ -5,6 +5,8 @@
 from collections.abc import Iterable
 from typing import Any
 
+from django.db.models import QuerySet
+
 from accounts.models import User
 from members.domain.recipients import Recipient, Topic, recipients_of
 from members.models import Firm
@@ -36,6 +38,12 @@ def told_of_place(enrolment: Enrolment, topic: Topic = Topic.JOBS) -> list[Recip
         people = recipients_of(enrolment.firm, topic, acted=[by], members_only=False)
         return sorted(people, key=lambda person: person.user != by)
     return as_recipients([by] if by and by.is_active and by.is_staff else [])
+
+
+def unreachable_among(enrolments: QuerySet[Enrolment]) -> list[Enrolment]:
+    """The enrolments about which nobody can be notified."""
+    rows = enrolments.select_related("course", "learner__user", "firm", "enrolled_by")
+    return [row for row in rows if not told_of_place(row)]
 
 
 def acting_for(learner: Learner) -> list[Any]:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.registries.waiting import Kind, Queue, items_of
 from persian.jalali import today
-from post.channels import can_send_messages
+from trainings.domain.recipients import unreachable_among
 from trainings.models import Certificate, Course, Enrolment
 from trainings.services.attendance import courses_with_gaps
 
@@ -25,11 +25,11 @@ def soon_not_full():
 
 
 def with_offers():
-    """Courses with a place on offer, to one person or to the whole waiting list."""
-    enrolments = Enrolment.objects.filter(course=OuterRef("pk"))
-    to_one = Exists(enrolments.filter(state=Enrolment.State.OFFERED, offered_until__gt=timezone.now()))
-    to_all = Q(taken__lt=F("seats")) & Exists(enrolments.waiting().eligible())
-    return Course.objects.filter(to_one | to_all, state=Course.State.OPEN)
+    """Courses with a place on offer, to one person or the whole waiting list, of which somebody cannot be notified."""
+    enrolments = Enrolment.objects.filter(course__state=Course.State.OPEN)
+    to_one = enrolments.filter(state=Enrolment.State.OFFERED, offered_until__gt=timezone.now())
+    to_all = enrolments.waiting().eligible().filter(course__taken__lt=F("course__seats"))
+    return Course.objects.filter(pk__in={row.course_id for row in unreachable_among(to_one | to_all)})
 
 
 def with_gaps():
@@ -89,6 +89,5 @@ QUEUES = {
 
 
 def waiting_items(user):
-    """The queues of this room, for who runs the courses. A query each. Learners who get messages confirm offers."""
-    queues = {name: queue for name, queue in QUEUES.items() if name != "offers" or not can_send_messages()}
-    return items_of(queues, user, "admin:trainings_course_changelist")
+    """The queues of this room, for who runs the courses."""
+    return items_of(QUEUES, user, "admin:trainings_course_changelist")

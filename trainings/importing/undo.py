@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from filing.models import ImportBatch
-from post.outcome import if_sent_lazy
+from post.outcome import if_all_sent_lazy
 from spreadsheets.importing.undo import Undo, dependents, in_chunks
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 from trainings.services.places import lock_course, withdraw
@@ -17,7 +17,7 @@ from trainings.services.places import lock_course, withdraw
 
 class UndoEnrolments(Undo[User]):
     kind = "people"
-    effect = if_sent_lazy(
+    effect = if_all_sent_lazy(
         gettext_lazy(
             "Each enrolment will be withdrawn and the people notified. The freed places go to the waiting list."
         ),

@@ -11,6 +11,7 @@ from accounts.services import confirmed_addresses
 from core.db.constraints import always, once
 from members.models import Firm
 from persian.fields import EmailField, MobileField, NormalisedCharField, SortKeyField, optional_link
+from post.outcome import best_address
 
 REMOVED = "@removed.invalid"
 
@@ -102,7 +103,7 @@ class Learner(models.Model):
     @property
     def address(self):
         """Where messages go; empty for somebody who has no address or was removed."""
-        return next(iter(self.addresses), "")
+        return best_address(self.addresses)
 
     @property
     def addresses(self):

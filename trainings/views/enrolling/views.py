@@ -11,7 +11,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.cache import never_cache
 
-from accounts.forms.sign_in_fields import ContactField
+from accounts.forms.sign_in_fields import AnyAddressField, ContactField, refuse_unreachable
 from accounts.services import confirmed_addresses
 from accounts.views.guards import door
 from core.admin.pages import REFUSED, read_or_write
@@ -20,6 +20,8 @@ from members.models import Firm
 from persian.direction import contact
 from persian.forms import NormalisedCharField
 from persian.jalali import today
+from post.channels import has_both_channels
+from post.outcome import can_reach
 from trainings.domain.links import learner_token
 from trainings.domain.standing import stand
 from trainings.models import Course, Enrolment, EnrolmentRequest
@@ -58,7 +60,17 @@ class EnrolForm(forms.Form):
             self.fields["firm"].queryset = firms
         else:
             del self.fields["firm"]
+        self.user = user
+        if user.is_authenticated and not has_both_channels():
+            self.fields["contact"] = AnyAddressField()
         self.initial.setdefault("key", uuid.uuid4())
+
+    def clean_contact(self):
+        """One's own verified address needs no code."""
+        contact = self.cleaned_data["contact"]
+        if not can_reach(contact) and contact not in confirmed_addresses(self.user):
+            refuse_unreachable(contact)
+        return contact
 
     def clean_key(self):
         return self.cleaned_data["key"] or uuid.uuid4()

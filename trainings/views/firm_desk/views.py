@@ -28,7 +28,7 @@ from members.views.desk.views import own_firm
 from persian.digits import localised
 from persian.jalali import today
 from persian.numbers import rial
-from post.channels import can_send_messages
+from post.outcome import can_reach
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services.enrolling import enrol_person
@@ -190,8 +190,8 @@ def enrol_rows(request, firm, course, rows):
 
 def enrol_row(request, firm, course, form):
     """False, with the reason in the row, when it was refused; what came of it is told in words otherwise."""
-    if form.cleaned_data["contact"] and not can_send_messages():
-        form.add_error("contact", _("No email or SMS is set up. Leave this empty."))
+    if form.cleaned_data["contact"] and not can_reach(form.cleaned_data["contact"]):
+        form.add_error("contact", _("No message can reach this email or mobile number. Leave this empty."))
         return False
     facts = {"person": form.cleaned_data["full_name"]}
     try:

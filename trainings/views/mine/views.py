@@ -16,6 +16,7 @@ from accounts.domain.links import LinkRefusedError, Refusal
 from accounts.views.guards.link_pages import refusal_page
 from core.admin.pages import REFUSED, read_or_write
 from persian.jalali import today
+from post.outcome import can_reach
 from trainings.domain.links import OWN_COURSES, find_stopping, learner_token
 from trainings.models import Course, Enrolment, Learner
 from trainings.registries.payments import accounts_for, withdrawals
@@ -135,6 +136,7 @@ def own_page(request, learners, here, *, refusal="", status=200):
         "coming": coming,
         "over": over,
         "wants_letters": any(learner.wants_letters for learner in learners),
+        "is_reachable": any(can_reach(learner.address) for learner in learners),
         "wants_jobs": any(learner.wants_jobs for learner in learners),
         "has_completed": any(row.state == State.COMPLETED for row in over),
         "here": here,
