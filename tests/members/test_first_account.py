@@ -145,4 +145,4 @@ def test_first_steps_ask_for_a_phone(client, firm):
 
 def test_empty_list_is_explained(client, administrator):
     client.force_login(administrator)
-    assert client.get(URL).text.count("Only members without a representative") == 1
+    assert "No member needs an account." in client.get(URL).text

@@ -34,7 +34,7 @@ class AccountForm(forms.Form):
         super().__init__(**kwargs)
         choice: Any = self.fields["firm"]
         choice.queryset = unrepresented(Firm.objects.only("name", "name_en", "tracking_code"))
-        choice.empty_hint = choice.help_text
+        choice.empty_hint = _("No member needs an account.")
 
 
 @for_who_may(ADMINISTER)
