@@ -10,7 +10,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from post import health, kinds
-from post.channels import SENDERS, NoAnswer, can_send_mail, can_send_messages, is_enough, message_key, one_mail_line
+from post.channels import SENDERS, NoAnswer, can_send_messages, is_enough, message_key, one_mail_line
 from post.failures import Fault, fault_of, is_dead_address
 from post.gateways.responses import NeedsStaff, own_sentence
 from post.models import Message
@@ -75,7 +75,7 @@ def claim(message):
 
 def reason_to_drop(message):
     """Why the message must not be sent as things are now; '' if it may leave."""
-    if not can_send_messages() or (message.channel == Message.Channel.MAIL and not can_send_mail()):
+    if not can_send_messages():
         return Message.DropReason.NO_CHANNEL
     if owner := message.owner:
         if not owner.is_active:

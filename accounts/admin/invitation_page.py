@@ -8,9 +8,10 @@ from django.utils.translation import gettext as _
 
 from accounts.domain.access import may_control
 from accounts.domain.current_user import signed_in_user
-from accounts.domain.verified_addresses import message_address, proved_addresses
+from accounts.domain.verified_addresses import can_get_code, is_reachable, proved_addresses
 from accounts.models import User
 from accounts.notifications.invitations import copy_invitation, copy_obstacle
+from accounts.services.proof import needs_invitation
 from core.admin.pages import REFUSED, for_who_may, framed
 from post.outcome import can_reach
 
@@ -33,11 +34,15 @@ def invitation_link(request: HttpRequest, object_id: int) -> HttpResponse:
 
 def warn_if_locked_out(request: HttpRequest, person: User) -> None:
     """Tell staff what a person needs before they can sign in."""
-    if not person.is_active or can_reach(message_address(person, proved_addresses(person))):
+    if not person.is_active or can_get_code(person):
         return
+    text = ""
     if not copy_obstacle(person):
         text = _("No message can reach %(person)s. An administrator can copy their invitation link under “Users”.")
-        messages.warning(request, text % {"person": person})
+    elif is_reachable(person) and not proved_addresses(person):
+        if all(needs_invitation(person, address) for address in (person.email, person.mobile) if can_reach(address)):
+            text = _("No invitation has been sent to %(person)s. An administrator can send one under “Users”.")
     elif not person.has_usable_password():
         text = _("No sign-in code can reach %(person)s. An administrator can set their password under “Users”.")
+    if text:
         messages.warning(request, text % {"person": person})

@@ -1,6 +1,7 @@
 """Fields of the sign-in pages: they take digits of any script and give what we keep."""
 
 from django import forms
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.utils.functional import lazy
 from django.utils.translation import gettext_lazy as _
@@ -9,7 +10,7 @@ from accounts.models import canonical, canonical_address, canonical_mobile, chec
 from persian.digits import to_latin
 from persian.text import normalise
 from post.channels import can_send_mail, can_send_messages, can_send_sms
-from post.outcome import if_sent_lazy
+from post.outcome import can_reach, if_sent_lazy
 
 EITHER, MAIL_ONLY = _("Email address or mobile number"), _("Email address")
 
@@ -85,6 +86,24 @@ class AddressField(AnyAddressField):
     def __init__(self, *, help_text="", mail_help="", **kwargs):
         kwargs.setdefault("label", by_gateway(EITHER, MAIL_ONLY))
         super().__init__(help_text=if_sent_lazy(by_gateway(help_text, mail_help)), **kwargs)
+
+
+def offers_code(address: str | None) -> bool:
+    """Whether a sign-in code is offered for this address. A local portal with only SMS prints its emails."""
+    return can_reach(address) or ("@" in (address or "") and settings.PLAIN_HTTP and can_send_sms())
+
+
+def require_code(address: str) -> None:
+    if not offers_code(address):
+        refuse_unreachable(address)
+
+
+class SignInAddressField(AddressField):
+    default_validators = [require_code]
+    default_error_messages = {
+        "no_sms": _("The portal cannot send SMS messages. Sign in with your password, or contact the secretariat."),
+        "no_mail": _("The portal cannot send email. Sign in with your password, or contact the secretariat."),
+    }
 
 
 class ContactField(AddressField):

@@ -57,8 +57,11 @@ def tell_appointed(
     to = message_address(user, proved)
     is_invited = not proved
     if is_invited:
-        if needs_invitation(user, to) and not (is_address_checked and can_reach(to)):
+        reachable = filter(can_reach, (user.email, user.mobile))
+        covered = [address for address in reachable if is_address_checked or not needs_invitation(user, address)]
+        if not covered and needs_invitation(user, to):
             return None
+        to = next(iter(covered), to)
         user.invited_at = timezone.now()
         user.save(update_fields=["invited_at"])
     if not can_reach(to):
@@ -81,6 +84,7 @@ def tell_appointed(
             key=f"appointed/{uuid.uuid4()}",
             kind=INVITATION if is_invited else APPOINTMENT,
             about=user,
+            facts={"covers_both": len(covered) > 1} if is_invited else None,
             owner=user,
             secret_until=timezone.now() + OPEN_FOR if is_invited else None,
         )

@@ -13,7 +13,7 @@ from allauth.mfa.models import Authenticator
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Exists, OuterRef, ProtectedError, QuerySet
+from django.db.models import Exists, OuterRef, ProtectedError, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -60,13 +60,17 @@ def needs_password(user: User) -> bool:
 
 
 def needs_invitation(user: User, contact: str) -> bool:
-    """Whether this unverified address replaced a verified one, and no invitation was sent to it.
+    """Whether staff entered this unverified address and have not invited the user since it can be reached.
 
     It may be a typo, so nothing that is sent there once its channel works may open the account.
     """
-    sent = Message.objects.filter(owner=user, to=contact, kind_name=INVITATION.name)
-    sent = sent.filter(state__in=[Message.State.WAITING, Message.State.SENT])
-    return user.earlier_addresses.exists() and not sent.exists()
+    invitations = Message.objects.filter(owner=user, to__in=[user.email, user.mobile], kind_name=INVITATION.name)
+    # Up to release 0.8.0 invitations had no facts, and were queued on a missing channel too.
+    had_channel = Q(facts__isnull=False) | Q(state__in=[Message.State.WAITING, Message.State.SENT])
+    last = invitations.filter(had_channel).order_by("pk").last()
+    if last and (last.to == contact or (last.facts or {}).get("covers_both")):
+        return False
+    return user.invited_at is not None or user.earlier_addresses.exists()
 
 
 @transaction.atomic

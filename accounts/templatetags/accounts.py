@@ -4,6 +4,7 @@ from django import template
 
 from accounts.domain.browsers import browser_words
 from accounts.domain.verified_addresses import can_get_code
+from accounts.forms.sign_in_fields import offers_code
 from post.channels import can_send_messages
 from post.outcome import can_reach
 
@@ -12,3 +13,4 @@ register.filter("browser_words", browser_words)
 register.simple_tag(can_send_messages)
 register.filter(can_reach)
 register.filter(can_get_code)
+register.filter(offers_code)

@@ -5,6 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.domain.roles import FIRM_REPRESENTATIVE
@@ -52,7 +53,8 @@ def create_member_account(*, firm: Firm, full_name: str, contact: str, by: User)
     if user is None:
         user = open_account(identifier=contact, full_name=full_name, is_proved=False)
         user.language = firm.language
-        user.save(update_fields=["language"])
+        user.invited_at = timezone.now()
+        user.save(update_fields=["language", "invited_at"])
     elif not user.is_active:
         raise ValidationError({"contact": _("This account is closed.")})
     elif match_key(user.full_name) != match_key(full_name):  # a mistyped number must not let a stranger in

@@ -17,10 +17,11 @@ from accounts.notifications.invitations import accept, copy_invitation, copy_obs
 from accounts.notifications.letters import notify
 from accounts.services.proof import take_over
 from market.models import BuyerApplication
+from members.services.first_account import create_member_account
 from post.delivery import deliver_due
 from post.models import Message
-from post.services import send_later
 from tests.accounts.codes import code_sent_to, letters_to
+from tests.members import build_firms
 from tests.support import build
 from tests.support.forms import submit_form
 
@@ -231,8 +232,9 @@ def test_invitation_opens_the_replacement(office, one_channel, off):
 
 @pytest.mark.parametrize("state", [Message.State.FAILED, Message.State.CLOSED, Message.State.DROPPED])
 def test_unsent_invitation_opens_nothing(office, state):
+    """Release 0.8.0 queued invitations, without facts, on a missing channel too."""
     edit(office, user := account("email"), {"email": NEW["email"]})
-    letters_to(NEW["email"]).update(state=state, body="", variables=None)
+    letters_to(NEW["email"]).update(state=state, body="", variables=None, facts=None)
     with pytest.raises(ValidationError, match="password first"):
         take_over(user, NEW["email"])
 
@@ -291,7 +293,7 @@ def test_unverified_address_gets_no_notice(office, on, off):
 
 @pytest.mark.parametrize(("page", "box"), [("request_login_code", "login"), ("reset_password", "email")])
 def test_code_request_points_to_the_password(off, settings, page, box):
-    settings.PLAIN_HTTP = True
+    settings.PLAIN_HTTP = off == "mobile"
     assert "Sign in with your password" in submit_form(Client(), reverse(f"account_{page}"), {box: OLD[off]}).text
 
 
@@ -309,11 +311,102 @@ def test_draft_is_promised_no_code(off):
     assert re.findall('href="(.*?)"', html) == ["/other/"]
 
 
-def test_missing_channel_sends_nothing(off):
-    send_later(key="one", channel="mail" if off == "email" else "sms", to=OLD[off], subject="", body="Hi", at_once=True)
-    assert deliver_due() == 0
-
-
 def test_with_both_channels_an_address_needs_its_code():
     account(*BOTH, is_proved=False)
     assert not is_signed_in(sign_in(OLD["email"]))
+
+
+def add_user(office, values):
+    submit_form(office, reverse("admin:accounts_user_add"), {"full_name": "Sara", **values}).accepted()
+    return User.objects.get(full_name="Sara")
+
+
+@pytest.mark.parametrize("route", ["user", "beside another", "institution", "member"])
+def test_first_address_waits_for_an_invitation(office, administrator, one_channel, off, route):
+    person = {"contact": NEW[off], "full_name": "Sara"}
+    if route == "institution":
+        office.post(reverse("admin:council_institutionagent_add"), {"institution": build.institution().pk, **person})
+    elif route == "member":
+        create_member_account(firm=build_firms.firm(contact_email="", contact_phone=""), by=administrator, **person)
+    else:
+        add_user(office, NEW if route == "beside another" else {off: NEW[off]})
+    one_channel.enable(off)
+
+    tell_appointed(user := User.objects.find(NEW[off]), lambda: "A task")
+    assert not letters_to(NEW[off]).exists()
+    assert not is_signed_in(sign_in_by_code(NEW[off]))
+    reset = Client().post(reverse("account_reset_password"), {"email": NEW[off]}, follow=True)
+    assert "for an invitation" in enter_code(reset, NEW[off]).text
+
+    resend(office, user)
+    assert is_signed_in(sign_in_by_code(NEW[off]))
+
+
+def test_staff_are_told_to_invite(office, one_channel, off):
+    user = add_user(office, {off: NEW[off]})
+    one_channel.enable(off)
+    assert "No invitation has been sent" in edit(office, user, {"full_name": "Sara K."}).text
+    resend(office, user)
+    assert "No invitation has been sent" not in edit(office, user, {"full_name": "Sara"}).text
+
+
+@pytest.mark.parametrize("typed", BOTH)
+@pytest.mark.parametrize("is_new", [True, False])
+def test_with_both_channels_either_code_works(office, typed, is_new):
+    if is_new:
+        user = add_user(office, NEW)
+    else:
+        edit(office, user := account(*BOTH, password=None), NEW)
+    tell_appointed(user, lambda: "A task")
+    assert is_signed_in(sign_in_by_code(NEW[typed]))
+
+
+def test_code_works_after_a_failed_invitation(office):
+    """An SMS provider may accept codes and refuse links."""
+    edit(office, account("mobile", password=None), {"mobile": NEW["mobile"]})
+    letters_to(NEW["mobile"]).update(state=Message.State.FAILED, body="", variables=None)
+    assert is_signed_in(sign_in_by_code(NEW["mobile"]))
+
+
+def test_invitation_of_an_earlier_release_counts(office):
+    add_user(office, NEW)
+    deliver_due()
+    Message.objects.update(facts=None)
+    assert is_signed_in(sign_in_by_code(NEW["email"]))
+
+
+def test_invitation_does_not_cover_a_later_typo(office, settings):
+    user = add_user(office, NEW)
+    settings.SMS_GATEWAY = ""
+    edit(office, user, {"email": "", "mobile": OLD["mobile"]})
+    with pytest.raises(ValidationError, match="for an invitation"):
+        take_over(user, OLD["mobile"])
+
+
+def test_added_address_locks_nobody_out(office, on, off):
+    edit(office, user := account(off), {on: NEW[on]})
+    assert is_signed_in(sign_in(OLD[off]))
+    assert verified(user) == {OLD[off]}
+
+
+def test_sign_up_leaves_no_second_factor(on):
+    values = {"full_name": "Stranger", "login": OLD[on], "password1": build.PASSWORD}
+    submit_form(stranger := Client(), reverse("account_signup"), values)
+    for client in (stranger, sign_in(OLD[on]).client):
+        for page in ("mfa_activate_totp", "mfa_add_webauthn"):
+            assert client.get(reverse(page)).url.startswith(reverse("accounts:login"))
+    TOTP.activate(User.objects.find(OLD[on]), generate_totp_secret())
+    assert is_signed_in(sign_in_by_code(OLD[on]))
+
+
+@pytest.mark.parametrize(("page", "box"), [("request_login_code", "login"), ("reset_password", "email")])
+def test_local_portal_with_sms_prints_codes(settings, capsys, page, box):
+    settings.PLAIN_HTTP, settings.EMAIL_BACKEND = True, "django.core.mail.backends.console.EmailBackend"
+    account("email", password=None)
+    shown = submit_form(Client(), reverse(f"account_{page}"), {box: OLD["email"]})
+    assert "printed in the terminal" in shown.text
+    assert "We have sent" not in shown.text
+    code = code_sent_to(OLD["email"])
+    assert deliver_due() == 1
+    assert OLD["email"] in capsys.readouterr().out
+    shown.form("code").submit({"code": code}).accepted()

@@ -12,7 +12,6 @@ pytestmark = pytest.mark.django_db
 @pytest.mark.parametrize(("backend", "is_printed"), [("console", True), ("smtp", False)])
 def test_the_page_for_a_code_says_where_to_find_it_without_a_mail_server(client, settings, backend, is_printed):
     settings.PLAIN_HTTP, settings.EMAIL_BACKEND = True, f"django.core.mail.backends.{backend}.EmailBackend"
-    settings.DEBUG = True  # otherwise no email is printed
     build.user(email="known@example.org")
     with translation.override("en"):
         url = reverse("account_request_login_code")

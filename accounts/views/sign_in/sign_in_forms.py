@@ -14,7 +14,13 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.domain import allauth_internals, waits, words
 from accounts.domain.verified_addresses import proved_addresses
-from accounts.forms.sign_in_fields import AddressField, CodeField, IdentifierField, refuse_unreachable
+from accounts.forms.sign_in_fields import (
+    AddressField,
+    CodeField,
+    IdentifierField,
+    SignInAddressField,
+    refuse_unreachable,
+)
 from accounts.models import canonical
 from accounts.notifications.letters import notify
 from accounts.services.proof import confirm_by_password, give_up_claim, opens, take_over
@@ -22,10 +28,6 @@ from accounts.views.sign_in import known_browsers
 from persian.forms import EmailField, NormalisedCharField
 
 PASSWORD_HINT = _("Use at least ten characters. It cannot be all digits or a commonly used password.")
-NO_CODE = {
-    "no_sms": _("The portal cannot send SMS messages. Sign in with your password, or contact the secretariat."),
-    "no_mail": _("The portal cannot send email. Sign in with your password, or contact the secretariat."),
-}
 
 
 def new_password(label, **kwargs):
@@ -120,7 +122,7 @@ class RequestCodeForm(account.RequestLoginCodeForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields = {"login": AddressField(error_messages=NO_CODE)}
+        self.fields = {"login": SignInAddressField()}
 
     def clean_login(self):
         address = self.cleaned_data["login"]
@@ -143,7 +145,7 @@ class RequestCodeForm(account.RequestLoginCodeForm):
 class ForgottenPasswordForm(account.ResetPasswordForm):
     """allauth's ``email`` holds a mobile number where one was given: the adapter writes to either."""
 
-    email = AddressField(error_messages=NO_CODE)
+    email = SignInAddressField()
 
     def clean_email(self):
         user = reachable(self.cleaned_data["email"])
