@@ -18,7 +18,7 @@ from ideas.models import Idea
 from market.models import CaseFigures, Finding, Need, ProcurementCase
 from members.models import DirectoryEntry, Network, ReturnRound
 from persian.jalali import year_of
-from post.channels import can_send_messages
+from post.channels import can_send_mail, can_send_messages
 from reach.domain.sources import sources
 from reports.models import NewsItem
 from trainings.models import Course, Vacancy
@@ -90,7 +90,7 @@ class SiteContent:
             "my_courses": has("courses") and can_send_messages(),
             "ideas": has("ideas") or can_send_messages(),  # the page also invites new ones
             "handover": has("handover") or cluster.handed_over_on,
-            "contact": has_office or (has("facilitator") and can_send_messages()),
+            "contact": has_office or (has("facilitator") and can_send_mail()),
         }
         return bool(combined[key]) if key in combined else has(key)
 

@@ -13,7 +13,7 @@ from django.utils import translation
 
 from post.kinds import Kind
 from post.models import Message, MessageQuerySet, reference_to
-from post.outcome import Outcome, queue
+from post.outcome import Outcome, best_address, queue
 from post.services import written
 
 State, Reason = Message.State, Message.DropReason
@@ -82,8 +82,8 @@ def accounts_at(addresses: set[str]) -> dict[str, Any]:
 
 
 def current_address(user: Contactable, earlier: str) -> str:
-    """The account's address today, on the same channel if it has one."""
-    return (user.email or user.mobile) if "@" in earlier else (user.mobile or user.email)
+    """The account's address today, on the same channel if that can be reached."""
+    return best_address([user.email, user.mobile] if "@" in earlier else [user.mobile, user.email])
 
 
 @transaction.atomic

@@ -14,6 +14,7 @@ from council.domain.addresses import absolute_lazy
 from council.models import InstitutionAgent, Seat
 from persian.jalali import month_bounds, month_name, to_jalali, today
 from post.models import Message
+from post.outcome import best_address
 from post.services import letter, send_letter, written
 from post.tasks.failed_jobs import write_letters
 
@@ -43,7 +44,7 @@ def tell_author(report: LeadReport, template: str, subject: Any) -> None:
     person = report.sent_by
     if can_be_written_to(person):
         send_letter(
-            person.get_username(),
+            best_address([person.email, person.mobile]),
             f"actionplans/email/{template}",
             greeting(person) | {"report": report, "activity": report.subject},
             subject=subject,
@@ -92,7 +93,7 @@ def monthly(person: Any, key: str, count: int, month: int) -> Message | None:
     if person.has_perm("actionplans.record_progress") or not can_be_written_to(person):
         return None
     return letter(
-        person.get_username(),
+        best_address([person.email, person.mobile]),
         "actionplans/email/lead_month",
         greeting(person) | {"count": count, "month": lambda: month_name(month)},
         subject=gettext_lazy("Progress update on your institution’s activities: %(month)s"),

@@ -29,7 +29,7 @@ def find_paper(key: str) -> BallotPaper | None:
 
 def holders_of(paper: BallotPaper) -> list[Holder]:
     guest = voter_of(paper).guest
-    return [guest.holder] if guest else []
+    return guest.holders if guest else []
 
 
 BALLOT_LINK = PersonalLink(

@@ -8,7 +8,7 @@ from accounts.domain import roles
 from accounts.models import User
 from council.models import Cluster
 from council.notifications.message_kinds import CONTACT
-from post.channels import can_send_messages
+from post.channels import can_send_mail
 from post.services import send_letter
 
 
@@ -17,7 +17,7 @@ def readers() -> list[tuple[str, str]]:
 
     Sample addresses are skipped, because nobody reads them.
     """
-    if not can_send_messages():
+    if not can_send_mail():
         return []
     own = Cluster.objects.filter(has_sample_office=False).exclude(office_email="")
     office = own.values_list("office_email", flat=True).first()

@@ -12,6 +12,7 @@ from council.domain.addresses import absolute
 from council.models import ActionItem, Cluster, Seat
 from council.notifications.message_kinds import ACTION_ITEM
 from persian.jalali import format_day, today
+from post.outcome import best_address
 from post.services import letter, written
 from post.tasks.failed_jobs import write_letters
 
@@ -73,7 +74,7 @@ def owners_of(item, seats):
 def address_of(seat):
     """Of who holds the seat: for a mail, else for a short message; empty where nobody can be reached."""
     user = account_of(seat)
-    return (user and user.email) or seat.email or (user and user.mobile) or seat.mobile
+    return best_address([user and user.email, seat.email, user and user.mobile, seat.mobile])
 
 
 def account_of(seat):

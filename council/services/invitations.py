@@ -146,7 +146,7 @@ def compose(guest, meeting, letter, *, called, now, agenda=(), former=None, **mo
         words = letter.changed if changes and letter.changed else letter.subject
         words = _("Invitation withdrawn: %(meeting)s") if more.get("is_uninvited") else words
         content = {"subject": words % {"meeting": title}, "key": key_of(letter, meeting, called, guest)}
-        if guest.email:
+        if guest.address == guest.email:
             entry = calendar.letter_calendar(
                 meeting,
                 title=title,

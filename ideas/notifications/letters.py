@@ -5,7 +5,7 @@ from council.domain.addresses import absolute_lazy
 from ideas.domain.links import submitters, token_for
 from ideas.notifications.message_kinds import PROGRESS, SCORER_RELEASED
 from post.models import Message
-from post.outcome import Outcome, can_reach
+from post.outcome import Outcome, best_address, can_reach
 from post.services import send_letter
 
 SUBJECTS = {
@@ -46,7 +46,7 @@ def tell_released_scorer(score):
     user = score.scorer
     if user.is_active and not user.is_sample:
         send_letter(
-            user.email or user.mobile,
+            best_address([user.email, user.mobile]),
             "members/email/withdrawn",
             {"idea": score.idea},
             subject=gettext_lazy("You no longer need to score the idea “%(idea)s”"),

@@ -24,6 +24,7 @@ from ideas.models import IdeaAttachment, IdeaDraft
 from ideas.notifications.message_kinds import DRAFT_CODE
 from members.models import Firm
 from persian.digits import localised
+from post.outcome import best_address
 from post.services import send_letter
 
 __all__ = ["AT_ONCE", "KEPT_FOR", "AlreadySent"]  # callers of an earlier release find them here
@@ -55,8 +56,8 @@ def begin_own_draft(*, user, language, firm=None):
     ``firm``: an active firm for which this person acts.
     """
     confirmed = confirmed_addresses(user)
-    contact = next((address for address in (user.email, user.mobile) if address in confirmed), None)
-    if contact is None:
+    contact = best_address(address for address in (user.email, user.mobile) if address in confirmed)
+    if not contact:
         raise ValidationError(
             _("Your account has no verified contact details. Verify an email address or mobile number first."),
             code="unconfirmed",

@@ -11,6 +11,7 @@ from members.models import Firm, ReturnRound
 from members.notifications.message_kinds import SURVEY_CLOSING, survey_staff
 from persian.digits import localised
 from persian.jalali import format_day
+from post.outcome import best_address
 from post.services import send_letter
 
 
@@ -28,7 +29,7 @@ def warn_staff(survey: ReturnRound, closes_on: dt.date) -> None:
                 "link": absolute("admin:members_returnround_change", survey.pk),
             }
             send_letter(
-                user.get_username(),
+                best_address([user.email, user.mobile]),
                 "members/email/survey_closing",
                 context,
                 subject=_("The %(year)s survey closes automatically on %(day)s") % facts,

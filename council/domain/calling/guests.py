@@ -9,6 +9,7 @@ from django.utils.translation import get_language
 from accounts.domain.links import Holder
 from council.domain.electorate import people_of
 from council.models import Meeting, Seat
+from post.outcome import best_address
 
 
 @dataclass(frozen=True)
@@ -42,13 +43,18 @@ class Guest:
 
     @property
     def address(self) -> str:
-        """The email address, otherwise the mobile number, otherwise ''."""
-        return self.email or self.mobile
+        """The email address, or the mobile number if only that can be reached; '' without either."""
+        return best_address([self.email, self.mobile])
 
     @property
     def holder(self) -> Holder:
         """Whom a personal link names. Messages are also rendered for members on paper; their link is never sent."""
         return Holder(self.account, self.address or f"seat/{self.seats[0].pk}")
+
+    @property
+    def holders(self) -> list[Holder]:
+        """Whose links open. A link sent by SMS still does after email is set up."""
+        return [self.holder, Holder(self.account, self.email), Holder(self.account, self.mobile)]
 
     def is_reached_at(self, address: str) -> bool:
         return bool(address) and address in (self.email, self.mobile)

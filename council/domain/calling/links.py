@@ -76,7 +76,7 @@ def invited_by_key(key: str) -> Invited | None:
 
 
 def holders_of(invited: Invited) -> list[Holder]:
-    return [invited.guest.holder] if invited.rows else []
+    return invited.guest.holders if invited.rows else []
 
 
 def legacy_claim(token: str) -> Claim | None:
