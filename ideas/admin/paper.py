@@ -9,8 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from accounts.domain.links.personal import is_of_closed_account
-from accounts.forms.sign_in_fields import IdentifierField, latin_input
-from accounts.models import canonical_address
+from accounts.forms.sign_in_fields import AnyAddressField, latin_input
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.record_parts import admin_url
@@ -25,7 +24,7 @@ from persian.jalali import today
 
 class PaperIdeaForm(IdeaForm):
     name = NormalisedCharField(label=_("Submitter’s name"), max_length=120)
-    contact = IdentifierField(label=_("Submitter’s email or mobile number"), widget=latin_input(autocomplete="off"))
+    contact = AnyAddressField(label=_("Submitter’s email or mobile number"), widget=latin_input(autocomplete="off"))
     field_order = ["name", "contact", "is_named"]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -35,7 +34,7 @@ class PaperIdeaForm(IdeaForm):
         fields["call"].queryset = IdeaCall.objects.filter(opens_on__lte=today())
 
     def clean_contact(self) -> str:
-        address: str = canonical_address(self.cleaned_data["contact"])
+        address: str = self.cleaned_data["contact"]
         if is_of_closed_account(address):
             raise ValidationError(_("This belongs to a closed account, so tracking would not work. Enter another."))
         return address
