@@ -11,7 +11,6 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.domain.verified_addresses import proved_addresses
 from accounts.models import User
 from accounts.notifications.invitations import accept, copy_invitation, copy_obstacle, tell_appointed, token_of
 from accounts.notifications.letters import notify
@@ -23,6 +22,17 @@ from post.models import Message
 from tests.accounts.codes import code_sent_to, letters_to
 from tests.members import build_firms
 from tests.support import build
+from tests.support.account_steps import (
+    activate,
+    copied_link,
+    edit,
+    enter_code,
+    is_signed_in,
+    resend,
+    sign_in,
+    sign_in_by_code,
+    verified,
+)
 from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
@@ -49,47 +59,6 @@ def office(client):
 
 def account(*fields, password=build.PASSWORD, **more):
     return User.objects.create_user(full_name="Sara", password=password, **{name: OLD[name] for name in fields}, **more)
-
-
-def edit(office, user, values):
-    page = submit_form(office, reverse("admin:accounts_user_change", args=[user.pk]), values)
-    page.accepted()
-    user.refresh_from_db()
-    return page
-
-
-def sign_in(address, password=build.PASSWORD):
-    form = {"login": address, "password": password}
-    return Client().post(reverse("accounts:login"), form, follow=True)
-
-
-def is_signed_in(response):
-    return "_auth_user_id" in response.client.session
-
-
-def enter_code(response, address):
-    return response.client.post(response.request["PATH_INFO"], {"code": code_sent_to(address)}, follow=True)
-
-
-def sign_in_by_code(address):
-    return enter_code(Client().post(reverse("account_request_login_code"), {"login": address}, follow=True), address)
-
-
-def verified(user):
-    return proved_addresses(User.objects.get(pk=user.pk))
-
-
-def activate(link):
-    return submit_form(Client(), link, button="Activate my account")
-
-
-def copied_link(office, user):
-    url = reverse("admin:accounts_user_invitation", args=[user.pk])
-    return submit_form(office, url, button="Show the link").response.context["link"]
-
-
-def resend(office, user):
-    office.post(reverse("admin:accounts_user_changelist"), {"action": "invite_again", "_selected_action": user.pk})
 
 
 def test_password_verifies_the_replacement(office, off):

@@ -70,7 +70,7 @@ def test_the_address_of_the_online_class_is_in_no_public_page(client, course):
         ({"closes_on": dt.date(2026, 9, 22)}, "ثبت‌نام در ۳۱ شهریور ۱۴۰۵ پایان یافت."),
         ({"state": "running"}, "دوره شروع شده و ثبت‌نام به پایان رسیده است."),
         ({"state": "closed"}, "دوره در ۸ مهر ۱۴۰۵ پایان یافت."),
-        ({"state": "cancelled", "cancelled_because": "مدرس نیامد"}, "ثبت‌نام بسته شده و"),
+        ({"state": "cancelled", "cancelled_because": "مدرس نیامد"}, "این دوره لغو شده است"),
     ],
 )
 def test_the_page_says_what_can_be_done_now(client, course, fields, words):
