@@ -9,6 +9,5 @@ from members.registries.merging import Move, register
 def register_rules() -> None:
     register("ideas.Idea.firm", Move())
     register("ideas.IdeaDraft.firm", Move(is_confidential=True))
-    reached_council = Q(state="shortlisted") | Q(proposals__isnull=False)
-    mistakes.register("ideas.Idea.firm", mistakes.Delete(unless=Q(scored_at__isnull=False) | reached_council))
+    mistakes.register("ideas.Idea.firm", mistakes.Delete(unless=Q(scored_at__isnull=False) | Q(state="shortlisted")))
     mistakes.register("ideas.IdeaDraft.firm", mistakes.Delete(is_listed=False))

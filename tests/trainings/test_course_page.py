@@ -6,6 +6,7 @@ import re
 
 import pytest
 import time_machine
+from lxml import html
 
 from persian.jalali import today
 from tests.reports.shown import shown
@@ -176,3 +177,9 @@ def test_the_home_page_names_the_next_three_courses(client, course):
     section = shown(client.get("/")).one("section", id="courses")
 
     assert [node.text for node in section.all("a", class_="title")] == ["روز 3", "برنامه‌نویسی", "روز 9"]
+
+
+def test_the_form_asks_for_the_level_outside_its_folds(staff_client):
+    form = html.fromstring(staff_client.get("/admin/trainings/course/add/").text)
+    folded = form.xpath("//details//*[@name]/@name")
+    assert ("syllabus" in folded, "level" in folded, len(form.xpath("//*[@name='level']"))) == (True, False, 1)
