@@ -21,6 +21,7 @@ from actionplans.models import (
     Verification,
 )
 from actionplans.models.month import HOW_TO_REOPEN
+from actionplans.services.line_payments import PAYMENTS_IMPORT
 from actionplans.services.payments import reverse_payments
 from actionplans.services.progress import RECORDED, hold_year
 from actionplans.services.progress_imports import audit_entries
@@ -43,7 +44,7 @@ def closed_years(years: Any) -> Iterator[str]:
 
 
 class UndoPayments(Undo[User]):
-    kind = "payments"
+    kind = PAYMENTS_IMPORT
     effect = gettext_lazy("Each payment will be reversed and excluded from all totals. Your reason will be public.")
     permission = "actionplans.reverse_payment"
 

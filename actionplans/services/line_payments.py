@@ -8,12 +8,15 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from actionplans.domain.budget.budget_lines import approved_rows
 from actionplans.models import Funding, Payment
-from actionplans.services.funding import end_funding, resume_funding
+from actionplans.services.funding import end_funding, resume_funding, reverse_payment
 from actionplans.services.payments import check_without_balance, lock_line, record_payments
-from filing.models import StoredFile
+from filing.models import ImportBatch, StoredFile
 from persian.jalali import format_day
 from persian.numbers import rial
+
+PAYMENTS_IMPORT = "payments"
 
 
 @transaction.atomic
@@ -56,6 +59,26 @@ def shortfall_error(payable: list[Any], *, amount: int, covered: int, paid_on: d
         "later payment is already recorded, reverse it and record both in date order."
     )
     return ValidationError({"paid_on": text % {"left": rial(covered), "day": format_day(day)}})
+
+
+def payment_parts(payment: Payment) -> list[Payment]:
+    """The unreversed parts that ``pay_line`` recorded with this one, or else the payment alone.
+
+    Parts share the time of their recording. So do the rows of an import, which are separate payments.
+    """
+    same = {name: getattr(payment, name) for name in ("recorded_at", "paid_on", "note")}
+    rows = Payment.objects.counting().filter(funding__in=approved_rows(payment.funding), **same)
+    parts = list(rows.order_by("pk"))
+    imports = ImportBatch.objects.filter(kind=PAYMENTS_IMPORT).values_list("created", flat=True)
+    is_spread = payment in parts and 1 < len(parts) == len({part.funding_id for part in parts})
+    return parts if is_spread and not any(payment.pk in created for created in imports) else [payment]
+
+
+@transaction.atomic
+def reverse_whole_payment(*, payment: Payment, reason: str, by: User) -> None:
+    lock_line(payment.funding)
+    for part in payment_parts(payment):
+        reverse_payment(payment=part, reason=reason, by=by)
 
 
 @transaction.atomic

@@ -182,3 +182,51 @@ def test_outdated_stop_and_resume_are_refused(desk, staff, first, increase):
     stop(first, staff)
     stop(increase, staff)
     assert "nothing outstanding" in desk.post(f"{address}?step=stop", {"why": "No funds"}, follow=True).text
+
+
+def reverse_on_page(client, payment):
+    return submit_form(client, url("payment_reverse", payment), {"reason": "Wrong amount"})
+
+
+@pytest.mark.parametrize("part", [0, 1])
+def test_spread_payment_is_reversed_whole(desk, first, increase, part):
+    pay(desk, first, 1400)
+    parts = list(Payment.objects.all())
+    pay(desk, first, 70)
+    confirmation = desk.get(url("payment_reverse", parts[part])).text
+    assert "1,400 rials" in confirmation
+    assert "all of them will be reversed: 300 rials + 1,100 rials" in confirmation
+
+    reverse_on_page(desk, parts[part])
+
+    assert paid() == [(increase.pk, 70)]
+    assert "already been reversed" in reverse_on_page(desk, parts[1 - part]).text
+
+
+def test_service_reverses_one_part_and_the_page_the_rest(desk, first, increase, staff):
+    pay(desk, first, 1400)
+    services.reverse_payment(payment=first.payments.get(), reason="Wrong", by=staff)
+    assert paid() == [(increase.pk, 1100)]
+    reverse_on_page(desk, increase.payments.get())
+    assert paid() == []
+
+
+def test_imported_payments_are_reversed_singly(desk, first, increase):
+    rows = [[first.key, 300, "1403/06/10"], [increase.key, 70, "1403/06/10"]]
+    Wizard(desk, "payments", [["Commitment", "Amount, in rials", "Paid on"], *rows]).accept()
+    reverse_on_page(desk, first.payments.get())
+    assert paid() == [(increase.pk, 70)]
+
+
+def test_payments_that_only_share_their_recording_time_stay_apart(desk, first, increase, case):
+    payment = build.payment(first, 100, paid_on=RAISED_ON)
+    for row, values in (
+        (first, {}),
+        (approved_funding(500, plan=first.plan, subject="Rent"), {}),
+        (increase, {"note": "Second cheque"}),
+        (increase, {"paid_on": RAISED_ON + dt.timedelta(days=1)}),
+    ):
+        with case(row=row.pk, **values):
+            build.payment(row, 70, **{"paid_on": RAISED_ON, "recorded_at": payment.recorded_at} | values)
+            reverse_on_page(desk, payment)
+            assert paid() == [(row.pk, 70)]

@@ -18,7 +18,7 @@ from actionplans.domain.budget.money import running_payments
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
 from actionplans.forms.desks.forms import TEXT_LENGTH
 from actionplans.models import ActionPlan, Funding, Payment
-from actionplans.services.line_payments import end_line, pay_line, resume_line
+from actionplans.services.line_payments import end_line, pay_line, payment_parts, resume_line, reverse_whole_payment
 from actionplans.services.payments import ask_about_similar
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may, framed
@@ -166,21 +166,23 @@ def payment_reverse(request, pk):
     payments = Payment.objects.visible_to(request.user).select_related("funding__plan__year", "funding__institution")
     payment = get_object_or_404(payments, pk=pk)
     funding = payment.funding
-    facts = [rial(payment.amount), format_day(payment.paid_on), funding.institution, funding.plan, payment.note]
+    amounts = [part.amount for part in payment_parts(payment)]
+    consequences = [
+        _("The payment will stay in the list with this reason, which is public, but will be excluded from all totals.")
+    ]
+    if len(amounts) > 1:
+        text = _("This payment was recorded in parts, and all of them will be reversed: %(parts)s.")
+        consequences.insert(0, text % {"parts": " + ".join(map(rial, amounts))})
+    facts = [rial(sum(amounts)), format_day(payment.paid_on), funding.institution, funding.plan, payment.note]
     return confirm_step(
         request,
         model=Funding,
         title=_("Reverse a payment"),
         subject=" · ".join(str(fact) for fact in facts if fact),
-        consequences=[
-            _(
-                "The payment will stay in the list with this reason, which is public, but will be excluded from all "
-                "totals."
-            )
-        ],
+        consequences=consequences,
         form_class=reason_form(_("Reason for reversal"), name="reason", max_length=TEXT_LENGTH),
         button=_("Reverse the payment"),
-        perform=partial(services.reverse_payment, payment=payment, by=request.user),
+        perform=partial(reverse_whole_payment, payment=payment, by=request.user),
         back=reverse(PAYMENTS, args=[funding.pk]),
         done=_("The payment was reversed. Record the correct details as a new payment."),
     )
