@@ -19,7 +19,7 @@ from actionplans.importing.settling import settle_days, settle_weights
 from actionplans.importing.showing import show
 from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan
-from actionplans.services.drafts import Draft, write_drafts
+from actionplans.services.drafts import Draft, free_number, taken_numbers, write_drafts
 from council.models import ProgramYear
 from filing.frozen import reports_naming
 from persian.digits import localised
@@ -139,9 +139,9 @@ def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, 
 
 def warn_of_new_numbers(plans: list[ReadPlan], year: ProgramYear) -> None:
     """Other lists refer to a plan by its number, so the person has to know when it gets another one."""
-    taken = set(ActionPlan.history.filter(year_id=year.pk).values_list("number", flat=True))
+    taken = taken_numbers(year)
     for plan in (plan for plan in plans if plan.there is None):
-        number = max(taken, default=0) + 1 if plan.number is None or plan.number in taken else plan.number
+        number = free_number(taken, plan.number)
         taken.add(number)
         if plan.number not in (None, number):
             text = _("Number %(number)s has already been used in this year, so the plan will be number %(new)s.")

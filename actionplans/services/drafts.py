@@ -9,7 +9,6 @@ from typing import Any
 
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import transaction
-from django.db.models import Max
 from django.utils.translation import gettext as _
 from simple_history.utils import bulk_create_with_history
 
@@ -59,8 +58,7 @@ def write_drafts(*, year: ProgramYear, drafts: Sequence[Draft], by: User) -> lis
 def write_draft(year: ProgramYear, draft: Draft, by: User) -> ActionPlan:
     plan = draft.plan
     plan.year = year
-    if plan.number is None or ActionPlan.history.filter(year_id=year.pk, number=plan.number).exists():
-        plan.number = next_number(year)
+    plan.number = free_number(taken_numbers(year), plan.number)
     with named_errors(plan, plan):
         validate(plan)
     plan.save(force_insert=True)
@@ -166,8 +164,15 @@ def hold_open_year(year: ProgramYear) -> ProgramYear:
     return year
 
 
+def taken_numbers(year: ProgramYear) -> set[int]:
+    """Those of the year's plans, and those that went to the council: its papers must never mean another plan."""
+    proposed = ActionPlan.history.filter(year_id=year.pk).exclude(state=ActionPlan.State.DRAFT)
+    return {*year.plans.values_list("number", flat=True), *proposed.values_list("number", flat=True)}
+
+
+def free_number(taken: set[int], wanted: int | None = None) -> int:
+    return max(taken, default=0) + 1 if wanted is None or wanted in taken else wanted
+
+
 def next_number(year: ProgramYear) -> int:
-    """One that no plan of the year has or had: a number in an old decision never means another plan."""
-    alive = year.plans.aggregate(last=Max("number"))["last"]
-    ever = ActionPlan.history.filter(year_id=year.pk).aggregate(last=Max("number"))["last"]
-    return max(alive or 0, ever or 0) + 1
+    return free_number(taken_numbers(year))

@@ -1,6 +1,6 @@
 """The one removal of drafts: of a plan, or of one of its activities, indicators or budget lines.
 
-What a revoked approval left behind goes too. The history stays, so a number is never used twice.
+What a revoked approval left behind goes too. The history stays, and with it the numbers that cannot be used again.
 """
 
 from typing import Any

@@ -30,6 +30,7 @@ from actionplans.forms import FigureInput
 from actionplans.forms.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Activity
 from actionplans.registries import measures
+from actionplans.services.drafts import taken_numbers
 from core.governance import gettext_lazy as _
 from council.forms import WholeNumberField
 from council.forms.institution_field import InstitutionField
@@ -261,9 +262,8 @@ class PlanForm(RowForm):
         cleaned = super().clean()
         self.year = cleaned.pop("year", self.year)
         if "number" in cleaned and "number" in self.changed_data:
-            used = ActionPlan.history.filter(year_id=self.year.pk, number=cleaned["number"])
-            taken = self.year.plans.filter(number=cleaned["number"]) if self.plan.pk else used
-            if taken.exists():
+            taken = self.year.plans.values_list("number", flat=True) if self.plan.pk else taken_numbers(self.year)
+            if cleaned["number"] in taken:
                 self.add_error("number", _("This number is already used in that year."))
         return cleaned
 
