@@ -81,6 +81,17 @@ def add_institution(name: str) -> Institution:
     return row
 
 
+def hide_unsaved_institutions(form: forms.BaseForm) -> None:
+    """Call it before rendering a form with other lists of institutions: those added by this view will be deleted."""
+    for field in form.fields.values():
+        if (
+            isinstance(field, forms.ModelChoiceField)
+            and field.queryset is not None
+            and field.queryset.model is Institution
+        ):
+            field.queryset = field.queryset.exclude(pk__in=[row.pk for row in _added.get([])])
+
+
 def drops_unsaved_institutions(view: Callable[..., Any]) -> Callable[..., Any]:
     """Delete what ``InstitutionField`` added, unless the view saved its form and redirected.
 

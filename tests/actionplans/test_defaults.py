@@ -169,6 +169,20 @@ def test_refused_funder_is_not_added(year, staff_client):
     assert not Institution.objects.filter(name="Bank").exists()
 
 
+@pytest.mark.parametrize("names", [[], ["Chamber"]])
+@pytest.mark.parametrize("cause", [{"title": ""}, {"add": "activities"}, {"step": "edit"}])
+def test_unsaved_funder_is_not_offered_as_lead_or_partner(year, staff_client, names, cause):
+    (plan,) = drafts(year, None)
+    for name in names:
+        build.institution(name=name)
+    page = editing.edit(staff_client, plan, budget__0__institution_new="Bank", budget__0__pledged="500", **cause)
+    assert editing.text_of(page, "#id_lead").strip("- ").split() == names
+    assert page.text.count('name="partners"') == len(names)
+    assert ('name="lead"' in page.text) == bool(names)
+    editing.submit(staff_client, page, title="Fair")
+    assert plan.fundings.get().institution.name == "Bank"
+
+
 def test_funder_is_added_after_the_review(year, staff, staff_client):
     (plan,) = drafts(year, None)
     approve_on_paper(year, staff)

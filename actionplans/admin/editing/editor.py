@@ -150,7 +150,8 @@ class Editor:
         return [form for form in self.posted_rows if form.errors]
 
     def is_valid(self) -> bool:
-        return self.form.is_valid() and not self.invalid_rows
+        """The rows are always checked, so that the funders they add are known before the page is rendered."""
+        return not self.invalid_rows and self.form.is_valid()
 
     def values(self) -> Snapshot:
         forms_ = [form for form in self.posted_rows if not form.empty_permitted or form.has_changed()]

@@ -43,7 +43,7 @@ from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_in
 from core.governance import ngettext
 from council.domain.proposal_links import asked_proposal, back_to_proposal
-from council.forms.institution_field import drops_unsaved_institutions
+from council.forms.institution_field import drops_unsaved_institutions, hide_unsaved_institutions
 from council.models import Decision, ProgramYear
 from filing import idempotency
 from filing.versions import TRIES, RowChanged
@@ -325,6 +325,7 @@ def edit_page(
     conflicts: list[Change] | None = None,
 ) -> HttpResponse:
     plan, describer = workspace.plan, Describer()
+    hide_unsaved_institutions(editor.form)
     lines = describer.lines(conflicts or [])
     context = frame(
         request,
