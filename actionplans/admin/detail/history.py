@@ -23,12 +23,15 @@ from actionplans.domain.amendments.snapshots import (
     NOT_RECORDED,
     PLAN,
     Change,
+    Row,
     Snapshot,
+    amended,
     diff,
-    proposed_changes,
+    id_of,
     snapshot_of_baseline,
     values_of,
 )
+from actionplans.domain.budget.budget_lines import RAISED_FROM, line_changes
 from actionplans.domain.paper.history import plan_corrections
 from actionplans.models import ActionPlan, Baseline, BaselineActivity, BaselineTarget, Funding, PlanProposal
 from core.governance import gettext as _
@@ -66,7 +69,7 @@ def history_of(plan: ActionPlan, user: User) -> list[Event]:
     """Newest first, in a fixed number of queries."""
     council = CouncilHistory(plan, user)
     recorded = [*correction_events(plan), *council.decision_events()]
-    events = [*edit_events(plan, recorded), *budget_events(plan), *recorded]
+    events = [*edit_events(plan, recorded, increases(council.records)), *budget_events(plan), *recorded]
     if user.has_perm("council.view_decision"):
         events = [*council.proposal_events(), *council.outcome_events(), *events]
     if any(decision.paper for decision in council.decisions.values()):
@@ -94,11 +97,19 @@ def corrects_paper(decision: Decision | None) -> bool:
     return bool(decision and decision.paper and "corrects" in decision.paper)
 
 
-def edit_events(plan: ActionPlan, recorded: list[Event]) -> Iterator[Event]:
+def increases(proposals: list[Any]) -> dict[int, int]:
+    """The budget rows by which these proposals raise an approved line, each with the line's amount before."""
+    rows = [row for proposal in proposals for row in proposal.payload.get(BUDGET, [])]
+    return {row["id"]: row[RAISED_FROM] for row in rows if row.get(RAISED_FROM) is not None}
+
+
+def edit_events(plan: ActionPlan, recorded: list[Event], raised: dict[int, int]) -> Iterator[Event]:
     """Decisions and corrections write historical records too; those have their own events."""
     told = [change for event in recorded for change in event.changes]
 
     def is_told(change: Change) -> bool:
+        if change.kind == BUDGET and id_of(change.key) in raised:
+            return True
         if not change.field:
             return change.kind != BUDGET
         if change.field in ("weight", "start"):
@@ -152,11 +163,10 @@ class CouncilHistory:
         self.records = list(records.order_by("history_id"))
         self.baselines = list(Baseline.ever.filter(plan=plan).select_related("words").order_by("version"))
         self.snapshots = self.read_snapshots()
-        self.approved_lines: dict[int, dict[int, Change]] = defaultdict(dict)
+        self.approved_lines: dict[int, dict[int, Row]] = defaultdict(dict)
         for record in Funding.history.filter(plan_id=plan.pk, approved__isnull=False).order_by("history_id"):
             row = values_of(BUDGET, record) | {"pledged": record.approved}
-            added = Change(f"{BUDGET}:{record.id}", "", None, row, row)
-            self.approved_lines[record.decision_id].setdefault(record.id, added)  # later records may have lowered it
+            self.approved_lines[record.decision_id].setdefault(record.id, row)  # later records may have lowered it
         keys = {*self.proposals, *self.approved_lines, *(row.decision_id for row in [*self.records, *self.baselines])}
         related = ("agenda_item__meeting__year", "recorded_by", "revocation__by")
         self.decisions = Decision.objects.select_related(*related).order_by("pk").in_bulk(keys)
@@ -184,7 +194,7 @@ class CouncilHistory:
 
     def changes_of(self, proposal: Any, decision: Decision | None) -> list[Change]:
         before = proposal.before or (decision and self.baseline_before(decision))
-        return proposed_changes(before, proposal.payload) if before and proposal.act != Act.APPROVE else []
+        return diff(before, amended(before, proposal.payload)) if before and proposal.act != Act.APPROVE else []
 
     def decision_events(self) -> Iterator[Event]:
         for decision in self.decisions.values():
@@ -209,13 +219,15 @@ class CouncilHistory:
                 )
 
     def adoption(self, decision: Decision) -> Event | None:
-        proposal, lines = self.proposals.get(decision.pk), list(self.approved_lines[decision.pk].values())
+        proposal = self.proposals.get(decision.pk)
+        raised = increases([proposal] if proposal else [])
+        lines = [row | {RAISED_FROM: raised.get(pk)} for pk, row in self.approved_lines[decision.pk].items()]
         baseline = next((row for row in self.baselines if row.decision_id == decision.pk), None)
         if not (proposal or baseline or lines):
             return None  # the plan was taken off this decision before the vote
         before = self.baseline_before(decision)
         if proposal:
-            changes = [one for one in self.changes_of(proposal, decision) if one.field or one.kind != BUDGET]
+            changes = self.changes_of(proposal, decision) + line_changes(proposal.payload | {BUDGET: []})
         else:
             changes = diff(before, self.snapshots[baseline.pk]) if before and baseline else []
         notes = [_("Decision %(number)s") % {"number": reference(decision.number)}]
@@ -242,7 +254,7 @@ class CouncilHistory:
             note=" · ".join(notes),
             url=decision_url(decision, self.user),
             day=decision.adopted_on,
-            changes=changes + lines,
+            changes=changes + line_changes({BUDGET: lines}),
             is_paper_correction=corrects_paper(decision),
         )
 
@@ -275,7 +287,7 @@ class CouncilHistory:
                 yield event
 
     def proposal_event(self, proposal: Any, decision: Decision | None, at: dt.datetime, by: User | None) -> Event:
-        changes = self.changes_of(proposal, decision)
+        changes = self.changes_of(proposal, decision) + line_changes(proposal.payload)
         titles = {
             Act.APPROVE: _("Proposed to the council for approval"),
             Act.STOP: _("Stop proposed to the council"),

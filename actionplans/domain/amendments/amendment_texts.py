@@ -17,14 +17,14 @@ from actionplans.domain.amendments.snapshots import (
     ACTIVITIES,
     BUDGET,
     PLAN,
-    REDUCTIONS,
     REMOVED,
     Change,
+    Row,
     amended,
     diff,
     keys_of,
 )
-from actionplans.domain.budget.budget_lines import LOWERED_FROM, RAISED_FROM
+from actionplans.domain.budget.budget_lines import line_changes
 from actionplans.domain.shares import scaled, sum_of
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
@@ -109,22 +109,10 @@ def in_words(lines: Sequence[ShownDifference]) -> str:
 
 
 def budget_changes(proposal: PlanProposal) -> list[Change]:
-    """Each line with its whole amount, as it stood when the amendment was proposed."""
-    cuts: dict[tuple[int, int], Change] = {}
-    for row in proposal.payload.get(REDUCTIONS, []):
-        whole = row.get(LOWERED_FROM, row["before"])
-        key = row["institution"], whole
-        left = cuts[key].after if key in cuts else whole
-        cuts[key] = Change(BUDGET, "pledged", whole, left - row["before"] + row["after"], row)
-    changes = list(cuts.values())
-    for row in proposal.payload.get(BUDGET, []):
-        if not proposal.decision.fundings.filter(pk=row.get("id")).exists():
-            continue
-        if (whole := row.get(RAISED_FROM)) is None:
-            changes.append(Change(BUDGET, "", None, row, row))
-        else:
-            changes.append(Change(BUDGET, "pledged", whole, whole + row["pledged"], row))
-    return changes
+    """Without the lines that were taken off the decision."""
+    rows = proposal.payload.get(BUDGET, [])
+    linked = [row for row in rows if proposal.decision.fundings.filter(pk=row.get("id")).exists()]
+    return line_changes(proposal.payload | {BUDGET: linked})
 
 
 def requested_changes(proposal: PlanProposal) -> list[Change]:
@@ -141,6 +129,15 @@ def requested_changes(proposal: PlanProposal) -> list[Change]:
     return [change for change in changes if change not in weights] + ([] if only_made_room else weights)
 
 
+def amendment_text(plan: ActionPlan, was: Row, changes: str) -> str:
+    return _("Action plan %(number)s of %(year)s, “%(title)s”, is amended: %(changes)s.") % {
+        "number": localised(plan.number),
+        "year": year_name(plan.year.year),
+        "title": in_language(was["title"], was["title_en"]),
+        "changes": changes,
+    }
+
+
 def amendment_texts(decision: Decision) -> dict[str, str]:
     """Made from what the proposals store, so that a later edit of a plan does not make it look reworded."""
     rows = decision.plan_proposals.filter(act=PlanProposal.Act.AMEND).select_related("plan__year")
@@ -152,18 +149,9 @@ def amendment_texts(decision: Decision) -> dict[str, str]:
     texts = {}
     for language, name in (("fa", "text"), ("en", "text_en")):
         with translation.override(language):
-            text, describer = (
-                _("Action plan %(number)s of %(year)s, “%(title)s”, is amended: %(changes)s."),
-                Describer(),
-            )
+            describer = Describer()
             sentences = [
-                text
-                % {
-                    "number": localised(plan.number),
-                    "year": year_name(plan.year.year),
-                    "title": in_language(was["title"], was["title_en"]),
-                    "changes": in_words([as_row(line) for line in describer.lines(changes)]),
-                }
+                amendment_text(plan, was, in_words([as_row(line) for line in describer.lines(changes)]))
                 for plan, was, changes in amendments
                 if changes
             ]

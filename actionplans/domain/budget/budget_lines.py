@@ -14,7 +14,7 @@ from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from actionplans.domain.amendments.snapshots import REDUCTIONS, Row
+from actionplans.domain.amendments.snapshots import BUDGET, REDUCTIONS, Change, Row
 from actionplans.domain.budget.money import grouped
 from actionplans.models import Funding, PlanProposal
 from council.models import Decision
@@ -73,6 +73,23 @@ def group_lines(fundings: Iterable[Funding]) -> list[BudgetLine]:
 
 def is_same_line(one: Row, other: Row) -> bool:
     return all(one[name] == other[name] for name in SAME_LINE)
+
+
+def line_changes(payload: Row) -> list[Change]:
+    """Each line of an amendment with its whole amount, as it stood when the amendment was proposed."""
+    cuts: dict[tuple[int, ...], Change] = {}
+    for row in payload.get(REDUCTIONS, []):
+        whole = row.get(LOWERED_FROM, row["before"])
+        key = (row["id"],) if row["before"] == whole else (row["institution"], whole)
+        left = cuts[key].after if key in cuts else whole
+        cuts[key] = Change(BUDGET, "pledged", whole, left - row["before"] + row["after"], row)
+    changes = list(cuts.values())
+    for row in payload.get(BUDGET, []):
+        if (whole := row.get(RAISED_FROM)) is None:
+            changes.append(Change(BUDGET, "", None, row, row))
+        else:
+            changes.append(Change(BUDGET, "pledged", whole, whole + row["pledged"], row))
+    return changes
 
 
 def line_name(funding: Funding) -> str:
