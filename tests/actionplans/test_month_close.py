@@ -5,6 +5,7 @@ import datetime as dt
 import pytest
 import time_machine
 from django.contrib.auth.models import Permission
+from lxml import html
 
 from actionplans.models import ActionPlan, MonthLock
 from tests.actionplans.build_desk import approved_plan, plan_url, waiting
@@ -112,6 +113,12 @@ def test_button_needs_no_permission_to_record(supervisor_client, supervisor, per
     assert button in page.text
     assert plan_url(plan, "en") not in page.text
     assert "Import progress" not in page.text
+
+
+def test_import_stands_beside_start_recording(staff_client):
+    approved_plan()
+    [button] = html.fromstring(staff_client.get(SHOWN).text).xpath("//a[normalize-space()='Import progress']")
+    assert button.getnext().text == "Start recording"
 
 
 def test_old_page_leads_to_the_list(desk):
