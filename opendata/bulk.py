@@ -16,6 +16,7 @@ from django.utils.translation import gettext, gettext_noop, override
 
 from core.db.moment import one_moment
 from council.models import Cluster
+from opendata.fields import Kind
 from opendata.licence import LICENCE_URL
 from opendata.table import READ
 from opendata.tables import TABLES
@@ -47,18 +48,18 @@ def csv_parts(table):
     buffer.write(BYTE_ORDER_MARK)
     writer.writerow([field.name for field in table.fields])
     for number, row in enumerate(table.everything(), 1):
-        writer.writerow([cell(row[field.name]) for field in table.fields])
+        writer.writerow([cell(row[field.name], field.kind) for field in table.fields])
         if number % READ == 0:
             yield taken(buffer)
     yield taken(buffer)
 
 
-def cell(value):
+def cell(value, kind=Kind.TEXT):
     if value is None:
         return ""
     if isinstance(value, bool):
         return "true" if value else "false"
-    if isinstance(value, int):
+    if isinstance(value, int) or kind in (Kind.SHARE, Kind.DECIMAL):
         return value
     return formula_safe(BETWEEN.join(value) if isinstance(value, list) else value)
 

@@ -4,10 +4,13 @@ import csv
 import io
 import json
 import re
+from types import SimpleNamespace
 
 import pytest
 from rdflib import DCAT, DCTERMS, RDF, Graph, URIRef
 
+from opendata.bulk import csv_parts
+from opendata.fields import Field, Kind
 from opendata.licence import LICENCE_URL
 from opendata.tables import TABLES
 from spreadsheets.export.spreadsheets import FORMULA_STARTS
@@ -38,7 +41,19 @@ def test_a_file_holds_the_rows_of_the_api_and_no_formula(client, fill, name):
     assert head == [field.name for field in TABLES[name].fields]
     assert rows
     assert len(lines) == len(rows)
-    assert [cell for line in lines for cell in line if cell.startswith(FORMULA_STARTS)] == []
+    for line, row in zip(lines, rows, strict=True):
+        for field, cell in zip(TABLES[name].fields, line, strict=True):
+            if field.kind in ("share", "decimal"):
+                assert cell == (row[field.name] or "")
+            else:
+                assert not cell.startswith(FORMULA_STARTS)
+
+
+def test_a_negative_figure_is_a_number_and_the_same_text_is_guarded():
+    fields = [Field(kind, kind, "") for kind in (Kind.SHARE, Kind.DECIMAL, Kind.TEXT)]
+    table = SimpleNamespace(fields=fields, everything=lambda: [{field.name: "-27.70" for field in fields}])
+
+    assert "".join(csv_parts(table)).splitlines()[1] == "-27.70,-27.70,'-27.70"
 
 
 def test_a_text_that_begins_like_a_formula_comes_back_as_it_was(client):
