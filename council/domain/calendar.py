@@ -2,6 +2,7 @@
 
 import datetime as dt
 from functools import cache
+from typing import Any
 
 from django.db.models import Max
 from django.utils import timezone
@@ -17,6 +18,7 @@ from post.channels import sender_address
 
 USUAL_LENGTH = dt.timedelta(hours=2)  # of a meeting whose end nobody planned
 REQUEST, CANCEL, PUBLISH = "REQUEST", "CANCEL", "PUBLISH"
+SUMMER_TIME_ABOLISHED = dt.date(2022, 9, 23)
 
 
 def calendar(entries, method=PUBLISH):
@@ -28,17 +30,30 @@ def calendar(entries, method=PUBLISH):
     made.add("version", "2.0")
     made.add("method", method)
     for entry in entries:
+        move_early_times_to_utc(entry)
         made.add_component(entry)
     made.subcomponents[:0] = [rules_of(zone) for zone in sorted(made.get_missing_tzids())]
     return made.to_ical().decode()
 
 
+def move_early_times_to_utc(entry: Any) -> None:
+    """``rules_of`` does not cover them."""
+    for name in ("DTSTART", "DTEND"):
+        moment = entry.decoded(name, None)
+        if isinstance(moment, dt.datetime) and moment.date() < SUMMER_TIME_ABOLISHED:
+            del entry[name]
+            entry.add(name, moment.astimezone(dt.UTC))
+
+
 @cache
 def rules_of(zone):
-    """When the clocks of a time zone were changed: kept, because working it out takes longer than the whole letter."""
+    """The zone without its abolished summer time, which Outlook would repeat yearly (MS-OXCICAL 2.1.3.1.1.19).
+
+    Cached, because working it out takes longer than the whole letter.
+    """
     from icalendar import Timezone  # noqa: PLC0415  (slow to import, needed for calendars only)
 
-    return Timezone.from_tzid(zone)
+    return Timezone.from_tzid(zone, first_date=SUMMER_TIME_ABOLISHED)
 
 
 def entry_of(meeting, *, title, sequence, stamp, status="CONFIRMED"):

@@ -147,7 +147,21 @@ def test_a_summer_meeting_of_1401_keeps_the_clock_of_its_year(client):
 
     (event,) = events(client, "/council/meetings/1401-01/meeting.ics")
 
-    assert event["DTSTART"].dt.utcoffset() == dt.timedelta(hours=4, minutes=30)
+    assert event["DTSTART"].dt == dt.datetime(2022, 7, 1, 5, 30, tzinfo=dt.UTC)
+    assert [event[name].to_ical() for name in ("DTSTART", "DTEND")] == [b"20220701T053000Z", b"20220701T073000Z"]
+
+
+def test_a_calendar_has_no_abolished_summer_time(client):
+    build.meeting(1, year=build.year(1401), held_on=dt.date(2022, 9, 23), starts_at=dt.time(0))
+
+    lines = client.get("/council/meetings/1401-01/meeting.ics").text.splitlines()
+
+    assert [line for line in lines if line.startswith(("DTSTART", "TZOFFSET", "BEGIN:DAYLIGHT"))] == [
+        "DTSTART:20220923T000000",
+        "TZOFFSETFROM:+0330",
+        "TZOFFSETTO:+0330",
+        "DTSTART;TZID=Asia/Tehran:20220923T000000",
+    ]
 
 
 def test_a_meeting_without_a_time_is_a_day(client):
