@@ -47,6 +47,7 @@ class ActionplansConfig(AppConfig):
 
     def register_decisions(self):
         # Part of ready(): these modules need the models to be loaded.
+        from actionplans.domain.amendments.outdated_texts import has_outdated_text
         from actionplans.domain.dependents import refuse_dependents
         from actionplans.hooks import kinds
         from actionplans.hooks import paper as paper_corrections
@@ -75,6 +76,7 @@ class ActionplansConfig(AppConfig):
             order=10,
             was_linked=linked.was_linked,
             repeats_changes=linked.repeats_changes,
+            has_outdated_text=has_outdated_text,
         )
         subjects.register(
             "accept_fundings",

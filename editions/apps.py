@@ -12,7 +12,7 @@ class EditionsConfig(AppConfig):
         from council.registries.panels import decision_panels, proposal_panels
         from editions.hooks import compared, kinds, named_records, year_editions
         from editions.hooks.checks import OUTDATED
-        from editions.hooks.subjects import describe_editions, move_editions, was_linked
+        from editions.hooks.subjects import describe_editions, has_outdated_text, move_editions, was_linked
         from editions.models import EditionFile
         from editions.services import freezing_jobs, publishing
         from editions.views import interim as views
@@ -35,7 +35,12 @@ class EditionsConfig(AppConfig):
             guard=year_editions.refuse_named,
         )
         subjects.register(
-            "publish an edition", describe=describe_editions, move=move_editions, order=60, was_linked=was_linked
+            "publish an edition",
+            describe=describe_editions,
+            move=move_editions,
+            order=60,
+            was_linked=was_linked,
+            has_outdated_text=has_outdated_text,
         )
         decision_panels.register(60, kinds.decision_editions)
         proposal_panels.register(60, kinds.proposal_editions)

@@ -17,7 +17,7 @@ class HandoverConfig(AppConfig):
         from handover.admin import next_steps
         from handover.hooks import panels, queues
         from handover.hooks.start import duties_to_accept
-        from handover.hooks.subjects import describe_closing, follow_date, move_closing
+        from handover.hooks.subjects import describe_closing, follow_date, has_outdated_text, move_closing
         from handover.models import AssessmentEvidence
         from handover.services import closing, criteria, duties
         from handover.services.pack import jobs
@@ -29,7 +29,13 @@ class HandoverConfig(AppConfig):
             "close the hand-over", closing.run_closing, kinds=[panels.CLOSE_HANDOVER], undo=closing.undo_closing
         )
         effects.register("criteria", lambda decision, by: None, undo=criteria.undo_confirmation)
-        subjects.register("close the hand-over", describe=describe_closing, move=move_closing, order=70)
+        subjects.register(
+            "close the hand-over",
+            describe=describe_closing,
+            move=move_closing,
+            order=70,
+            has_outdated_text=has_outdated_text,
+        )
         subjects.register("criteria", describe=None, move=None)
         redating.register("handover", follow_date)
         access.register(

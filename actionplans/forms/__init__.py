@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 
 from actionplans.forms.deferred_form import DeferredChangesForm
 from actionplans.forms.desks.forms import FigureField, PercentField
-from actionplans.models import ActionPlan, Funding
+from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import undecided
 from core.governance import gettext_lazy as _
 from core.refusals import BlockedError
@@ -19,6 +19,8 @@ from council.registries import subjects
 from persian.digits import localised
 from persian.numbers import rial
 from persian.pairs import in_language
+
+STOPS_A_PLAN = Q(plan_proposals__act=PlanProposal.Act.STOP)  # such a motion takes only new weights
 
 
 class FigureInput(forms.TextInput):
@@ -141,7 +143,7 @@ def open_decisions(year):
     one after it on what the last one left.
     """
     is_other = Case(When(agenda_item__meeting__year=year, then=0), default=1)
-    rows = editable_proposals().select_related("agenda_item__meeting__year")
+    rows = editable_proposals().exclude(STOPS_A_PLAN).select_related("agenda_item__meeting__year")
     return rows.order_by(is_other, "agenda_item__meeting__held_on", "agenda_item__meeting__number", "pk")
 
 

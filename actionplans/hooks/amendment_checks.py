@@ -91,6 +91,15 @@ def empty_proposals() -> Iterator[Finding]:
             yield Finding(str(decision.pk), text % words, proposal_url(decision), _("Open the proposal"))
 
 
+def outdated_decisions() -> Iterator[Finding]:
+    removals = PlanProposal.history.filter(history_type="-").values("decision_id")
+    text = _("Decision %(number)s describes a plan that was taken off it before the vote. Compare it with the minutes.")
+    for decision in Decision.objects.adopted().filter(subjects.has_links(), pk__in=removals).order_by("pk"):
+        if subjects.has_outdated_text(decision):
+            words = {"number": reference(decision.number)}
+            yield Finding(str(decision.pk), text % words, proposal_url(decision), _("Open the proposal"))
+
+
 def lost_short_titles() -> Iterator[Finding]:
     rows = PlanProposal.objects.filter(decision__revocation__isnull=False, before__isnull=False)
     rows = rows.exclude(plan__year__state=ProgramYear.State.CLOSED)  # nobody can enter one any more
@@ -120,6 +129,7 @@ def register_checks() -> None:
         (gettext_lazy("Budgets that differ from their last decision"), EDIT, differing_budgets),
         (gettext_lazy("Deferred changes that were deleted"), EDIT, dropped_changes),
         (gettext_lazy("Proposals without their linked items"), "council.adopt_decision", empty_proposals),
+        (gettext_lazy("Decisions that name a withdrawn plan"), "council.adopt_decision", outdated_decisions),
         (gettext_lazy("Short titles lost by a revocation"), EDIT, lost_short_titles),
         (gettext_lazy("Proposed weights that do not total 100"), EDIT, unbalanced_proposals),
     ):

@@ -17,7 +17,7 @@ def plan_kinds():
     return [
         Kind("approve_plan", _("approval of plans"), Q(plan_proposals__act=Act.APPROVE), propose_url),
         Kind("amend_plan", _("changes to plans"), Q(plan_proposals__act=Act.AMEND), year_url),
-        Kind("stop_plan", _("stopping a plan"), Q(plan_proposals__act=Act.STOP)),
+        Kind("stop_plan", _("stopping a plan"), Q(plan_proposals__act=Act.STOP), is_exclusive=True),
     ]
 
 

@@ -14,6 +14,7 @@ from actionplans.domain.amendments.amendment_texts import (
     proposal_texts,
 )
 from actionplans.domain.amendments.approval_texts import following_plans
+from actionplans.domain.amendments.outdated_texts import redraft_outdated
 from actionplans.domain.amendments.snapshots import BUDGET, snapshot_of
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import is_undecided
@@ -63,6 +64,10 @@ def withdraw_with_budget(*, proposal: PlanProposal, by: User) -> None:
 
 @transaction.atomic
 def drop_empty_proposal(*, decision: Decision, plan: ActionPlan, by: User) -> None:
-    """Withdraw the unedited decision that was drafted to amend or stop the plan, once it has nothing left to act on."""
+    """Withdraw the unedited decision that was drafted to amend or stop the plan, once it has nothing left to act on.
+
+    While other plans remain, it is redrafted for them.
+    """
+    redraft_outdated(decision)
     # The last plan to leave may be one that was only reweighted, so every plan of the year counts.
     withdraw_unedited(decision=decision, drafted_texts=drafted_texts(plan.year), by=by)

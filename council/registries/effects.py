@@ -19,7 +19,7 @@ class Kind:
 
     ``which`` is a condition over ``Decision``; a decision may be of several kinds. ``is_way``: says how it was decided,
     not what it does. ``add_url(decision)``: the page on
-    which an object is tied to a proposed decision, or None.
+    which an object is tied to a proposed decision, or None. ``is_exclusive``: such a proposal offers none of these.
     """
 
     name: str
@@ -28,6 +28,7 @@ class Kind:
     add_url: object = None
     order: int = 50
     is_way: bool = False
+    is_exclusive: bool = False
 
 
 def register(name, effect, kinds=(), undo=None, guard=None):

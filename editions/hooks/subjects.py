@@ -47,3 +47,7 @@ def was_linked(decisions: list[int]) -> bool:
     """Whether one of the proposals was drafted to publish a report, and so must not be adopted without it."""
     editions = YearEdition.objects.frozen().select_related("year").defer("document")
     return Decision.objects.filter(pk__in=decisions, text__in=[motion_texts(row)["text"] for row in editions]).exists()
+
+
+def has_outdated_text(decision: Decision) -> bool:
+    return not YearEdition.objects.filter(decision=decision).exists() and was_linked([decision.pk])

@@ -12,7 +12,7 @@ from council.registries.redating import DateChange
 from council.registries.subjects.values import in_both_languages
 from filing.corrections import write
 from handover.models import Criterion, HandoverClosing
-from handover.services.closing import copy_date_to_cluster
+from handover.services.closing import MOTION_TEXT, copy_date_to_cluster
 from persian.jalali import format_day
 from persian.wording import gettext_lazy as _
 from persian.wording import released
@@ -42,6 +42,10 @@ def criterion_item(row: Criterion) -> subjects.Item:
         subjects.number("threshold", _("pass score"), row.threshold),
     ]
     return subjects.Item(f"criterion/{row.pk}", _("Criterion"), (row.text, row.text_en), facts)
+
+
+def has_outdated_text(decision: Decision) -> bool:
+    return decision.text == in_both_languages(MOTION_TEXT)["fa"] and not held_closing(decision).exists()
 
 
 def move_closing(old: Decision, new: Decision, by: User) -> None:

@@ -21,6 +21,7 @@ from handover.models import Criterion, Duty, HandoverClosing, RoleTransfer
 from persian.jalali import today
 
 State = HandoverClosing.State
+MOTION_TEXT = gettext_lazy("The cluster is handed over to the network.")
 
 
 @transaction.atomic
@@ -55,7 +56,7 @@ def propose_closing(*, decision, exception="", seen=None, by):
 def propose_sign_off(*, meeting: Meeting | None, held_on: dt.date, exception: str, by: User) -> Decision:
     """Add a drafted sign-off to the agenda of ``meeting``, or of a new one on ``held_on``. Raises ValidationError."""
     title = in_both_languages(gettext_lazy("Handover to the network"))
-    text = in_both_languages(gettext_lazy("The cluster is handed over to the network."))
+    text = in_both_languages(MOTION_TEXT)
     meeting = meeting or add_meeting(held_on=held_on)
     decision = add_proposal(
         meeting=meeting, title=title["fa"], title_en=title["en"], text=text["fa"], text_en=text["en"]

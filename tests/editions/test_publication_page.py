@@ -212,6 +212,10 @@ def test_motion_without_report_is_refused(client, edition, meeting, staff):
         adopt_decision(decision=hold(decision), by=staff)
 
     assert refusal.value.code == "links lost"
+    build.funding(decision=decision)
+    with pytest.raises(ValidationError) as refusal:
+        adopt_decision(decision=decision, by=staff)
+    assert refusal.value.code == "text outdated"
 
 
 def test_motion_follows_the_linked_report(staff):

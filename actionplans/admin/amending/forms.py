@@ -10,6 +10,8 @@ from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan
 from core.forms.reasons import reason_field
 from core.governance import gettext_lazy as _
+from council.models import Decision
+from council.registries import subjects
 from persian.digits import localised
 from persian.forms import JalaliDateField
 from persian.numbers import number
@@ -35,7 +37,7 @@ class StopForm(AgendaForm):
         super().__init__(*args, **kwargs)
         self.plan = plan
         self.add_agenda_fields(user, decision)
-        if decision:
+        if f"decision-{decision}" in dict(self.fields["agenda"].choices):
             self.fields["reason"].help_text = _("Published with a new decision. An existing proposal keeps its text.")
         self.ask_about_deferred([plan])
         others = plan.year.plans.approved().exclude(state=ActionPlan.State.COMPLETED).order_by("number")
@@ -44,6 +46,10 @@ class StopForm(AgendaForm):
             self.fields[f"weight-{one.pk}"] = PercentField(
                 label=str(one), required=False, initial=one.weight, widget=FigureInput
             )
+
+    def can_join(self, decision: Decision) -> bool:
+        """A stop has its own motion: a new one, or one that somebody wrote and that acts on nothing else."""
+        return not subjects.snapshot(decision) and not subjects.has_outdated_text(decision)
 
     def boxes(self):
         """Each plan of the year with the box of its weight."""

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from accounts.models import User
 from actionplans.admin.editing.workspace import first_day, last_day, open_meetings
-from actionplans.forms import editable_proposals
+from actionplans.forms import STOPS_A_PLAN, editable_proposals
 from actionplans.forms.deferred_form import DeferredChangesForm
 from actionplans.models import ActionPlan
 from core.governance import gettext_lazy as _
@@ -27,13 +27,13 @@ class AgendaForm(DeferredChangesForm):
     hides_optional = True
 
     def add_agenda_fields(self, user: User, decision: str) -> None:
-        """The first choice is the default: ``decision``, if the user came from that proposal, or the next meeting."""
+        """The first choice is the default: the ``decision`` that the user came from, its meeting, or the next one."""
         first, last = first_day(self.plan), last_day(self.plan)
         asked = editable_proposals().filter(pk=sent_number(decision)).select_related("agenda_item__meeting__year")
         choices: list[tuple[str, Any]] = [
             (f"decision-{one.pk}", f"{one.agenda_item.meeting} · {one.agenda_item}")
             for one in asked
-            if first <= one.decided_on <= last
+            if first <= one.decided_on <= last and self.can_join(one)
         ]
         meetings = {
             (f"meeting-{one.pk}", f"{one} · {format_day(one.held_on)}"): one for one in open_meetings(self.plan)
@@ -46,12 +46,17 @@ class AgendaForm(DeferredChangesForm):
         if first <= today() <= last and MailRule.objects.in_force(today()):
             choices.append((BY_MAIL, _("A vote by correspondence")))
         choices += [choice for choice, meeting in reversed(meetings.items()) if meeting.held_on < today()]
+        own = [key for one in asked for key in (f"decision-{one.pk}", f"meeting-{one.agenda_item.meeting_id}")]
+        choices.sort(key=lambda choice: choice[0] not in own)
         self.fields["agenda"] = forms.ChoiceField(
             label=_("Add to the agenda of"),
             choices=choices,
             help_text=_("The decision is drafted for you."),
             error_messages={"invalid_choice": _("That meeting is closed to new proposals. Choose another one.")},
         )
+
+    def can_join(self, decision: Decision) -> bool:
+        return not Decision.objects.filter(STOPS_A_PLAN, pk=decision.pk).exists()
 
     def clean(self) -> dict[str, Any]:
         cleaned = self.cleaned_data

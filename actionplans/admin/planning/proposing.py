@@ -17,11 +17,12 @@ from actionplans import services
 from actionplans.admin.editing.saving import reweigh
 from actionplans.admin.editing.year_weights import YearWeightsForm
 from actionplans.admin.planning.asking import open_points
+from actionplans.domain.amendments.amendment_texts import following_amendments
 from actionplans.domain.amendments.approval_texts import approval_texts, following_plans, year_texts
 from actionplans.domain.amendments.change_lines import share
 from actionplans.domain.defaults import plan_weights
 from actionplans.domain.shares import FULL, sum_of
-from actionplans.forms import decision_label, funding_label, offered_decisions
+from actionplans.forms import STOPS_A_PLAN, decision_label, funding_label, offered_decisions
 from actionplans.models import ActionPlan, Funding
 from council.domain.proposal_links import back_to_proposal
 from council.models import Decision, Meeting, ProgramYear
@@ -68,7 +69,8 @@ class ProposalForm(YearWeightsForm):
         self.year, self.is_rebalanced = year, False
         self.asks: list[str] = []
         decisions: Any = self.fields["decision"]
-        decisions.queryset = offered_decisions(year, with_year_before=year.state == ProgramYear.State.PLANNING)
+        offered = offered_decisions(year, with_year_before=year.state == ProgramYear.State.PLANNING)
+        decisions.queryset = offered.exclude(STOPS_A_PLAN)
         decisions.label_from_instance = decision_label
         self.offer_plans()
         approved = sum_of(year.plans.approved().values_list("weight", flat=True))
@@ -157,7 +159,8 @@ class ProposalForm(YearWeightsForm):
             with following_plans(decision):
                 services.propose_plans(decision=decision, plans=plans, by=by)
             services.propose_budgets(decision=decision, plans=plans, by=by)
-            reweigh(decision, self.weights, by)
+            with following_amendments(decision, plans[0]):
+                reweigh(decision, self.weights, by)
         for funding in said["fundings"]:
             services.propose_funding(funding=funding, decision=decision, by=by)
         return decision

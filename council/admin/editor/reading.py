@@ -366,7 +366,8 @@ class Reader:
             "supersedes": ("superseded", NAME, row.superseded),
         }
         line.cells = {key: self.cell(f"{name}-{key}", row, *rest) for key, rest in columns.items()}
-        line.ties = [(kind.label, kind.add_url(decision)) for kind in effects.kinds().values() if kind.add_url]
+        if not any(kind.is_exclusive for kind in found):
+            line.ties = [(kind.label, kind.add_url(decision)) for kind in effects.kinds().values() if kind.add_url]
         silent = {one.seat.alternate_for_id or one.seat_id for one in declared}
         voters = [one for one in board.quorum.electors if one.is_present and silent.isdisjoint(pks(one.seats))]
         line.votes = [self.vote(name, row, elector) for elector in voters]

@@ -32,6 +32,7 @@ class Subject:
     order: int
     was_linked: WasLinked | None = None
     repeats_changes: Callable[[Decision], bool] | None = None
+    has_outdated_text: Callable[[Decision], bool] | None = None
 
 
 _subjects: dict[str, Subject] = {}
@@ -47,6 +48,7 @@ def register(
     order: int = 50,
     was_linked: WasLinked | None = None,
     repeats_changes: Callable[[Decision], bool] | None = None,
+    has_outdated_text: Callable[[Decision], bool] | None = None,
 ) -> None:
     """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
 
@@ -56,8 +58,9 @@ def register(
     locks the rows that ``describe`` reads, so that no edit gets in between comparing them and adopting.
     ``was_linked(keys)`` says whether any of these proposals ever had such an item. ``repeats_changes(decision)`` says
     whether its text is the drafted one, which only repeats the items' before-and-after tables.
+    ``has_outdated_text(decision)`` says whether its text was drafted for an item that is no longer linked.
     """
-    _subjects[name] = Subject(describe, move, move_item, hold, order, was_linked, repeats_changes)
+    _subjects[name] = Subject(describe, move, move_item, hold, order, was_linked, repeats_changes, has_outdated_text)
 
 
 def registered() -> dict[str, Subject]:
@@ -82,6 +85,10 @@ def hold(decision: Decision) -> None:
 
 def repeats_changes(decision: Decision) -> bool:
     return any(subject.repeats_changes(decision) for subject in _subjects.values() if subject.repeats_changes)
+
+
+def has_outdated_text(decision: Decision) -> bool:
+    return any(subject.has_outdated_text(decision) for subject in _subjects.values() if subject.has_outdated_text)
 
 
 def has_links() -> Q:
@@ -118,6 +125,12 @@ def require_links(decision: Decision) -> None:
             "withdraw the proposal."
         )
         raise ValidationError(text, code="links lost")
+    if has_outdated_text(decision):
+        text = _(
+            "The text of this proposal describes an item that is no longer linked to it. Correct the Persian and "
+            "English texts, or withdraw the proposal."
+        )
+        raise ValidationError(text, code="text outdated")
 
 
 def for_minutes(items: Snapshot) -> Snapshot:
