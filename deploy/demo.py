@@ -7,9 +7,11 @@ import multiprocessing
 import os
 import secrets
 import signal
+import socket
 import sys
+import threading
 import time
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -27,6 +29,8 @@ SAMPLES = {"khuzestan": SAMPLE, "handicraft": ROOT / "samples" / "handicraft" / 
 ON_ANOTHER_PORT = "cluster-portal demo --port 8001" if IS_INSTALLED else "PORT=8001 make run"
 ACCOUNTS = ["facilitator", "supervisor", "council", "staff", "admin", "firm", "buyer"]
 THREADS = 8
+WAITING_PAGE = ROOT / "ops" / "demo" / "waiting.html"
+WAITING_HEADERS = b"HTTP/1.0 503 Service Unavailable\r\nContent-Type: text/html; charset=utf-8\r\nRefresh: 3\r\n\r\n"
 
 
 class DemoError(Exception):
@@ -46,7 +50,7 @@ def main():
     household = ProcessGroup({"PYTHONUNBUFFERED": "1"} | os.environ | secret | defaults)
     try:
         server = household.start(sys.executable, __file__, "serve")
-        print("Starting the demo. The first start takes a minute or two; Ctrl-C stops it.", flush=True)
+        print(f"Starting the demo at {address}\nThe first start takes a minute or two; Ctrl-C stops it.", flush=True)
         wait_until_served(port, server)
         household.start(sys.executable, str(ROOT / "manage.py"), "worker")
         has_tours = is_ready(port, "/demo/", timeout=60)  # not in a database that the demo did not create
@@ -102,6 +106,9 @@ def serve():
     begun them. Browsers come without a proxy between, and open connections that they use later: so many may wait in
     each process.
     """
+    listener = socket.create_server(("127.0.0.1", int(os.environ["PORT"])))
+    waiting = multiprocessing.get_context("fork").Process(target=serve_waiting_page, args=[listener], daemon=True)
+    waiting.start()
     os.environ.setdefault("WEB_THREADS", str(THREADS))
     os.environ.setdefault("DATABASE_POOL", str(THREADS))
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_portal.settings")
@@ -112,15 +119,32 @@ def serve():
     preparing = multiprocessing.get_context("fork").Process(target=prepare)
     preparing.start()
     preparing.join()
+    waiting.kill()
+    waiting.join()
     if preparing.exitcode:
+        listener.close()
         sys.exit(preparing.exitcode)
     from accounts.views import demo_sign_in  # noqa: PLC0415  (it needs Django's apps)
     from post import printed  # noqa: PLC0415  (it needs Django's settings)
 
     printed.start()
     demo_sign_in.enable(os.environ.get("BIND", ""))
-    sys.argv = ["gunicorn", "-c", str(ROOT / "gunicorn.conf.py")]
+    # gunicorn takes over the open socket, so that no reload of the waiting page is refused while it starts.
+    sys.argv = ["gunicorn", "-c", str(ROOT / "gunicorn.conf.py"), "--bind", f"fd://{listener.detach()}"]
     run()
+
+
+def serve_waiting_page(listener: socket.socket) -> None:
+    """Use a thread per connection, because browsers open some on which they send nothing."""
+    while True:
+        connection, _address = listener.accept()
+        threading.Thread(target=send_waiting_page, args=[connection]).start()
+
+
+def send_waiting_page(connection: socket.socket) -> None:
+    with connection, suppress(ConnectionError):
+        connection.recv(65536)
+        connection.sendall(WAITING_HEADERS + WAITING_PAGE.read_bytes())
 
 
 def prepare():

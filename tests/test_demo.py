@@ -1,6 +1,7 @@
 """What ``make run`` starts is ended with it, in whatever way it ends."""
 
 import datetime as dt
+import http.client
 import os
 import re
 import select
@@ -9,7 +10,7 @@ import socket
 import subprocess
 import sys
 import threading
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 from types import SimpleNamespace
 from wsgiref.simple_server import make_server
@@ -20,6 +21,7 @@ from django.core.exceptions import ValidationError
 
 from accounts.views.demo_sign_in import DEMO_CREATED
 from core.db.validation import validate
+from core.processes import ProcessGroup
 from council.models import Section
 from filing.services import record_change
 from ops.demo import startup
@@ -41,6 +43,18 @@ except KeyboardInterrupt:
     pass
 finally:
     household.end()
+"""
+# The real server, with two steps that wait for the test: the load, which reads its exit status, and gunicorn's start.
+PAUSED_SERVER = """
+import demo, os, sys
+from gunicorn.app import wsgiapp
+def pause(step):
+    print(step, flush=True)
+    return int(os.read(0, 1))
+run = wsgiapp.run
+demo.prepare = lambda: sys.exit(pause("loading"))
+wsgiapp.run = lambda: pause("starting") or run()
+demo.serve()
 """
 
 
@@ -85,7 +99,7 @@ def test_a_child_that_will_not_end_is_ended_for_good():
 
 def test_the_demo_serves_with_threads(demo, monkeypatch):
     """Browsers come to it without a proxy (see ``tests/concurrency/test_threads.py``)."""
-    environment = {}
+    environment = {"PORT": "0"}
     monkeypatch.setattr(os, "environ", environment)
     monkeypatch.setattr("django.setup", lambda: None)
     monkeypatch.setattr(demo, "prepare", lambda: sys.exit(3))
@@ -94,6 +108,59 @@ def test_the_demo_serves_with_threads(demo, monkeypatch):
         demo.serve()
 
     assert environment.items() >= {"WEB_THREADS": "8", "DATABASE_POOL": "8"}.items()
+
+
+@pytest.fixture
+def loading(tmp_path):
+    """The demo's server process while it loads the sample, and a client for it."""
+    with free_port_nobody_serves() as port:
+        settings = {"PORT": str(port), "PORTAL_FOLDER": str(tmp_path), "DEBUG": "1", "WEB_CONCURRENCY": "1"}
+    group = ProcessGroup(settings | {"ENV_FILE": os.devnull, "DATABASE_URL": f"sqlite:///{tmp_path}/db.sqlite3"})
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "bufsize": 0}
+    with group.start(sys.executable, "-c", PAUSED_SERVER, cwd=DEPLOY, **pipes) as server:
+        try:
+            assert server.stdout.readline() == b"loading\n"
+            with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as client:
+                yield server, client
+        finally:
+            group.end()
+
+
+def test_waiting_page_gives_way_to_portal(loading):
+    server, client = loading
+    with socket.create_connection((client.host, client.port)):  # a browser's idle connection
+        client.request("GET", "/en/demo/")
+        response = client.getresponse()
+        page = response.read().decode()
+    assert response.status == 503
+    assert response.headers["Refresh"] == "3"
+    assert "The sample is loading" in page
+    assert "در حال بارگذاری داده‌های نمونه" in page
+
+    server.stdin.write(b"0")
+    assert server.stdout.readline() == b"starting\n"
+    client.request("GET", "/healthz")
+    server.stdin.write(b"0")
+    with client.getresponse() as response:
+        assert response.status == 200
+
+
+def test_failed_load_frees_the_port(loading):
+    server, client = loading
+    server.stdin.write(b"3")
+
+    assert server.wait() == 3
+    with pytest.raises(ConnectionRefusedError):
+        client.connect()
+
+
+def test_waiting_page_ignores_closed_connection(demo):
+    connection, browser = socket.socketpair()
+    browser.close()
+
+    demo.send_waiting_page(connection)
+
+    assert connection.fileno() == -1
 
 
 def test_secrets_are_made_once_and_other_lines_stay(demo, tmp_path, monkeypatch):
