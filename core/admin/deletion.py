@@ -3,6 +3,7 @@
 Django's own answer reads every row that points to it, also those that only tie two others, which nobody ever named.
 """
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.contrib.admin import AdminSite
@@ -21,12 +22,17 @@ NAMED = 10  # protecting rows listed per model; the rest are counted
 
 
 class Consequences(NestedObjects):
-    """Collects a row's dependants. ``unnamed`` counts, per model, the protecting rows that are not listed."""
+    """Collects a row's dependants. ``unnamed`` counts, per model, the protecting rows that are not listed.
 
-    def __init__(self, rows: Any) -> None:
+    ``parts``: querysets of rows that would protect it, but that its admin deletes first.
+    """
+
+    def __init__(self, rows: Any, parts: Sequence[Any] = ()) -> None:
         super().__init__(using=DEFAULT_DB_ALIAS, origin=rows)
         self.unnamed: dict[str, int] = {}
-        self.collect(rows)
+        self.parts = {part.model: part for part in parts}
+        for some in (rows, *parts):
+            self.collect(some)
 
     def refused_kinds(self, request: HttpRequest, site: Any) -> set[Any]:
         """The kinds of rows that would go and that this user may not delete."""
@@ -34,7 +40,7 @@ class Consequences(NestedObjects):
         return {
             model._meta.verbose_name
             for model, rows in going.items()
-            if site.is_registered(model)
+            if site.is_registered(model) and model not in self.parts
             if not all(site.get_model_admin(model).has_delete_permission(request, row) for row in rows)
         }
 
@@ -42,6 +48,8 @@ class Consequences(NestedObjects):
         rows = super().related_objects(related_model, related_fields, objs)
         if related_model._meta.auto_created:
             return rows.none()
+        if related_model in self.parts:
+            rows = rows.exclude(pk__in=self.parts[related_model].values("pk"))
         if any(field.remote_field.on_delete is not PROTECT for field in related_fields):
             return rows
         first, kind = rows[:NAMED], str(related_model._meta.verbose_name_plural)
@@ -50,9 +58,11 @@ class Consequences(NestedObjects):
         return first
 
 
-def consequences_of(rows: Any, request: HttpRequest, site: AdminSite) -> tuple[list, dict, set, list]:
+def consequences_of(
+    rows: Any, request: HttpRequest, site: AdminSite, parts: Sequence[Any] = ()
+) -> tuple[list, dict, set, list]:
     """Like ``ModelAdmin.get_deleted_objects``: deleted objects, counts, missing permissions and protected objects."""
-    found: Any = Consequences(rows)
+    found: Any = Consequences(rows, parts)
     refused = found.refused_kinds(request, site) | {
         row._meta.verbose_name
         for row in found.protected
