@@ -11,7 +11,7 @@ from django.db import connection
 from actionplans.services.years import held_plans
 from compat import first_release
 from compat.curve import curve
-from editions.domain.released.chart import ProgressChart
+from editions.domain.released.chart import ProgressChart, Totals
 from members.importing.sheets import made_file
 from persian.jalali import month_ends, year_of
 from reports.domain.reading.reading import read_trainings
@@ -76,3 +76,12 @@ def test_progress_chart_can_be_of_a_plan(db, english, of_plan, title):
     point = SimpleNamespace(day=day, planned=Decimal(50), reported=Decimal(40), verified=Decimal(30))
 
     assert title in ProgressChart(build.year(), day, [point], Words("en"), of_plan).large()
+
+
+def test_progress_chart_takes_figures_fifth():
+    first = (None, dt.date(2024, 9, 18), [], Words("en"))
+    totals = Totals(Decimal(30), Decimal(50), has_verification=True, is_final=False, update_overdue=False)
+
+    assert ProgressChart(*first, totals) == ProgressChart(*first, figures=totals)
+    assert ProgressChart(*first, None) == ProgressChart(*first)
+    assert ProgressChart(*first, None, totals).figures == totals

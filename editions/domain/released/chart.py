@@ -58,6 +58,11 @@ class ProgressChart:
     of_plan: bool = False  # for callers of 0.3.0 and 0.4.0
     figures: Any = None  # Totals; None for an annual report before schema 6
 
+    def __post_init__(self) -> None:
+        if not isinstance(self.of_plan, bool) and self.figures is None:  # in 0.7.0 the fifth argument was ``figures``
+            object.__setattr__(self, "figures", self.of_plan)
+            object.__setattr__(self, "of_plan", False)
+
     def context(self) -> dict[str, Any]:
         """For ``editions/released_curve.html``."""
         return {"heading": self.heading(), "svg": self.large(), "rows": self.table()}
