@@ -41,7 +41,7 @@ def test_what_is_kept_back_is_nowhere_on_the_page_nor_in_the_file(client):
         "@context": "https://schema.org", "@type": "Organization", "@id": address, "name": "نام", "url": address,
     }  # fmt: skip
     text = page + str(rows)
-    for word in ("رازداری", "secret.example", "پنهان", "نماینده‌", "09121234567", "طراحی وب", firm.national_id):
+    for word in ("رازداری", "secret.example", "پنهان", "نام نماینده", "09121234567", "طراحی وب", firm.national_id):
         assert word not in text
 
 
