@@ -4,7 +4,7 @@ SHELL := /bin/sh
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
 .PHONY: simulate snapshot test-all test-extended test-extended-sqlite test-remaining lint-static
-.PHONY: smoke test-ci test-release
+.PHONY: smoke test-ci test-release format
 
 # Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
@@ -24,7 +24,7 @@ SOURCES := $(dir $(wildcard */__init__.py)) deploy docs locale samples $(wildcar
 QUIET_ENV := ENV_FILE=/dev/null DEBUG=1 DATABASE_URL=sqlite:///:memory:
 
 help:
-	@awk -F ':.*## ' '/^##/ { print "\n" substr($$0, 4) } /^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^##/ { print "\n" substr($$0, 4) } /^[a-z-]+:.*## / { printf "  make %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ## To begin with:
 run: .venv/.installed ## start the demo at http://localhost:8000 (PORT, DATABASE_URL, DEMO_SAMPLE)
@@ -43,30 +43,30 @@ check: .venv/.installed-dev ## run lint and the ordinary tests of the packages t
 test: .venv/.installed-dev ## run lint and the ordinary tests on SQLite; needs no system package
 	@$(MAKE) --no-print-directory --jobs=2 lint proofs
 	@deploy/run_tests.sh ordinary
-	@echo "== make test-all adds the browser, long, race, simulation and nginx tests, and the suite on PostgreSQL."
+	@echo "== Before you propose a change, run .ci/run: it adds browser, long, race and PostgreSQL tests."
 
 ## More tests:
 test-ci: .venv/.installed-dev ## run the tests that .ci/run adds to test
 	@deploy/run_tests.sh ci
 
-test-release: .venv/.installed-dev ## run the tests that .ci/run leaves out; required before a release
+test-release: .venv/.installed-dev ## run only the tests marked release, which .ci/run leaves out
 	@deploy/run_tests.sh release
 
 test-all: test lint-static test-extended ## run every test on both databases; installs Chromium, nginx, Node and PostgreSQL if they are missing
 
-test-extended: .venv/.installed-dev ## run only the tests that test-all adds to test
+test-extended: .venv/.installed-dev ## run all that test leaves out, on both databases; required before a release
 	@deploy/run_tests.sh extended postgresql
 
-test-extended-sqlite: .venv/.installed-dev
+test-extended-sqlite: .venv/.installed-dev ## run the SQLite half of test-extended
 	@deploy/run_tests.sh extended
 
 test-remaining: .venv/.installed-dev ## run test-ci and test-release together
 	@deploy/run_tests.sh remaining
 
-test-postgresql: .venv/.installed-dev ## run all but the browser tests on PostgreSQL
+test-postgresql: .venv/.installed-dev ## run the PostgreSQL half of test-extended: all but the browser tests
 	@deploy/run_tests.sh postgresql
 
-old-browsers: .venv/.installed-dev ## install Chrome 90 and Firefox 115, and test pages and controls in them
+old-browsers: .venv/.installed-dev ## install Chrome 90 and Firefox 115, and test pages and controls in them (FIREFOX_115 names another copy)
 	@deploy/old_browsers.sh
 	$(ON_SQLITE) $(PYTEST) tests/browser/test_old_browsers.py
 
@@ -79,9 +79,13 @@ coverage: .venv/.installed-dev ## measure test coverage on SQLite; fails below 9
 	$(ON_SQLITE) $(PYTEST) -n $(WORKERS) -m "not browser" --cov --cov-report=term:skip-covered
 
 ## Maintenance:
+format: .venv/.installed-dev ## format the Python code, sort its imports and apply Ruff's safe fixes
+	$(PYTHON) -m ruff check --fix-only --quiet $(SOURCES)
+	$(PYTHON) -m ruff format --quiet $(SOURCES)
+
 lint: .venv/.installed-dev ## check formatting, lint rules, import layers, types and templates
-	$(PYTHON) -m ruff format --check --quiet $(SOURCES)
-	$(PYTHON) -m ruff check --quiet $(SOURCES)
+	@$(PYTHON) -m ruff format --check --quiet $(SOURCES) || { echo "Run: make format" >&2; exit 1; }
+	@$(PYTHON) -m ruff check --quiet $(SOURCES) || { echo "Run: make format, then fix what remains" >&2; exit 1; }
 	.venv/bin/lint-imports --no-logo --no-cache
 	$(PYTHON) deploy/check_types.py
 	$(PYTHON) deploy/check_templates.py
@@ -89,7 +93,7 @@ lint: .venv/.installed-dev ## check formatting, lint rules, import layers, types
 lint-static: ## check new CSS and JavaScript files with Biome; needs Node (FIX=1 formats them)
 	@deploy/lint_static.sh $(if $(FIX),--write)
 
-proofs: .venv/.installed-dev
+proofs: .venv/.installed-dev ## check for missing migrations, unsafe production settings and missing translations
 	$(QUIET_ENV) $(PYTHON) manage.py makemigrations --check --dry-run
 	$(PRODUCTION) $(PYTHON) manage.py check --deploy --fail-level WARNING
 	$(PYTHON) locale/messages.py check

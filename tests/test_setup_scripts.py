@@ -169,6 +169,11 @@ def test_the_release_marker_moves_a_test_from_ci_to_the_release_tests(equipped, 
     assert set(databases_of(equipped, markers, "extended", "postgresql")) >= set(databases)
 
 
+@pytest.mark.parametrize("markers", ["", "long", "engines", "race", "nginx", "release", "release simulation"])
+def test_release_command_completes_both_databases(equipped, markers):
+    assert databases_of(equipped, markers, "ordinary", "extended", "postgresql") == ["sqlite", "postgresql"]
+
+
 def test_the_smoke_test_collects_only_the_short_journeys(equipped):
     assert equipped.run("run_tests.sh", "smoke").returncode == 0
 

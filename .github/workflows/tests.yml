@@ -1,3 +1,4 @@
+# Every test on both databases, which includes all that .ci/run checks.
 name: Tests
 
 on:

@@ -22,7 +22,7 @@ COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce"
 WITHOUT_SAMPLE = {"e7e6b684"}  # it added no migration
 if connection.vendor == "postgresql":
     COMMITS = [commit for commit in COMMITS if commit not in WITHOUT_SAMPLE]
-# The others are upgraded by ``make test-release``.
+# The others are upgraded by ``make test-extended``.
 IN_CI = {"sqlite": {COMMITS[0], "a54099ce", COMMITS[-1]}, "postgresql": {COMMITS[-1]}}
 # A default office instead of the sample: one clerk, one firm, and no certificates.
 SMALL_OFFICE = "36635e1c", "used"

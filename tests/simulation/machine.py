@@ -113,7 +113,7 @@ class Simulation(RuleBasedStateMachine):
     language = settings.LANGUAGE_CODE  # of reverse() and of refusals
     follow_ups = {}  # for an action, those that could disturb its result: they are likelier in the next two steps
     history_length = 150
-    seeds = (1, 2)  # the histories of `make test-all`
+    seeds = (1, 2)  # the histories of `make test-extended`
 
     def __init__(self, statistics=None, on_failure=lambda error: None):
         super().__init__()

@@ -1,4 +1,4 @@
-"""Running a machine: fixed histories for `make test-all`, and a search for as long as `make simulate` asks."""
+"""Running a machine: fixed histories for `make test-extended`, and a search for as long as `make simulate` asks."""
 
 import os
 import secrets
