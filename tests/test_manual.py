@@ -153,3 +153,7 @@ def test_the_persian_tutorial_has_the_same_steps_with_persian_pictures():
     assert pictures
     assert re.findall(r"(\w+)-fa\.png", persian) == pictures
     assert steps.findall(persian) == steps.findall(english)
+
+
+def test_persian_concepts_has_as_many_terms():
+    assert read("docs/guide/concepts.fa.md").count("**") == read("docs/guide/concepts.md").count("**")
