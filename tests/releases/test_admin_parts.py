@@ -55,3 +55,9 @@ def test_refused_bulk_delete_keeps_parts(model_admin, staff_request, lead):
     with pytest.raises(ProtectedError):
         model_admin.delete_queryset(staff_request, Institution.objects.filter(pk=lead.pk))
     assert ActionPlan.objects.count() == 2
+
+
+def test_parts_need_no_permission(model_admin, staff_request, lead, monkeypatch):
+    plan_admin = type(admin.site.get_model_admin(ActionPlan))
+    monkeypatch.setattr(plan_admin, "has_delete_permission", lambda *_arguments: False)
+    assert model_admin.can_be_deleted(staff_request, lead)
