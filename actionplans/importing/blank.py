@@ -50,6 +50,7 @@ def sheet_of_plans(plans: Sequence[ActionPlan], institutions: list[str]) -> Blan
 
 def sheet_of_activities(plans: Sequence[ActionPlan]) -> BlankSheet:
     day = _("A Jalali date, such as 1403/06/31.")
+    profile = _("How progress is planned: linear (evenly from start to finish) or milestone (all on the finish date).")
     columns = [
         of_plans(),
         column(ACTIVITY, "activity", LONG),
@@ -58,7 +59,7 @@ def sheet_of_activities(plans: Sequence[ActionPlan]) -> BlankSheet:
         ),
         column(ACTIVITY, "start", hint=day),
         column(ACTIVITY, "finish", hint=day),
-        column(ACTIVITY, "profile", choices=labels(Activity.Profile)),
+        column(ACTIVITY, "profile", choices=labels(Activity.Profile), hint=profile),
         column(ACTIVITY, "done_when", LONG),
         column(ACTIVITY, "responsible", WIDE),
     ]

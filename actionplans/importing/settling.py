@@ -9,6 +9,7 @@ from django.utils.translation import ngettext
 
 from actionplans.domain.defaults import fill_blanks
 from actionplans.domain.shares import FULL, filled, of_whole, rounded, sum_of
+from actionplans.importing.columns import MONTH_COLUMNS
 from actionplans.importing.plans import ReadPlan
 from council.models import ProgramYear
 from persian.digits import localised
@@ -116,7 +117,9 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from
         checked.notes.append(
             _("The dates in the file are in %(old)s. They are moved to the same dates in %(new)s.") % years
         )
-    unsaid = sum(not one.start and not one.finish for _line, one in activities)
+    undated = [line for line, one in activities if not one.start and not one.finish]
+    for line in (line for line in undated if line.cells.keys() & MONTH_COLUMNS.keys()):
+        line.warn(_("No month is marked. Cell colours are not read: type a mark, such as *, under each month of work."))
     for line, activity in activities:
         start, finish = (day and years_later(day, year.year - from_year) for day in (activity.start, activity.finish))
         if activity.profile == activity.Profile.MILESTONE and finish and not start:
@@ -133,7 +136,7 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from
             line.warn(text % {"activity": activity.title, **days})
             if line.has("amount"):
                 line.warn(_("The budget is imported in full, although part of the work is in another year."))
-    if unsaid:
+    if unsaid := len(undated):
         text = ngettext(
             "%(count)s activity has no dates, so it will run from its approval to the end of the year.",
             "%(count)s activities have no dates, so they will run from their approval to the end of the year.",

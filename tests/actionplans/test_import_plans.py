@@ -203,6 +203,9 @@ def test_the_empty_file_offers_what_can_be_chosen(desk):
     rules = {str(rule.sqref).split("2")[0]: rule.formula1 for rule in sheets[0].data_validations.dataValidation}
     name, cells = rules["D"].split("!")
     assert [cell.value for (cell,) in book[name.strip("'")][cells.replace("$", "")[:-1] + "1"]] == ["دانشگاه"]
+    hints = {str(rule.sqref)[0]: rule.prompt for rule in sheets[1].data_validations.dataValidation}
+    assert sheets[1]["F1"].value == "معرفی"
+    assert hints["F"].startswith("نوع پیشرفت فعالیت: خطی")
 
 
 def test_what_is_wrong_is_named_by_sheet_row_and_column(desk):

@@ -144,3 +144,13 @@ def test_activities_alone_ask_for_plan(desk):
     upload(desk, "Task|Period", "Fair|Mehr", "Lab|Aban").press("answer", {"value-one_plan": "Market"}).accept()
 
     assert column("plan__title") == ["Market", "Market"]
+
+
+def test_unmarked_months_are_explained(desk):
+    def warnings(*rows):
+        return " ".join(Wizard(desk, "plans", list(rows)).items("warnings"))
+
+    heads = ["Plan", "Activity", "مهر", "آبان"]
+    assert "Row 2: No month is marked. Cell colours are not read" in warnings(heads, ["Market", "Fair"])
+    assert warnings(heads, ["Market", "Fair", "*"]) == ""
+    assert warnings(heads[:2], ["Market", "Fair"]) == ""
