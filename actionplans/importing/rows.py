@@ -10,9 +10,10 @@ from actionplans.importing.periods import named_year
 from actionplans.importing.references import LABEL, named, year_said
 from actionplans.importing.years import lines_in_year
 from persian.digits import localised
+from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
-from spreadsheets.reading.columns import SUMS, head_key
+from spreadsheets.reading.columns import SUMS, head_key, question_key
 from spreadsheets.reading.sheets import Sheet
 
 ORDER = [kind.name for kind in KINDS]
@@ -31,6 +32,11 @@ class PlanRow:
     is_plan: bool = False
     steps: list[Line] = field(default_factory=list)  # the rows one level below it
     is_continuation: bool = False  # its activity is merged with the one above
+    skipped: list[Line] = field(default_factory=list)  # the rows of its merged activity that the user left out
+
+    @property
+    def plan(self) -> tuple[int | None, str]:
+        return self.number, self.title
 
     @property
     def is_summary(self) -> bool:
@@ -41,25 +47,37 @@ def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[P
     """Sheets of plans first, so that the other sheets find them."""
     rows: list[PlanRow] = []
     for sheet in sorted(sheets, key=lambda sheet: ORDER.index(sheet.kind)):
-        outline, above, first = read_outline(sheet, checked, answers), None, None
-        by_row: dict[int | None, PlanRow] = {}
-        for line in lines_of(sheet, checked, answers):
-            if is_total(line) or line.row in outline.totals:
-                line.skip(_("This row is a total or subtotal."))
-            elif row := plan_row(line, outline, above):
-                if line.has("activity"):
-                    first = line
-                elif above and (above.number, above.title) != (row.number, row.title):
-                    first = None
-                elif first and "activity" in line.merged and line.merged["activity"].origin == first.cell("activity"):
-                    first.continuations.append(line)
-                    row = replace(row, is_plan=False, is_continuation=True)
-                rows.append(above := row)
-                by_row[line.row] = row
-                parent = by_row.get(outline.parents.get(line.row))
-                if parent and parent.title == row.title and line.has("activity") and not row.is_plan:
-                    parent.steps.append(line)
+        whole = replace(sheet, table=replace(sheet.table, rows=sheet.table.all_rows))
+        originals = sheet_rows(whole, Checked(), answers, {}) if sheet.table.originals else {}
+        remaining = sheet_rows(sheet, checked, answers, originals)
+        for original in (row for row in originals.values() if row.line.continuations):
+            lines = [original.line, *original.line.continuations]
+            if first := next((remaining[line.row] for line in lines if line.row in remaining), None):
+                first.skipped.extend(line for line in lines if line.row not in remaining)
+        rows += remaining.values()
     return rows
+
+
+def sheet_rows(sheet: Sheet, checked: Checked, answers: Answers, originals: dict[int, PlanRow]) -> dict[int, PlanRow]:
+    """By row number. ``originals``: how the sheet reads if no row is skipped."""
+    outline, above, first = read_outline(sheet, checked, answers), None, None
+    by_row: dict[int, PlanRow] = {}
+    for line in lines_of(sheet, checked, answers):
+        if is_total(line) or line.row in outline.totals:
+            line.skip(_("This row is a total or subtotal."))
+        elif row := plan_row(line, outline, above, originals.get(line.row)):
+            if line.has("activity"):
+                first = line
+            elif above and above.plan != row.plan:
+                first = None
+            elif first and "activity" in line.merged and line.merged["activity"].origin == first.cell("activity"):
+                first.continuations.append(line)
+                row = replace(row, is_plan=False, is_continuation=True)
+            by_row[line.row] = above = row
+            parent = by_row.get(outline.parents.get(line.row, 0))
+            if parent and parent.title == row.title and line.has("activity") and not row.is_plan:
+                parent.steps.append(line)
+    return by_row
 
 
 def is_total(line: Line) -> bool:
@@ -71,9 +89,10 @@ def is_total(line: Line) -> bool:
     return any(text in SUMS for text in texts) or (bool(said) and said <= FIGURES)
 
 
-def plan_row(line: Line, outline: Outline, above: PlanRow | None) -> PlanRow | None:
+def plan_row(line: Line, outline: Outline, above: PlanRow | None, original: PlanRow | None = None) -> PlanRow | None:
     """None, with a refusal or question, for a row that belongs to no plan. A year holds until another is named."""
-    year, activity = year_said(line) or (above.year if above else None), line.text("activity")
+    earlier = original or above
+    year, activity = year_said(line) or (earlier.year if earlier else None), line.text("activity")
     number, title = named(line.text("plan_number"), line.text("plan_title"))
     label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
     if line.sheet.kind == "outline" and not line.has("activity_number"):
@@ -85,7 +104,21 @@ def plan_row(line: Line, outline: Outline, above: PlanRow | None) -> PlanRow | N
         return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
     if line.group and not (above and above.line.group == line.group):
         return PlanRow(line, *named("", line.group), year)
-    return PlanRow(line, above.number, above.title, year) if above else row_without_plan(line, year)
+    if above and original and above.plan != original.plan:
+        earlier = asked_plan(line, original, above)
+    return PlanRow(line, *earlier.plan, year) if earlier else row_without_plan(line, year)
+
+
+def asked_plan(line: Line, original: PlanRow, above: PlanRow) -> PlanRow:
+    """A skipped row may name the plan of the rows below it, or be a note that interrupts the plan above."""
+    key = question_key("plan", line.sheet.name, str(original.plan), str(above.plan))
+    rows = {"own": original, "above": above}
+    answer = line.answers.values.get(key, "")
+    if answer not in rows:
+        choices = tuple((name, row.title or localised(row.number)) for name, row in rows.items())
+        title = _("Which plan do the rows after the skipped row belong to?")
+        line.checked.ask(Missing(key, title, choices, place_of(line.sheet.name, [line.row])))
+    return rows.get(answer, original)
 
 
 def row_without_plan(line: Line, year: int | None) -> PlanRow | None:

@@ -11,10 +11,11 @@ from members.importing.columns import COLUMNS, FIRMS, GIVEN_ONLY, LIST, FirmColu
 from members.importing.standing import OTHER, SAME
 from members.models import ImportJob
 from members.services.imports import answer_import
+from persian.digits import localised
 from persian.numbers import number
 from spreadsheets.importing.answers import LEAVE_OUT_REST, VALUE, take_answers
 from spreadsheets.importing.findings import Findings
-from spreadsheets.importing.matching import keep_posted, take_matches
+from spreadsheets.importing.matching import keep_posted, take_matches, with_rows_to_skip
 from spreadsheets.importing.spec import Answers, Changed, Checked, Missing, Unknown
 from spreadsheets.importing.wizard import shown
 from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME
@@ -34,7 +35,7 @@ def shown_job(job: ImportJob, refused: QueryDict | None = None) -> dict[str, Any
     elif job.state in (State.READY, State.DONE):
         checked = previewed(job)
     columns = [column for name, column in MATCHED.items() if name not in GIVEN_ONLY]
-    sheets = sheets_of(findings)
+    sheets = with_rows_to_skip(sheets_of(findings), (job.answers or {}).get("values", {}))
     if refused and checked:
         keep_posted(refused, sheets)
         keep_answers(refused, checked, findings.get("questions", {}))
@@ -101,7 +102,7 @@ def previewed(job: ImportJob) -> Checked:
         notes=findings.get("notes", []),
         figures=[(word, number(job.counts.get(name, 0))) for name, word in words.items()],
         heads=[_("Row"), *findings.get("titles", [])],
-        rows=[[number(row["row"]), *map(cell_of, row.get("cells", []))] for row in job.preview],
+        rows=[[localised(row["row"]), *map(cell_of, row.get("cells", []))] for row in job.preview],
     )
 
 
@@ -115,7 +116,10 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
     questions = findings.get("questions", {})
     answers = Answers({LIST: known.get("columns", {})}, known.get("values", {}), known.get("words", {}))
     take_answers(said, answers, MATCHED)
-    take_matches(said, answers, [FIRMS], sheets_of(findings))
+    sheets = with_rows_to_skip(sheets_of(findings), answers.values)
+    take_matches(said, answers, [FIRMS], sheets)
+    # A similar name may be in a row that is now skipped. The others are asked about again.
+    may_wait = sheets != with_rows_to_skip(sheets, answers.values)
     kept = [name for name in answers.values if name in COLUMNS or name.startswith(FILE_ANSWER)]
     answers.values = {name: answers.values[name] for name in kept}
     for group in questions.get("words", []):
@@ -124,21 +128,22 @@ def answer(request: HttpRequest, job: ImportJob) -> None:
     zeros = {"digits": int(said["digits"])} if said.get("digits", "").isdecimal() else {}
     if questions.get("zeros") and not zeros:
         raise ValidationError(_("Choose the correct form of the licence numbers."))
-    alike = known.get("alike", {}) | answers_alike(questions.get("alike", []), said)
+    alike = known.get("alike", {}) | answers_alike(questions.get("alike", []), said, may_wait=may_wait)
     answer_import(job=job, answers=answers, alike=alike, **zeros)
 
 
-def answers_alike(rows: list[dict[str, Any]], said: QueryDict) -> dict[str, str]:
+def answers_alike(rows: list[dict[str, Any]], said: QueryDict, *, may_wait: bool = False) -> dict[str, str]:
     """{question: same or other}. Similar names may be sister firms, so only "other" can be answered for all."""
     found = {"*": OTHER} if said.get("alike-*") == OTHER else {}
     matched = set()
     for row in rows:
         key = str(row.get("key", row["row"]))
         found[key] = said.get(f"alike-{key}") or found.get("*", "")
-        if found[key] not in (SAME, OTHER):
+        if found[key] not in (SAME, OTHER) and not may_wait:
             raise ValidationError(_("For each row, specify whether it is the existing firm."))
         if found[key] == SAME:
             if row.get("row_key", key) in matched:
-                raise ValidationError(_("Row %(row)s can match only one existing firm.") % {"row": number(row["row"])})
+                text = _("Row %(row)s can match only one existing firm.")
+                raise ValidationError(text % {"row": localised(row["row"])})
             matched.add(row.get("row_key", key))
-    return found
+    return {key: value for key, value in found.items() if value in (SAME, OTHER)}

@@ -20,6 +20,7 @@ from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
 from spreadsheets.reading.columns import FIRST, PASSED, column_letter, head_key, question_key
 from spreadsheets.reading.extra_rows import LONGEST_TITLE, is_nothing
 from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
+from spreadsheets.reading.skipped_rows import without_skipped
 from spreadsheets.reading.table import Table
 
 INCLUDE, OMIT = "include", "omit"
@@ -45,15 +46,19 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         if kind.grouping and set(kind.grouping.columns).isdisjoint(table.names):
             take_table_titles(table)
         columns = kind.matcher(answers.heads.get(kind.name))
-        table.place(columns, kind.arranged(table.heads, columns, answers.values, table.empty_columns, table))
+        remaining = without_skipped(table)
+        table.place(columns, kind.arranged(table.heads, columns, answers.values, remaining.empty_columns, remaining))
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
             continue
         if kind.asked and not place_asked_column(sheet, kind.asked, answers, checked, may_skip=len(sheets) > 1):
             continue
         copy = Sheet(sheet.kind, sheet.name if len(sheets) > 1 else "", replace(table), title=sheet.name)
         parts = place_parts(copy.table, answers)
-        account_for_columns(copy, checked)
         fill_ditto_marks(copy, checked)
+        if table.to_skip:
+            checked.skipped.add(_("Listed under “Rows to skip”."), copy.name, *table.to_skip)
+            copy.table = without_skipped(copy.table)
+        account_for_columns(copy, checked)
         leave_out_hidden(copy, answers, checked)
         if kind.grouping:
             has_twins = sum(other.kind == sheet.kind for other in sheets) > 1
@@ -131,17 +136,17 @@ def fill_ditto_marks(sheet: Sheet, checked: Checked) -> None:
     columns = {at: known[name] for at, name in enumerate(table.names) if name in known and not known[name].is_month}
     rows: list[tuple[int, tuple[Any, ...]]] = []
     for number, cells in table.rows:
-        filled = list(cells)
+        filled, findings = list(cells), Checked() if number in table.to_skip else checked
         for at in (at for at, cell in enumerate(cells) if at in columns and is_ditto(cell)):
-            if not rows:
-                checked.refuse(sheet.name, number, table.heads[at], [_("There is no row above this ditto mark.")])
+            if not rows or any(map(is_ditto, rows[-1][1][at : at + 1])):
+                findings.refuse(sheet.name, number, table.heads[at], [_("There is no row above this ditto mark.")])
                 continue
             filled[at] = unmerged(rows[-1][1][at]) if at < len(rows[-1][1]) else ""
             text = _("A ditto mark under “%(head)s” is read as the value above it.") % {"head": table.heads[at]}
             if columns[at].is_per_row:
-                checked.warnings.add(text, sheet.name, number)
+                findings.warnings.add(text, sheet.name, number)
             else:
-                checked.note(text)
+                findings.note(text)
         rows.append((number, tuple(filled)))
     table.rows = rows
 
@@ -228,9 +233,9 @@ def assign_groups(sheet: Sheet, grouping: Grouping, group: str) -> None:
     own = [at for at, name in enumerate(table.names) if name in grouping.columns]
     bands |= {number: text for number, cells in table.rows if (text := label_of(table, cells, grouping, own))}
     table.rows = [row for row in table.rows if row[0] not in bands]
-    rows, band_row = dict(table.rows), 0
-    for number in sorted([*bands, *rows]):
-        if number not in rows:
+    rows, band_row = dict(table.all_rows), 0
+    for number in sorted({*bands, *rows}):
+        if number in bands:
             found = grouping.label.fullmatch(bands[number])
             group, band_row = found["name"] if found else bands[number], number
         elif any(at < len(rows[number]) and not is_nothing(rows[number][at]) for at in own):

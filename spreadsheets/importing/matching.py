@@ -1,22 +1,25 @@
-"""What the user chose on the matching page: each sheet's heading row and columns, and with them its kind."""
+"""What the user chose on the matching page: each sheet's heading row, rows to skip, columns and kind."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
+from persian.text import normalise
 from spreadsheets.importing.asked_column import answer_key
 from spreadsheets.importing.spec import Answers
 from spreadsheets.reading.columns import match_keys
 from spreadsheets.reading.sheets import SKIP, Kind, heading_key, kind_key
+from spreadsheets.reading.skipped_rows import parse_ranges, skip_key
 
 
 def take_matches(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], sheets: list[dict[str, Any]]) -> bool:
     """Add the choices to ``answers``, and return whether there are new headings to show.
 
-    ``sheets``: from ``shown_heads``. Raises ValidationError if two columns have one field, or no sheet is left.
+    ``sheets``: from ``shown_heads``. Raises ValidationError if two columns have one field, the rows to skip are
+    unreadable, or no sheet is left.
     """
     rows = [chosen_row(posted, sheet) for sheet in sheets]
     if set(rows) == {SKIP}:
@@ -29,13 +32,21 @@ def take_matches(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], she
             has_new_headings |= row != SKIP
         if row != SKIP:
             take_columns(posted, answers, kinds, sheet, row)
+        if row not in ("", SKIP) and (text := posted.get(f"skip-{sheet['number']}")) is not None:
+            parse_ranges(text)
+            answers.values[skip_key(sheet["title"])] = normalise(text, one_line=True)
     return has_new_headings
+
+
+def with_rows_to_skip(sheets: list[dict[str, Any]], values: Mapping[str, str]) -> list[dict[str, Any]]:
+    return [sheet | {"skip": values.get(skip_key(sheet.get("title", "")), "")} for sheet in sheets]
 
 
 def keep_posted(posted: QueryDict, sheets: list[dict[str, Any]]) -> None:
     """Select again what the user had selected when the form was refused."""
     for sheet in sheets:
         sheet["selected"] = chosen_row(posted, sheet)
+        sheet["skip"] = posted.get(f"skip-{sheet['number']}", sheet.get("skip"))
         for head in sheet["heads"]:
             head["name"] = posted.get(f"column-{sheet['number']}-{head['place']}", head["name"])
 

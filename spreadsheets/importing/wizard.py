@@ -26,7 +26,7 @@ from persian.digits import localised
 from spreadsheets.importing.answers import take_answers, typed_others
 from spreadsheets.importing.history import history_context, undo_page, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
-from spreadsheets.importing.matching import keep_posted, take_matches
+from spreadsheets.importing.matching import keep_posted, take_matches, with_rows_to_skip
 from spreadsheets.importing.rows import ROW_ANSWER
 from spreadsheets.importing.saved_answers import inherited, recalled, remember
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
@@ -209,7 +209,7 @@ def page(
     context: dict[str, Any],
 ) -> HttpResponse:
     tables = [sheet.table for sheet in sent.sheets] if sent else []
-    heads = shown_heads(sent.sheets) if sent else []
+    heads = with_rows_to_skip(shown_heads(sent.sheets), sent.answers.values) if sent else []
     if sent and sent.is_refused:
         keep_posted(request.POST, heads)
     context = frame(request, **context) | file_facts(form, importer.most)

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, bare_key, head_key, question_key
 from spreadsheets.reading.headings import TopRows, find_headings, first_rows
 from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
+from spreadsheets.reading.skipped_rows import rows_to_skip, skip_key
 from spreadsheets.reading.source import Source, open_source
 from spreadsheets.reading.table import Table, faults_told, nothing, table_of
 from spreadsheets.reading.workbooks import Grid
@@ -208,6 +209,7 @@ def find_sheets(source: Source, kinds: Sequence[Kind], matched: Matched, answers
             continue
         try:
             table = table_of(source.grid(one.name), one.columns, one.head_row)
+            table.to_skip = rows_to_skip(table, answers.get(skip_key(one.name), ""))
             sheets.append(Sheet(one.kind.name, one.name, table, taken[one.name]))
             del tops[one.name]
         except ValidationError as error:

@@ -66,6 +66,13 @@ class Table:
     columns: Columns = field(default_factory=lambda: Columns([]))
     top: TopRows = field(default_factory=list)
     levels: dict[int, int] = field(default_factory=dict)  # of grouped rows, by number
+    to_skip: set[int] = field(default_factory=set)  # the rows that the user named
+    originals: dict[int, tuple[Any, ...]] = field(default_factory=dict)  # the rows that skipping removed or changed
+
+    @property
+    def all_rows(self) -> list[Row]:
+        """The rows as they were before any was skipped."""
+        return sorted((dict(self.rows) | self.originals).items())
 
     def place(self, columns: Columns, placement: Placement) -> None:
         self.columns, self.placement, self.names = columns, placement, placement.names

@@ -160,3 +160,8 @@ def test_surplus_hides_learners_from_treasurer(upload, firm):
     written(preview)
     assert account(enrolment).balance == 0
     assert len({payment.group for payment in Payment.objects.all()} - {None}) == 1
+
+
+def test_skipped_row_is_not_asked_about(upload):
+    wizard = upload(LIST + "مبلغ|شرح", ROW + "100|حق عضویت", ROW + "50|وام")
+    assert written(wizard.press("match").press("answer", {"skip-0": "4"})) == [(1403, 100)]
