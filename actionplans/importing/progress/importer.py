@@ -13,6 +13,7 @@ from actionplans.domain.report_date import ReportDate
 from actionplans.importing.progress.activities import ActivityIndex, label
 from actionplans.importing.progress.columns import KINDS, TEXT_COLUMNS
 from actionplans.importing.progress.percentages import COLUMN, Percentages, percent_text
+from actionplans.importing.progress.steps import fold_steps
 from actionplans.importing.progress.year_figure import year_before_and_after
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_year
 from actionplans.importing.undo import UndoProgress
@@ -55,7 +56,7 @@ def check_progress(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) 
         checked.refuse("", 0, "", [refusal])
     elif day := stated_date(year, answers, checked):
         rows = rows_of_year(plan_rows(sheets, checked, answers), year.year)
-        checked.content = ProgressFile(ReportDate(year, day), rows)
+        checked.content = ProgressFile(ReportDate(year, day), fold_steps(rows))
         checked.content.explain_falls(answers, checked)
         checked.content.preview(checked)
     return checked
@@ -85,7 +86,6 @@ class ProgressFile:
         for row in rows:
             line = row.line
             if not line.has(COLUMN):
-                line.refuse_merged(COLUMN)
                 line.skip(_("No progress is given, so no report is recorded."))
             elif line in activities:
                 self.read(line, activities[line])
