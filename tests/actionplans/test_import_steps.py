@@ -17,7 +17,7 @@ from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 HEADS = ["Plan", "Activity", "Start", "Progress", "Obstacle"]
-STEP = "This may be a step of “Survey”. Check that 40 is the progress of the whole activity."
+STEP = "This may be part of “Survey”. Check that 40 is the whole activity’s actual progress."
 SKIPPED = "This skipped row gives “Survey” different progress: 90."
 
 
@@ -61,7 +61,7 @@ def figures(checked):
     [
         (sheet(40, None, ["B2:B3", "D2:D3"]), "", []),
         (sheet(40, None, ["B2:B3", "D2:D3"]), "2", []),
-        (sheet(40, None, ["B2:B3", "C2:C3"]), "", []),
+        (sheet(40, None, ["B2:B3", "C2:C3"]), "", [f"Row 3: {STEP}"]),
         (sheet(40, "۴۰ درصد"), "", []),
         (sheet(40, None), "", [f"Row 3: {STEP}"]),
         (sheet(None, 40), "", [f"Row 2: {STEP}"]),
@@ -88,6 +88,14 @@ def test_refusal_lists_all_rows(check, first, last):
     assert [problem[1] for problem in problems] == [2, 3, 4, 5]
     for problem, figure in zip(problems, (first, first, "—", last), strict=True):
         assert f"(this row: {figure}). Enter one figure" in problem[3]
+
+
+@pytest.mark.parametrize(
+    ("merged", "warnings"), [(["B2:B3"], [f"Row 3: {STEP}"]), ([], [f"Row 3: {STEP}"]), (["B2:B3", "D2:D3"], [])]
+)
+def test_blank_actual_row_gets_a_warning(check, merged, warnings):
+    rows = [[*HEADS[:4], "Tasca"], ["Market", "Survey", None, 40, "Planned"], [None, None, None, None, "Actual"]]
+    assert list(check(Page(rows, merged=merged)).warnings) == warnings
 
 
 def test_figure_of_two_activities_is_refused(check):

@@ -56,7 +56,7 @@ def check_progress(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) 
         checked.refuse("", 0, "", [refusal])
     elif day := stated_date(year, answers, checked):
         rows = rows_of_year(plan_rows(sheets, checked, answers), year.year)
-        checked.content = ProgressFile(ReportDate(year, day), fold_steps(rows))
+        checked.content = ProgressFile(ReportDate(year, day), fold_steps(sheets, rows))
         checked.content.explain_falls(answers, checked)
         checked.content.preview(checked)
     return checked

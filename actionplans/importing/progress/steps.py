@@ -5,17 +5,17 @@ from decimal import Decimal
 
 from django.utils.translation import gettext as _
 
-from actionplans.importing.dates import DATE_COLUMNS
 from actionplans.importing.progress.columns import TEXT_COLUMNS
 from actionplans.importing.progress.percentages import COLUMN, word_key
 from actionplans.importing.rows import PlanRow
 from persian.digits import localised
 from persian.numbers import DASH
 from spreadsheets.importing.rows import Line
-from spreadsheets.reading.cells import unmerged
+from spreadsheets.reading.cells import is_merged, unmerged
+from spreadsheets.reading.sheets import Sheet
 
 
-def fold_steps(rows: list[PlanRow]) -> list[PlanRow]:
+def fold_steps(sheets: list[Sheet], rows: list[PlanRow]) -> list[PlanRow]:
     """Return one row for each merged activity, and warn of unmerged rows that may be steps."""
     in_year = {row.line for row in rows}
     continued = {line for row in rows for line in row.line.continuations}
@@ -27,8 +27,10 @@ def fold_steps(rows: list[PlanRow]) -> list[PlanRow]:
             above = replace(row, line=_fold([line, *(one for one in line.continuations if one in in_year)]))
             _warn_of_skipped_figures(above)
         elif above and above.line.sheet is line.sheet and above.plan == row.plan:
-            _warn_of_step(line, above.line)
+            _warn_of_step(line.row, above.line)
         folded.append(above if above and line.has("activity") else row)
+    for sheet in sheets:
+        _warn_of_unread_rows(sheet, folded)
     return folded
 
 
@@ -48,7 +50,7 @@ def _fold(lines: list[Line]) -> Line:
     source.cells = lines[0].cells | {COLUMN: source.cells[COLUMN]}
     source.cells |= {name: "\n".join(dict.fromkeys(filter(None, parts))) for name, parts in texts.items()}
     for line in (line for line in lines if not line.has(COLUMN) and COLUMN not in line.merged):
-        _warn_of_step(line, source)
+        _warn_of_step(line.row, source)
     return source
 
 
@@ -61,10 +63,21 @@ def _describe(line: Line, activity: Line) -> dict[str, str]:
     return {"activity": activity.text("activity")[:120], "figure": localised(line.text(COLUMN)[:40]) or DASH}
 
 
-def _warn_of_step(line: Line, activity: Line) -> None:
-    if activity.has(COLUMN) and any(map(line.has, {COLUMN, *DATE_COLUMNS} - line.merged.keys())):
-        text = _("This may be a step of “%(activity)s”. Check that %(figure)s is the progress of the whole activity.")
-        line.warn(text % _describe(activity, activity))
+def _warn_of_step(number: int, activity: Line) -> None:
+    if activity.has(COLUMN):
+        text = _("This may be part of “%(activity)s”. Check that %(figure)s is the whole activity’s actual progress.")
+        activity.checked.warnings.add(text % _describe(activity, activity), activity.sheet.name, number)
+
+
+def _warn_of_unread_rows(sheet: Sheet, rows: list[PlanRow]) -> None:
+    """A row that says only “actual”, in an ignored column, suggests that the figure above it is the planned one."""
+    activities = {row.line.row: row.line for row in rows if row.line.sheet is sheet and row.line.has("activity")}
+    above = None
+    for number, cells in sheet.table.rows:
+        if sheet.table.is_read(cells):
+            above = activities.get(number)
+        elif above and not is_merged(sheet.table.values(cells).get(COLUMN)):
+            _warn_of_step(number, above)
 
 
 def _warn_of_skipped_figures(row: PlanRow) -> None:
