@@ -33,6 +33,7 @@ def take_matches(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], she
         if row != SKIP:
             take_columns(posted, answers, kinds, sheet, row)
         if row not in ("", SKIP) and (text := posted.get(f"skip-{sheet['number']}")) is not None:
+            text = text.replace("\N{ARABIC TATWEEL}", "-")  # often typed as a dash, and normalising removes it
             parse_ranges(text)
             answers.values[skip_key(sheet["title"])] = normalise(text, one_line=True)
     return has_new_headings

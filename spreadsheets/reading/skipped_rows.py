@@ -11,7 +11,7 @@ from spreadsheets.reading.cells import is_merged
 from spreadsheets.reading.columns import question_key
 from spreadsheets.reading.table import Table
 
-RANGE = re.compile(r"([1-9]\d{0,99})(?: ?(?:[-–—−]|to|تا) ?([1-9]\d{0,99}))?")
+RANGE = re.compile(r"([1-9]\d{0,99})(?: ?(?:[-–—−]|to|تا|الی) ?([1-9]\d{0,99}))?")
 
 
 def skip_key(sheet: str) -> str:
@@ -21,7 +21,7 @@ def skip_key(sheet: str) -> str:
 def parse_ranges(text: str) -> list[tuple[int, int]]:
     """Return each range's first and last row, in order. Raises ValidationError for any other text."""
     ranges = []
-    for part in filter(None, map(str.strip, re.split("[,،]", plain(text)))):
+    for part in filter(None, map(str.strip, re.split(r"[,،;؛]|و(?= ?\d)", plain(text)))):
         found = RANGE.fullmatch(part)
         if not found or int(found[1]) > int(found[2] or found[1]):
             message = _("Rows to skip: “%(text)s” is not a row number or a range such as 34-46.")

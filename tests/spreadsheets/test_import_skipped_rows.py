@@ -73,6 +73,11 @@ def test_mistakes_keep_the_input(desk, importer, rows):
     assert len(skip(wizard, "4").accept()) == 2
 
 
+@pytest.mark.parametrize("text", ["۳ـ۴", "۳ الی ۴", "۳ و ۴", "۳؛ ۴", "3; 4"])
+def test_everyday_separators_are_read(desk, text):
+    assert activities(skip(Wizard(desk, "plans", PLANS), text)) == [("Market", "Fair")]
+
+
 def test_skipping_can_be_cleared(desk):
     wizard = skip(Wizard(desk, "plans", PLANS), "4").press("match")
     assert typed(wizard) == "4"
