@@ -22,20 +22,20 @@ BATCH = 500
 JOB = "what the search knows"
 
 
-def refresh_entries():
+def refresh_entries(*, read_all: bool = False):
     """Write the entries whose rows changed, take out those whose rows are gone; gives how many were touched.
 
     A query, three for each kind and two writes where something changed. Rows that nobody can change any more are read
-    once, the words of unchanged ones are not made anew.
+    once, unless ``read_all``; the words of unchanged ones are not made anew.
     """
     refresh_pages()
-    return sum(do_each(JOB, SOURCES, lambda kind: refresh_kind(kind, SOURCES[kind])))
+    return sum(do_each(JOB, SOURCES, lambda kind: refresh_kind(kind, SOURCES[kind], read_all=read_all)))
 
 
 @transaction.atomic
-def refresh_kind(kind, source):
+def refresh_kind(kind, source, *, read_all: bool = False):
     entries, rows = SearchEntry.objects.filter(kind=kind), source()
-    if kind in MOVING:
+    if kind in MOVING and not read_all:
         rows = rows.filter(~Exists(entries.filter(row=OuterRef("pk"))) | MOVING[kind]())
     known, changed = dict(entries.values_list("row", "digest")), []
     for row, data in rows.values_list("pk", "data"):
@@ -44,6 +44,8 @@ def refresh_kind(kind, source):
             changed.append((kind, row, data, digest))
     if changed:
         do_together(JOB, changed, save_entries, name=lambda facts: f"{facts[0]}/{facts[1]}")
+        if kind == Kind.MEETING:  # a decision is also found by the title of its agenda item, once that is public
+            refresh_kind(Kind.DECISION, SOURCES[Kind.DECISION], read_all=True)
     gone = list(entries.exclude(row__in=source().values("pk")).values_list("row", flat=True))
     for start in range(0, len(gone), BATCH):
         SearchEntry.objects.filter(kind=kind, row__in=gone[start : start + BATCH]).delete()

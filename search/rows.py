@@ -11,13 +11,14 @@ from council.models.cluster import in_language
 from persian.cities import city_spellings
 from persian.digits import localised
 from persian.direction import reference
+from persian.sample_english import sample_english
 from persian.text import search_key
 from persian.wording import gettext as _
 from persian.wording import released
 from search.models import Kind
 from search.words import bare, name_key
 
-MORE = ("more", "people", "said")  # the columns of further texts
+MORE = ("parts", "indicators", "more", "people", "said")  # the columns of further texts
 BETWEEN = " · "  # columns that were read as one text
 
 
@@ -92,7 +93,7 @@ def more_of(data):
     """Further texts: lists or the values of objects. SQLite gives what a subquery made as text."""
     found = []
     for name in MORE:
-        more = data[name]
+        more = data.get(name)
         if isinstance(more, str):
             more = json.loads(more)
         if isinstance(more, dict) and more.get("city"):
@@ -110,7 +111,8 @@ def titles_of(kind, data):
     """What the result is called in Persian and in English."""
     for language in ("fa", "en"):
         with override(language):
-            yield title_of(kind, data)
+            title = title_of(kind, data)
+            yield sample_english(title) or title
 
 
 def keys_of(kind, data):

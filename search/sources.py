@@ -25,7 +25,7 @@ from django.db.models import (
 from django.db.models.functions import Coalesce, Concat, JSONObject, TruncDate
 from django.utils import timezone
 
-from actionplans.models import ActionPlan, Baseline, BaselineActivity
+from actionplans.models import ActionPlan, Baseline, BaselineActivity, BaselineTarget
 from council.models import AgendaItem, Attendance, Decision, Institution, Meeting, ProgramYear, Remark, Section
 from filing.models import ValueCorrection
 from ideas.models import Idea
@@ -37,7 +37,7 @@ from reports.domain.json_lists import JSONList
 from reports.models import NewsItem
 from search.models import Kind, PortalPage
 from search.rows import BETWEEN
-from trainings.models import Course, Vacancy
+from trainings.models import Course, CourseSession, Vacancy
 
 NOBODY = AnonymousUser()
 
@@ -71,23 +71,29 @@ def rows_of(queryset, **columns):
 
 
 def plans():
-    """With the activities of the newest baseline; drafts of activities are nobody's to read."""
+    """With the activities and indicators of the newest baseline; their drafts are nobody's to read."""
     newest = Baseline.objects.filter(plan=OuterRef("baseline__plan")).order_by("-version").values("pk")[:1]
-    activities = BaselineActivity.objects.filter(baseline__plan=OuterRef("pk"), baseline=Subquery(newest))
-    both = joined("activity__title", "activity__title_en")
-    titles = activities.order_by().values("baseline").annotate(rows=JSONList(both)).values("rows")
+    activities = BaselineActivity.objects.filter(baseline=Subquery(newest))
+    targets = BaselineTarget.objects.filter(baseline=Subquery(newest))
     return rows_of(
         ActionPlan.objects.visible_to(NOBODY),
         title=F("title"),
         title_en=F("title_en"),
         text=F("objective"),
         text_en=F("objective_en"),
-        more=Subquery(titles, output_field=JSONField()),
+        more=JSONObject(short=F("short_title"), short_en=F("short_title_en")),
+        parts=listed(activities, "baseline__plan", joined("activity__title", "activity__title_en")),
+        indicators=listed(targets, "baseline__plan", joined("indicator__title", "indicator__title_en")),
         year=F("year__year"),
         number=F("number"),
         date=F("approved_by__adopted_on"),
         sample=F("is_sample"),
     )
+
+
+def public_agenda():
+    items = AgendaItem.objects.filter(meeting__state=Meeting.State.PUBLISHED)
+    return items.exclude(pk__in=AgendaItem.objects.confidential())
 
 
 def decisions():
@@ -98,6 +104,7 @@ def decisions():
         title=F("number"),
         text=Case(When(is_open, then=F("text")), default=blank(TextField)),
         text_en=Case(When(is_open, then=F("text_en")), default=blank(TextField)),
+        more=listed(public_agenda(), "decisions", joined("title", "title_en")),
         closed=Case(When(is_open, then=nothing(DateField)), default=F("confidential_until")),
         date=F("adopted_on"),
         sample=F("is_sample"),
@@ -111,7 +118,8 @@ def courses():
         title_en=F("title_en"),
         text=F("summary"),
         text_en=F("summary_en"),
-        more=JSONObject(syllabus=F("syllabus"), syllabus_en=F("syllabus_en"), city=F("city"), place=F("place")),
+        more=JSONObject(**{name: F(name) for name in ("syllabus", "syllabus_en", "city", "place", "place_en")}),
+        parts=listed(CourseSession.objects.all(), "course", joined("subject", "subject_en")),
         slug=F("slug"),
         date=F("starts_on"),
         sample=F("is_sample"),
@@ -129,7 +137,8 @@ def jobs():
         more=JSONObject(
             city=F("city"),
             firm=Coalesce(public_name("firm__"), blank()),
-            institution=Coalesce(F("institution__name"), blank()),
+            firm_en=Coalesce(public_name("firm__", "name_en"), blank()),
+            institution=joined("institution__name", "institution__name_en"),
             field=F("capability__name"),
             field_en=F("capability__name_en"),
         ),
@@ -161,7 +170,7 @@ def needs():
         text_en=F("text_en"),
         more=JSONObject(
             city=F("city"),
-            place=F("place"),
+            place=joined("place", "place_en"),
             buyer=F("institution__name"),
             en=F("institution__name_en"),
             told=F("buyer_name"),
@@ -189,15 +198,13 @@ def meetings():
 
     As its page, this keeps back what belongs to a confidential item, and its title too.
     """
-    closed = AgendaItem.objects.confidential()
-    published = {"meeting__state": Meeting.State.PUBLISHED}
-    agenda = AgendaItem.objects.filter(**published).exclude(pk__in=closed)
-    people = Attendance.objects.filter(**published)
+    agenda = public_agenda()
+    people = Attendance.objects.filter(meeting__state=Meeting.State.PUBLISHED)
     said = Remark.objects.filter(agenda_item__in=agenda)
     return rows_of(
         Meeting.objects.visible_to(NOBODY),
         title=blank(),
-        more=listed(agenda, "meeting", joined("title", "presenter", "text")),
+        more=listed(agenda, "meeting", joined("title", "title_en", "presenter", "text")),
         people=listed(
             people, "meeting", joined("seat__person", "seat__person_en", "person", "described_as", "by_alternate")
         ),

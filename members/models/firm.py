@@ -60,9 +60,9 @@ def is_private(path=""):
     return Q(**{f"{path}legal_kind": Firm.LegalKind.PRODUCER, f"{path}is_listed": False})
 
 
-def public_name(path=""):
+def public_name(path="", field: str = "name"):
     """An expression for a member's name; null where ``is_private()``."""
-    return models.Case(models.When(is_private(path), then=None), default=models.F(f"{path}name"))
+    return models.Case(models.When(is_private(path), then=None), default=models.F(f"{path}{field}"))
 
 
 class FirmQuerySet(models.QuerySet):

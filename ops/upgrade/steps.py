@@ -78,6 +78,6 @@ ON_THE_TABLES = [
     Step("Tables", migrate),
     Step("Roles", lambda: said_by("apply_roles")),
     Step("Directory of firms", lambda: said_by("rebuild_directory")),
-    Step("Search", lambda: f"{refresh_entries()} entries written"),
+    Step("Search", lambda: f"{refresh_entries(read_all=True)} entries written"),
     Step(("Minutes finalised before documents were stored"), freeze_minutes),
 ]
