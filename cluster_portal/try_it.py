@@ -14,7 +14,7 @@ from actionplans.admin.editing.workspace import first_day, last_day, open_meetin
 from actionplans.domain.progress.figures import year_progress
 from actionplans.domain.progress.status_rules import shortfall
 from actionplans.models import ActionPlan, Evidence, PlanProposal
-from council.models import Meeting, ProgramYear
+from council.models import Decision, Meeting, ProgramYear
 from persian.jalali import today, year_of
 from reports.domain.reading.reading import is_late
 from reports.domain.wording.addresses import Addresses
@@ -31,7 +31,9 @@ def try_it(request: HttpRequest) -> HttpResponse:
         raise Http404
     evidence = evidence_tour()
     edit = edit_tour(spared=evidence["plan_id"] if evidence else None)
-    context = {"edit": edit, "evidence": evidence, "sample": True, "has_role_menu": True}
+    real = Decision.objects.visible_to(AnonymousUser()).filter(source__isnull=False)
+    plan = ActionPlan.objects.filter(approved_by__in=real).first()
+    context = {"edit": edit, "evidence": evidence, "sourced_plan": plan, "sample": True, "has_role_menu": True}
     return render(request, "demo/try_it.html", context)
 
 

@@ -25,7 +25,7 @@ class BannerNode(template.Node):
         is_mixed = seen == {True, False}
         if (with_sample and not is_mixed) or getattr(context.get("portal"), "is_local_demo", False):
             page = without_marks(page)
-        with context.push(with_sample=with_sample, is_mixed=is_mixed):
+        with context.push(with_sample=with_sample, is_mixed=is_mixed, has_source='class="mark mark--source"' in page):
             banner = template.Engine.get_default().get_template("includes/banner.html").render(context)
         return SafeString(banner + page)
 

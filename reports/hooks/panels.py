@@ -50,6 +50,7 @@ def decision_plans(decision, user):
     context = {
         "groups": [(plans_heading(decision, act, len(found), words), found) for act, found in groups if found],
         "tables": tables + [(table.heading, table.changes) for table in subjects.display(tabled)],
+        "is_sample": any(plan.is_sample for _act, plan in pairs),
     }
     return {"template": "reports/decision_plans.html", "context": context}
 

@@ -362,3 +362,16 @@ def test_english_page_folds_persian_messages(client, demo, monkeypatch, tmp_path
 
     assert page.count("A message in Persian") == 1
     assert "Dear Arash" in page
+
+
+def test_try_it_leads_to_sourced_decision(client, demo):
+    assert "a real event" not in client.get(TRY_IT).text
+    decision = build.adopted_decision()
+    build.approve(build.activity().plan, decision)
+    url = f"/en/council/decisions/{decision.slug}/"
+
+    links = shown(client.get(TRY_IT)).one("header", class_="head").links()
+
+    assert [target for _text, target in links] == [url, "/en/progress/1403/"]
+    assert "Only items labelled “Source” are real." in client.get(url).text
+    assert "These figures are not real." not in client.get(url).text
