@@ -1,5 +1,7 @@
 """The telephone for customers: public by a word of its own, and only by that."""
 
+import re
+
 import pytest
 from django.urls import reverse
 
@@ -46,3 +48,15 @@ def test_it_is_shown_everywhere_by_its_own_consent_which_has_its_day(client, fir
     assert places(client, firm) == [True, True, True]
     form = client.get(reverse("members:desk_profile", args=[firm.tracking_code])).context["form"]
     assert format_day(today()) in form["shows_phone"].help_text
+
+
+def test_consent_follows_the_phone(client, firm_a):
+    firm = build_firms.firm()
+    build_firms.representative(firm, firm_a)
+    client.force_login(firm_a)
+
+    page = client.get(reverse("members:desk_profile", args=[firm.tracking_code])).text
+
+    names = re.findall(r'<input[^>]*\sname="(\w+)"', page)
+    assert names[names.index("public_phone") + 1] == "shows_phone"
+    assert names.count("shows_phone") == 1

@@ -23,7 +23,7 @@ from persian.jalali import format_day
 from persian.text import search_key
 
 PLACE = ("address", "postal_code")
-WORK = [name for name in Firm.KEPT_FIELDS if name not in PLACE]
+WORK = [name for name in Firm.KEPT_FIELDS if name not in (*PLACE, "public_phone")]
 
 
 class CodeField(forms.CharField):
@@ -45,12 +45,13 @@ class ProfileForm(VersionedFormMixin, forms.ModelForm):
     helper = laid_out(
         Group(
             *(name for name in WORK if not name.endswith("_en")),
+            "public_phone", "shows_phone",
             English(*(name for name in WORK if name.endswith("_en"))),
             title=gettext_lazy("What the firm does"),
         ),
         Drawn("capabilities", template="portal/branches.html"),
         Group(
-            "is_listed", *Firm.CONSENTS, title=gettext_lazy("Public visibility"),
+            "is_listed", *Firm.BY_ONE_CHOICE, title=gettext_lazy("Public visibility"),
             hint=gettext_lazy(
                 "If the name is hidden, nothing else is shown. Contact details and the address are never public."),
         ),
