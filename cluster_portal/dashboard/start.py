@@ -189,6 +189,8 @@ class Start:
             _("Give them this address. You approve each application."),
             _("Give them this address. You phone each applicant, then approve."),
         )
+        if not self.user.has_perm("members.approve_firm"):
+            hint = _("Each application needs approval before the firm becomes a member.")
         form = self.link("", "members.review_firm", settings.SITE_URL + reverse("members:register_start"))
         online = Step("online", _("Let others register online"), hint, facts.has_application, address=form.url)
         steps = [known, online] if can_send_messages() else [self.phone_step(), known, online]

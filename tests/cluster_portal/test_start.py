@@ -168,3 +168,10 @@ def test_hints_promise_no_message(owner, year, request, model, promise):
     assert promise in owner.get(url).text
     request.getfixturevalue("no_messages")
     assert promise not in owner.get(url).text
+
+
+@pytest.mark.parametrize(("role", "approves"), [("facilitator", False), ("staff", True)])
+def test_only_approvers_are_told_to_approve(client, new_cluster, person_in, role, approves):
+    client.force_login(person_in(role))
+
+    assert ("You approve" in open_steps(client)["online"].hint) is approves
