@@ -144,7 +144,7 @@ def score_row(assessment: Assessment) -> Row:
         link = format_html('<a href="{}">{}</a>', reverse("filing:file", args=[proof.file_id]), proof.caption)
         lines.append(link if proof.may_open else proof.caption)
     return Row(
-        _("%(score)s of 4") % {"score": number(assessment.score)},
+        _("Score %(score)s of 4") % {"score": number(assessment.score)},
         url=admin_url(assessment),
         aside=format_html("{} · <bdi>{}</bdi>", format_day(assessment.as_of), assessment.by),
         detail=format_html_join("", "{}<br>", ([line] for line in lines)),

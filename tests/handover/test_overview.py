@@ -142,8 +142,8 @@ def test_criteria(desk):
 
     assert rows(desk) == [
         "Income To be confirmed by the council Not assessed No pass score yet",
-        "Fair (optional) 0 of 4 Pass score 3",
-        "Board 3 of 4 Met",
+        "Fair (optional) Score 0 of 4 Pass score 3",
+        "Board Score 3 of 4 Met",
     ]
 
 

@@ -11,6 +11,7 @@ from market.services.case_figures import publish_figures
 from market.services.disclosure import may_show_amount
 from persian.jalali import to_gregorian, today, year_of
 from tests.market import build_cases
+from tests.reports.shown import shown
 from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -37,8 +38,8 @@ def test_three_years_equal_plain_counts(client, per_year, reporting_firms):
                 decided_on=to_gregorian(year, chance.randint(1, 12), 29),
             )
         expected.append((year, winners.count("other_province") + winners.count("abroad"), winners.count("local")))
-    shown = client.get("/en/market/cases/").context["years"]
-    assert [(row.year, row.outside, row.local) for row in shown] == expected
+    years = client.get("/en/market/cases/").context["years"]
+    assert [(row.year, row.outside, row.local) for row in years] == expected
 
 
 def test_headlines_name_newest_year(client):
@@ -49,7 +50,7 @@ def test_headlines_name_newest_year(client):
     record(1, winner="local")
     record(4, year=1404)
     for url in ("/en/market/cases/", reverse("reports:results")):
-        text = client.get(url).text
+        text = shown(client.get(url)).text
         assert "4 of 5 recorded purchases went outside the province" in text
         assert ("Not all purchases are recorded" in text) == (url == "/en/market/cases/")
     assert headline_counts(through=1402).local == 5
@@ -90,3 +91,10 @@ def test_one_firm_keeps_amounts_private():
     record(1, firm=build_cases.filers(1)[0], winner="cancelled")
     with pytest.raises(ValidationError, match="reporters"):
         publish_figures(by=None)
+
+
+def test_earlier_years_are_not_folded(client):
+    record(5)
+    record(6, year=1404)
+
+    assert "5 of 5 recorded purchases" in shown(client.get("/en/market/cases/")).one(id="counts").text

@@ -316,7 +316,7 @@ def test_budget_shares_scale_and_unit(client, unit, name):
     budget = section(client.get(PAGE), "money")
 
     assert f"in {name} rials" in budget.text
-    assert texts(budget, "h3") == ["99% went to Plan", "100% came from Host"]
+    assert texts(budget, "h3") == ["99% went to Plan", "Paid by Host"]
     assert texts(budget, "li") == ["Plan 0.50 of 0.60", "Plan 0.002 of 0.90", "Plan 0 of 0.50", "Host 0.50 of 2.00"]
     assert [bar_of(bar)["track"] for bar in budget.all(class_="meter")] == ["30%", "45%", "25%", "100%"]
 
@@ -341,3 +341,11 @@ def test_unpaid_budget_names_no_leader(client):
     build.funding(plan_with(), approved=MILLION)
 
     assert texts(section(client.get(PAGE), "money"), "h3") == ["No payments are recorded"] * 2
+
+
+def test_share_needs_several_rows(client):
+    plan = plan_with(weight=100)
+    for name, paid in (("Host", 300), ("Bank", 100)):
+        build.payment(build.funding(plan, 500, pledged=500, institution=build.institution(name_en=name)), paid)
+
+    assert texts(section(client.get(PAGE), "money"), "h3") == ["Paid to Plan", "75% came from Host"]
