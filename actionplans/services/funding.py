@@ -36,7 +36,8 @@ def propose_funding(*, funding, decision, by):
     require_open(funding)
     if is_undecided(funding.decision):
         raise ValidationError(_("%(funding)s is already awaiting another decision.") % {"funding": funding})
-    tie(funding, decision)
+    with following_amendments(decision, funding.plan):
+        tie(funding, decision)
     raise_version(meeting)
     record_change(funding, by=by, old=PLEDGED, new=PROPOSED)
     return funding

@@ -161,15 +161,18 @@ def amendment_texts(decision: Decision) -> dict[str, str]:
 
 @contextmanager
 def following_amendments(decision: Decision, plan: ActionPlan) -> Iterator[None]:
-    """Redraft the text after the block changes what is proposed for the plan. A text that somebody edited stays."""
+    """Redraft the text after the block changes what is proposed for the plan. Words that somebody wrote stay."""
     meeting, held = lock(decision)
     bare = {name: normalise(text) for name, text in proposal_texts(plan, PlanProposal.Act.AMEND).items()}
-    drafted = [
-        name for name, text in amendment_texts(held).items() if getattr(held, name) in (text or None, bare[name])
-    ]
+    drafted = {
+        name: part
+        for name, text in amendment_texts(held).items()
+        for part in (bare[name], text)
+        if part and part in getattr(held, name)
+    }
     yield
     if drafted and is_undecided(held) and (meeting.is_open or meeting.is_between):
         texts = amendment_texts(held)
-        for name in drafted:
-            setattr(held, name, texts[name] or bare[name])
+        for name, part in drafted.items():
+            setattr(held, name, getattr(held, name).replace(part, texts[name] or bare[name]))
         held.save(update_fields=drafted)

@@ -19,21 +19,30 @@ from persian.text import normalise
 TITLE_LENGTH = 300  # of an agenda item
 
 
+def quoted_titles(plans: Sequence[ActionPlan]) -> str:
+    return _("; ").join(_("“%(title)s”") % {"title": in_language(plan.title, plan.title_en)} for plan in plans)
+
+
+def approval_text(titles: str, count: int, year: int) -> str:
+    text = ngettext(
+        "The action plan %(plans)s is approved for %(year)s.",
+        "The action plans %(plans)s are approved for %(year)s.",
+        count,
+    )
+    return normalise(text % {"plans": titles, "year": year_name(year)})
+
+
 def approval_texts(plans: Sequence[ActionPlan]) -> dict[str, str]:
-    """The agenda title and the decision text, in both languages."""
+    """The agenda title and the decision text, in both languages. Each year has its own sentence."""
+    years = {plan.year.year: [one for one in plans if one.year_id == plan.year_id] for plan in plans}
     texts = {}
     for language, suffix in (("fa", ""), ("en", "_en")) if plans else ():
         with translation.override(language):
-            names = [_("“%(title)s”") % {"title": in_language(plan.title, plan.title_en)} for plan in plans]
-            words = {"plans": _("; ").join(names), "year": year_name(plans[0].year.year)}
+            words = {"plans": quoted_titles(plans)}
             title = ngettext("New action plan: %(plans)s", "New action plans: %(plans)s", len(plans))
-            text = ngettext(
-                "The action plan %(plans)s is approved for %(year)s.",
-                "The action plans %(plans)s are approved for %(year)s.",
-                len(plans),
-            )
+            sentences = [approval_text(quoted_titles(own), len(own), year) for year, own in sorted(years.items())]
             texts[f"title{suffix}"] = normalise(Truncator(title % words).chars(TITLE_LENGTH - 3))
-            texts[f"text{suffix}"] = normalise(text % words)
+            texts[f"text{suffix}"] = " ".join(sentences)
     return texts
 
 

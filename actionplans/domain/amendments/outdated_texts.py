@@ -1,13 +1,31 @@
-"""Drafted wording that describes a plan or budget line which has been taken off its motion."""
+"""Drafted wording that describes a plan, change or budget line which has been taken off its motion."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
+from itertools import product
 from typing import Any
 
 from django.utils import translation
 
-from actionplans.domain.amendments.amendment_texts import amendment_text, amendment_texts, proposal_texts, stop_texts
-from actionplans.domain.amendments.approval_texts import approval_texts, new_plans, year_texts
-from actionplans.domain.amendments.snapshots import PLAN
+from actionplans.domain.amendments.amendment_texts import (
+    amendment_text,
+    amendment_texts,
+    in_words,
+    proposal_texts,
+    requested_changes,
+    stop_texts,
+)
+from actionplans.domain.amendments.approval_texts import (
+    approval_text,
+    approval_texts,
+    new_plans,
+    quoted_titles,
+    year_texts,
+)
+from actionplans.domain.amendments.change_lines import Describer
+from actionplans.domain.amendments.proposal_changes import as_row
+from actionplans.domain.amendments.snapshots import PLAN, Change, amended, diff
+from actionplans.domain.budget.budget_lines import line_changes
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided
 from council.models import Decision, ProgramYear
@@ -17,39 +35,67 @@ from persian.text import normalise
 Act = PlanProposal.Act
 Wording = dict[str, str]  # by field of the decision or its agenda item
 TEXTS, TITLES = ("text", "text_en"), ("title", "title_en")
+LANGUAGES = {"text": "fa", "text_en": "en"}
 
 
 def outdated_wordings(decision: Decision) -> Iterator[Wording]:
     """A motion that was carried over is a copy, so the history of all motions with its text counts."""
     copies = Decision.objects.filter(text=decision.text).values("pk")
     linked = set(decision.plan_proposals.values_list("plan", "act"))
-    records = PlanProposal.history.filter(decision_id__in=copies, history_type="-")
-    removed = [record for record in records if (record.plan_id, record.act) not in linked]
-    plans = plans_of(removed)
+    records = PlanProposal.history.filter(decision_id__in=copies)
+    removed = [record for record in records.filter(history_type="-") if (record.plan_id, record.act) not in linked]
+    plans = {plan.pk: plan for plan in versions_of(removed)}
     for record in removed:
         if record.before and record.plan_id in plans:
             yield from change_wordings(record, plans[record.plan_id])
-    if unapproved := {record.plan_id for record in removed if record.act == Act.APPROVE}:
+    if unapproved := [record for record in removed if record.act == Act.APPROVE]:
         staying = new_plans(decision)
-        if named := [plans[pk] for pk in unapproved & plans.keys()]:
-            yield approval_texts(sorted([*staying, *named], key=lambda plan: plan.number))
-        if not staying:
-            yield from year_wordings(decision, counts=[1, 2])
-    if Funding.history.filter(decision_id__in=copies).exists() and not decision.fundings.exists():
-        yield from year_wordings(decision, counts=[0])
+        yield from approval_wordings(decision, versions_of(unapproved), staying)
+        yield from year_wordings(decision, counts=[1, 2], staying={plan.year.year for plan in staying})
+    if Funding.history.filter(decision_id__in=copies).exists():
+        funded = set(decision.fundings.values_list("plan__year__year", flat=True))
+        yield from year_wordings(decision, counts=[0], staying=funded)
+    yield from dropped_wordings(decision, records.filter(act=Act.AMEND))
 
 
-def plans_of(records: list[Any]) -> dict[int, ActionPlan]:
-    """From their history, because a draft may have been deleted since. Undoing its import deletes that too."""
-    rows = ActionPlan.history.filter(id__in=[one.plan_id for one in records], year__in=ProgramYear.objects.all())
-    fields = ("year_id", "number", "title", "title_en")
-    return {row["id"]: ActionPlan(**row) for row in rows.order_by("history_id").values("id", *fields)}
+def versions_of(records: list[Any]) -> list[ActionPlan]:
+    """The plans' history, because a draft may have been renamed or deleted since. Undoing its import deletes that."""
+    years = ProgramYear.objects.in_bulk() if records else {}
+    rows = ActionPlan.history.filter(id__in=[one.plan_id for one in records], year__in=years).order_by("history_id")
+    fields = ("id", "year_id", "number", "title", "title_en")
+    return [ActionPlan(year=years[row.pop("year_id")], **row) for row in rows.values(*fields)]
 
 
-def year_wordings(decision: Decision, counts: list[int]) -> list[Wording]:
-    """A meeting approves the plans of its own year or of the next."""
+def approval_wordings(decision: Decision, removed: list[ActionPlan], staying: list[ActionPlan]) -> Iterator[Wording]:
+    """The drafted sentences that list a removed plan, whichever plans they list beside it."""
+    for plan, count, name in product(removed, (1, 2), TEXTS):
+        with translation.override(LANGUAGES[name]):
+            title, others = normalise(quoted_titles([plan])), normalise(quoted_titles(staying))
+            pattern = re.escape(approval_text("TITLES", count, plan.year.year)).replace("TITLES", ".+?")
+        sentences = re.findall(pattern, getattr(decision, name))
+        yield from ({name: sentence} for sentence in sentences if title in sentence and title not in others)
+
+
+def year_wordings(decision: Decision, counts: list[int], staying: set[int]) -> list[Wording]:
+    """A meeting approves the plans of its own year or of the next. The ``staying`` years still have some."""
     own = decision.agenda_item.meeting.year.year
-    return [year_texts(year, count) for year in (own, own + 1) for count in counts]
+    return [year_texts(year, count) for year in {own, own + 1} - staying for count in counts]
+
+
+def dropped_wordings(decision: Decision, records: Iterable[Any]) -> Iterator[Wording]:
+    """Of the single changes that these versions of its amendments had, and that the motion no longer makes."""
+    current = [change for row in decision.plan_proposals.all() if row.before for change in requested_changes(row)]
+    for record in (record for record in records if record.before):
+        changes = diff(record.before, amended(record.before, record.payload)) + line_changes(record.payload)
+        dropped = [change for change in changes if change not in current]
+        for name, language in LANGUAGES.items() if dropped else ():
+            true = " ".join(phrases(current, language))
+            yield from ({name: words} for words in phrases(dropped, language) if words not in true)
+
+
+def phrases(changes: list[Change], language: str) -> list[str]:
+    with translation.override(language):
+        return [in_words([as_row(line)]) for line in Describer().lines(changes)]
 
 
 def change_wordings(record: Any, plan: ActionPlan) -> Iterator[Wording]:
@@ -60,7 +106,7 @@ def change_wordings(record: Any, plan: ActionPlan) -> Iterator[Wording]:
     if record.act == Act.STOP:
         yield from (stop_texts(plan, reason) for reason in (record.reason, ""))
         return
-    for language, name in zip(("fa", "en"), TEXTS, strict=True):
+    for name, language in LANGUAGES.items():
         with translation.override(language):
             opening = amendment_text(plan, was, changes="").rstrip(" .")
         yield {name: opening}

@@ -1,6 +1,7 @@
 """A stop has its own motion, and no drafted text outlives what it describes."""
 
 import datetime as dt
+from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -11,13 +12,14 @@ from actionplans.domain.amendments.approval_texts import year_texts
 from actionplans.forms import open_decisions
 from actionplans.models import ActionPlan
 from actionplans.services.dropping import drop_draft
-from council.models import Decision
+from council.models import Cluster, Decision
+from council.registries.subjects import has_outdated_text
 from council.services import add_proposal, move_to_meeting, send_ballot, settle_decision
 from filing import data_checks
 from handover.services.closing import propose_sign_off, withdraw_closing
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, hold, pending
-from tests.actionplans.editing import amend, elements, url
+from tests.actionplans.editing import amend, edit, elements, url
 from tests.support import build
 from tests.support.forms import submit_form
 
@@ -44,7 +46,8 @@ def stop(client, plan, query="", **values):
 
 
 def propose(client, *drafts, query="?"):
-    address = reverse("admin:actionplans_propose", args=[1403]) + query + "".join(f"&plan={one.pk}" for one in drafts)
+    address = reverse("admin:actionplans_propose", args=[drafts[0].year.year]) + query
+    address += "".join(f"&plan={one.pk}" for one in drafts)
     submit_form(client, address, {"plans": [str(one.pk) for one in drafts]}).accepted()
 
 
@@ -243,3 +246,131 @@ def test_handover_text_needs_the_sign_off(meeting, staff):
     withdraw_closing(decision=decision, by=staff)
 
     assert_refused(staff)
+
+
+def named_draft(year, title, weight=10):
+    plan = build.plan(year=year, title=title, weight=Decimal(weight))
+    build.activity(plan)
+    return plan
+
+
+def add_words():
+    PROPOSED.update(
+        text=pending().text + " دبیرخانه پیگیری کند.", text_en=pending().text_en + " The office follows up."
+    )
+
+
+@pytest.fixture
+def drafts(plan):
+    return [named_draft(plan.year, f"Fair {n}") for n in range(3)]
+
+
+@pytest.fixture
+def next_years_draft(plan):
+    Cluster.objects.update(years=5)
+    return named_draft(build.year(1404, state="planning"), "Exports", weight=100)
+
+
+@pytest.mark.parametrize("is_renamed", [False, True])
+def test_extended_approval_cannot_name_the_second_plan_to_leave(editor, drafts, staff, is_renamed):
+    propose(editor, *drafts)
+    withdraw(editor, drafts[0])
+    add_words()
+
+    withdraw(editor, drafts[1])
+    if is_renamed:
+        assert edit(editor, drafts[1], title="Courses").status_code == 302
+
+    assert_refused(staff)
+
+
+def test_approval_may_say_that_a_plan_was_withdrawn(editor, drafts):
+    propose(editor, *drafts)
+    withdraw(editor, drafts[0])
+
+    PROPOSED.update(text_en=pending().text_en + " “Fair 0” was withdrawn.")
+
+    assert not has_outdated_text(pending())
+
+
+def test_duplicate_plan_can_be_withdrawn(editor, plan, draft):
+    propose(editor, draft, named_draft(plan.year, draft.title))
+
+    withdraw(editor, draft)
+
+    assert not has_outdated_text(pending())
+
+
+def test_approval_gives_each_plan_its_own_year(editor, draft, next_years_draft):
+    propose(editor, draft)
+
+    propose(editor, next_years_draft, query=joining())
+
+    assert pending().text_en == (
+        f"The action plan “{draft.title}” is approved for 2024/25. The action plan “Exports” is approved for 2025/26."
+    )
+
+
+def test_year_text_needs_a_plan_of_that_year(editor, draft, next_years_draft):
+    propose(editor, next_years_draft)
+    propose(editor, draft, query=joining())
+
+    withdraw(editor, next_years_draft)
+
+    assert pending().text_en == f"The action plan “{draft.title}” is approved for 2024/25."
+
+
+def test_extended_amendment_follows_its_revision(editor, plan, staff):
+    amend(editor, plan, indicators__0__target="30")
+    add_words()
+
+    amend(editor, plan, indicators__0__target="45")
+
+    decision = adopt(staff)
+    assert "to “45" in decision.text_en
+    assert "۴۵" in decision.text
+    assert decision.text_en.endswith(" The office follows up.")
+
+
+@pytest.fixture
+def line(editor, plan):
+    """A new budget line, proposed with a new target."""
+    budget = {"budget__0__institution": str(plan.lead_id), "budget__0__pledged": "700", "budget__0__propose": "on"}
+    amend(editor, plan, indicators__0__target="30", **budget)
+    assert "700" in pending().text_en
+    return pending().fundings.get()
+
+
+def test_line_withdrawn_while_deferred_blocks_the_carried_over_text(editor, line, staff):
+    deferred = settle_decision(decision=hold(pending()), state="deferred", by=staff)
+
+    editor.post(url(line, "funding_withdraw"))
+    later = build.meeting(held_on=MEETING_DAY + dt.timedelta(days=7), state="draft")
+    move_to_meeting(item=deferred.agenda_item, meeting=later, by=staff)
+
+    assert_refused(staff)
+
+
+def test_text_follows_a_line_that_is_put_back(editor, line, staff):
+    editor.post(url(line, "funding_withdraw"))
+    assert "700" not in pending().text_en
+
+    editor.post(url(pending(), "funding_propose"), {"fundings": line.pk})
+
+    assert "700" in adopt(staff).text_en
+
+
+def test_reworded_amendment_cannot_keep_a_revised_figure(editor, plan, staff):
+    amend(editor, plan, indicators__0__target="30")
+    PROPOSED.update(text_en=pending().text_en.replace("is amended", "changes"))
+
+    amend(editor, plan, indicators__0__target="45")
+
+    assert_refused(staff)
+
+
+def test_revision_that_the_text_does_not_show_is_adopted(editor, plan, staff):
+    for ending in ("Iraq", "Oman"):
+        amend(editor, plan, objective="More exports. " * 20 + ending)
+
+    assert adopt(staff).number
