@@ -374,3 +374,18 @@ def test_revision_that_the_text_does_not_show_is_adopted(editor, plan, staff):
         amend(editor, plan, objective="More exports. " * 20 + ending)
 
     assert adopt(staff).number
+
+
+def test_plan_that_is_put_back_is_not_outdated(editor, plan, other, next_years_draft):
+    propose(editor, next_years_draft)
+    withdraw(editor, next_years_draft)
+    propose(editor, next_years_draft, query=joining())
+    assert not has_outdated_text(pending())
+    withdraw(editor, next_years_draft)
+    amend(editor, other, query=joining(), objective="Exports")
+    amend(editor, plan, query=joining(), lead="")
+    withdraw(editor, plan)
+
+    amend(editor, plan, query=joining(), lead="")
+
+    assert not has_outdated_text(pending())
