@@ -376,13 +376,17 @@ def test_revision_that_the_text_does_not_show_is_adopted(editor, plan, staff):
     assert adopt(staff).number
 
 
-def test_plan_that_is_put_back_is_not_outdated(editor, plan, other, next_years_draft):
+def test_year_text_holds_for_another_plan_of_the_year(editor, next_years_draft):
     propose(editor, next_years_draft)
     withdraw(editor, next_years_draft)
-    propose(editor, next_years_draft, query=joining())
+
+    propose(editor, named_draft(next_years_draft.year, "Fair", weight=100), query=joining())
+
     assert not has_outdated_text(pending())
-    withdraw(editor, next_years_draft)
-    amend(editor, other, query=joining(), objective="Exports")
+
+
+def test_plan_that_is_put_back_is_not_outdated(editor, plan, other):
+    amend(editor, other, objective="Exports")
     amend(editor, plan, query=joining(), lead="")
     withdraw(editor, plan)
 
