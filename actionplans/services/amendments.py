@@ -44,7 +44,8 @@ def revise_amendment(*, proposal: PlanProposal, payload: dict[str, Any], reason:
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("year").get(pk=proposal.plan_id)
     proposal.payload, proposal.reason, proposal.before = payload, reason, snapshot_of(plan)
     proposal.full_clean()
-    save_proposal(proposal, by)
+    with following_amendments(decision, plan):
+        save_proposal(proposal, by)
     raise_version(meeting)
     return proposal
 

@@ -50,4 +50,5 @@ def was_linked(decisions: list[int]) -> bool:
 
 
 def has_outdated_text(decision: Decision) -> bool:
-    return not YearEdition.objects.filter(decision=decision).exists() and was_linked([decision.pk])
+    others = YearEdition.objects.frozen().exclude(decision=decision).select_related("year").defer("document")
+    return any(motion_texts(row)[name] in getattr(decision, name) for row in others for name in ("text", "text_en"))

@@ -45,7 +45,9 @@ def criterion_item(row: Criterion) -> subjects.Item:
 
 
 def has_outdated_text(decision: Decision) -> bool:
-    return decision.text == in_both_languages(MOTION_TEXT)["fa"] and not held_closing(decision).exists()
+    text = in_both_languages(MOTION_TEXT)
+    is_drafted = decision.text.startswith(text["fa"]) or decision.text_en.startswith(text["en"])
+    return is_drafted and not held_closing(decision).exists()
 
 
 def move_closing(old: Decision, new: Decision, by: User) -> None:

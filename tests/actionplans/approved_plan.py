@@ -5,7 +5,6 @@ from decimal import Decimal
 
 from actionplans import services
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.services.amendments import proposal_texts
 from council.models import Decision, Meeting, Seat
 from council.services import adopt_decision
 from tests.actionplans import build_plans
@@ -51,10 +50,3 @@ def pending():
 
 def adopt(by):
     return adopt_decision(decision=hold(pending()), by=by)
-
-
-def store_older_amendment(plan, payload):
-    """Make the pending amendment one of release 0.4.0, whose text named no changes."""
-    texts = proposal_texts(plan, PlanProposal.Act.AMEND)
-    pending().plan_proposals.update(payload=payload)
-    Decision.objects.filter(pk=pending().pk).update(text=texts["text"], text_en=texts["text_en"])

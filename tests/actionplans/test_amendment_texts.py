@@ -8,6 +8,7 @@ from django.utils import translation
 
 from actionplans.domain.amendments.amendment_texts import requested_changes
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.services import revise_amendment
 from council.models import Decision
 from tests.actionplans import editing
 from tests.support import build
@@ -73,3 +74,8 @@ def test_chosen_weights_follow_the_new_activity(weights, fields):
     rows = [{"number": number, "weight": weight} for number, weight in enumerate(weights, 1)]
     proposal = PlanProposal(before=before, payload={"activities": [*rows, {"title": "Fair", "weight": "33.33"}]})
     assert [change.field for change in requested_changes(proposal)] == fields
+
+
+def test_text_follows_a_revision_by_the_service(plan, staff):
+    revise_amendment(proposal=plan.proposals.get(act="amend"), payload={"title": "Fair"}, reason="Shorter", by=staff)
+    assert PROPOSED.get().text_en.endswith("is amended: Title from “Plan 1” to “Fair”.")

@@ -213,6 +213,9 @@ def test_motion_without_report_is_refused(client, edition, meeting, staff):
 
     assert refusal.value.code == "links lost"
     build.funding(decision=decision)
+    Decision.objects.filter(pk=decision.pk).update(
+        text="بودجه تصویب شد.", text_en=f"{decision.text_en} So is the budget."
+    )
     with pytest.raises(ValidationError) as refusal:
         adopt_decision(decision=decision, by=staff)
     assert refusal.value.code == "text outdated"

@@ -1,7 +1,7 @@
 """Drafted wording that describes a plan, change or budget line which has been taken off its motion."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from itertools import product
 from typing import Any
 
@@ -55,7 +55,7 @@ def outdated_wordings(decision: Decision) -> Iterator[Wording]:
     if Funding.history.filter(decision_id__in=copies).exists():
         funded = set(decision.fundings.values_list("plan__year__year", flat=True))
         yield from year_wordings(decision, counts=[0], staying=funded)
-    yield from dropped_wordings(decision, records.filter(act=Act.AMEND))
+    yield from dropped_wordings(decision, list(records.filter(act=Act.AMEND).order_by("history_id")))
 
 
 def versions_of(records: list[Any]) -> list[ActionPlan]:
@@ -82,15 +82,19 @@ def year_wordings(decision: Decision, counts: list[int], staying: set[int]) -> l
     return [year_texts(year, count) for year in {own, own + 1} - staying for count in counts]
 
 
-def dropped_wordings(decision: Decision, records: Iterable[Any]) -> Iterator[Wording]:
-    """Of the single changes that these versions of its amendments had, and that the motion no longer makes."""
+def dropped_wordings(decision: Decision, records: list[Any]) -> Iterator[Wording]:
+    """Of the changes that the motion no longer makes: those of superseded versions, and unlinked budget lines."""
+    newest = {record.id: record for record in records}
+    changes = [change for record in records for change in line_changes(record.payload)]
+    for record in records:
+        if record.before and record is not newest[record.id]:
+            changes += diff(record.before, amended(record.before, record.payload))
+    if not changes:
+        return
     current = [change for row in decision.plan_proposals.all() if row.before for change in requested_changes(row)]
-    for record in (record for record in records if record.before):
-        changes = diff(record.before, amended(record.before, record.payload)) + line_changes(record.payload)
-        dropped = [change for change in changes if change not in current]
-        for name, language in LANGUAGES.items() if dropped else ():
-            true = " ".join(phrases(current, language))
-            yield from ({name: words} for words in phrases(dropped, language) if words not in true)
+    for name, language in LANGUAGES.items():
+        true = " ".join(phrases(current, language))
+        yield from ({name: words} for words in phrases(changes, language) if words not in true)
 
 
 def phrases(changes: list[Change], language: str) -> list[str]:

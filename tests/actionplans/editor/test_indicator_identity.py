@@ -4,13 +4,13 @@ import pytest
 from django.urls import reverse
 
 from actionplans.domain.indicators.indicator_links import confirm_links
-from actionplans.models import Indicator
+from actionplans.models import Indicator, PlanProposal
 from actionplans.registries import measures
 from actionplans.services.opening import take_along
 from council.registries import subjects
 from council.services import revoke_decision
 from filing.data_checks import open_findings
-from tests.actionplans.approved_plan import adopt, pending, store_older_amendment
+from tests.actionplans.approved_plan import adopt, pending
 from tests.actionplans.editing import amend, answer, edit, groups, submit, text_of
 from tests.support import build
 from tests.support.forms import submit_form
@@ -138,7 +138,7 @@ def test_voters_notice_a_changed_answer(editor, plan):
 
 def test_older_proposal_replaces_linked_indicator(editor, plan, copy, staff):
     amend(editor, plan, "same", **HOURS)
-    store_older_amendment(plan, {"indicators": [{"number": 1, "unit": "ساعت"}]})
+    PlanProposal.objects.filter(act="amend").update(payload={"indicators": [{"number": 1, "unit": "ساعت"}]})
     adopt(staff)
 
     assert stored(plan, "number", "baseline_value", "measure") == (2, 0, "")

@@ -245,7 +245,9 @@ def test_handover_text_needs_the_sign_off(meeting, staff):
 
     withdraw_closing(decision=decision, by=staff)
 
-    assert_refused(staff)
+    for text, text_en in ((f"{decision.text} با سپاس.", ""), ("با سپاس.", decision.text_en)):
+        PROPOSED.update(text=text, text_en=text_en)
+        assert_refused(staff)
 
 
 def named_draft(year, title, weight=10):

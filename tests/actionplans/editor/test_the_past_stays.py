@@ -13,7 +13,7 @@ from council.models import Decision, Institution, ProgramYear
 from council.services import revoke_decision
 from filing import data_checks
 from tests.actionplans import build_plans
-from tests.actionplans.approved_plan import MEETING_DAY, adopt, store_older_amendment
+from tests.actionplans.approved_plan import MEETING_DAY, adopt
 from tests.actionplans.editing import amend, answer, confirm, edit, groups, text_of, url
 from tests.support import build
 
@@ -73,7 +73,7 @@ def test_a_misspelt_unit_is_a_correction(editor, plan, reading):
 
 def test_a_reading_in_the_new_unit_never_gets_the_former_one(editor, plan, staff):
     amend(editor, plan, "same", **NEW_UNIT)
-    store_older_amendment(plan, {"indicators": [{"number": 1, "unit": "ریال"}]})
+    PlanProposal.objects.filter(act="amend").update(payload={"indicators": [{"number": 1, "unit": "ریال"}]})  # 0.4.0
     decision = adopt(staff)
 
     with pytest.raises(ValidationError, match="measured something else before"):
