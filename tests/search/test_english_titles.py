@@ -59,6 +59,18 @@ def test_confidential_agenda_title_is_not_found(client, rows):
     assert kinds_found(client) == set()
 
 
+def test_agenda_title_is_hidden_once_confidential(client):
+    item = build.agenda_item(build.meeting(8, state="published"), title_en=WORD)
+    build.adopted_decision(item)
+    assert kinds_found(client) == {"meeting", "decision"}
+
+    build.decision(item, confidential_until=dt.date(2099, 1, 1))
+
+    assert not client.get("/en/search/", {"q": WORD}).context["groups"]
+    refresh_entries()
+    assert not SearchEntry.objects.filter(search_text__icontains=WORD).exists()
+
+
 def test_indicator_is_found_once_approved(client, rows):
     build.indicator(rows["plan"], title_en=WORD)
     assert kinds_found(client) == set()
