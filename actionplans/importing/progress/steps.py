@@ -40,8 +40,10 @@ def _fold(lines: list[Line]) -> Line:
     if len(lines) == 1 or not stated:
         return lines[0]
     if len(set(map(_figure, stated))) > 1:
-        text = _("The rows of “%(activity)s” differ in progress (this row: %(figure)s). Enter one figure for the whole "
-            "activity, or skip the other rows.")  # fmt: skip
+        text = _(
+            "The rows of “%(activity)s” differ in progress (this row: %(figure)s). Enter one figure for the whole "
+            "activity, or skip the other rows."
+        )
         for line in lines:
             line.cells[COLUMN] = unmerged(line.merged.get(COLUMN, line.cells[COLUMN]))
             line.refuse(COLUMN, text % _describe(line, lines[0]))
