@@ -373,5 +373,5 @@ def test_try_it_leads_to_sourced_decision(client, demo):
     links = shown(client.get(TRY_IT)).one("header", class_="head").links()
 
     assert [target for _text, target in links] == [url, "/en/progress/1403/"]
-    assert "Figures are not real unless labelled “Source”." in client.get(url).text
+    assert "Only figures with a source are real." in client.get(url).text
     assert "These figures are not real." not in client.get(url).text

@@ -18,7 +18,7 @@ def test_sourced_decision_names_sample_plans(client, is_sample):
 
 
 def test_banner_excepts_the_source(client):
-    sentence = "Figures are not real unless labelled “Source”."
+    sentence = "Only figures with a source are real."
     build.meeting(1, state="published", is_sample=True)
     assert sentence not in client.get("/en/council/meetings/").text
 
