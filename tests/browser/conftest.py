@@ -16,6 +16,7 @@ from playwright.sync_api import TimeoutError as TookTooLong
 from playwright.sync_api import sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
+from actionplans.domain.progress.facts_kept import KeptFacts
 from tests.browser.asking_axe import ask_axe
 from tests.browser.counting import Hand
 from tests.browser.looking import STICKS_OUT, Looking
@@ -41,6 +42,14 @@ def _orm_beside_playwright():
     os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "1"
     yield
     del os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"]
+
+
+@pytest.fixture(autouse=True)
+def _own_figures_cache(monkeypatch):
+    """A page's background request can outlast its test, and cache what it read while the database was reset."""
+    cache = KeptFacts()
+    monkeypatch.setattr("actionplans.domain.progress.figures.KEPT", cache)
+    monkeypatch.setattr("reports.domain.reading.plan_years.KEPT", cache)
 
 
 @pytest.fixture(scope="session")
