@@ -211,6 +211,7 @@ def item(kind, data, words):
         "text_is_persian": english and not closed and is_persian(text),
         "day": dt.date.fromisoformat(data["date"]) if data["date"] else None,
         "is_sample": bool(data["sample"]),
+        "source": data.get("source") and {"number": data["source"]},
     }
 
 

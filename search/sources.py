@@ -107,6 +107,7 @@ def decisions():
         more=listed(public_agenda(), "decisions", joined("title", "title_en")),
         closed=Case(When(is_open, then=nothing(DateField)), default=F("confidential_until")),
         date=F("adopted_on"),
+        source=F("source__number"),
         sample=F("is_sample"),
     )
 
@@ -212,6 +213,7 @@ def meetings():
         year=F("year__year"),
         number=F("number"),
         date=F("held_on"),
+        source=F("source__number"),
         sample=F("is_sample"),
     )
 

@@ -2,6 +2,8 @@
 
 import pytest
 
+from council.models import Meeting
+from search.indexing import refresh_entries
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
@@ -25,3 +27,17 @@ def test_banner_excepts_the_source(client):
     build.meeting(2, state="published", source=build.source())
 
     assert sentence in client.get("/en/council/meetings/").text
+
+
+@pytest.mark.engines
+@pytest.mark.parametrize("kind", ["meeting", "decision"])
+def test_search_marks_results_from_a_source(client, kind):
+    sourced = build.adopted_decision(build.agenda_item(build.meeting(1), title_en="Zeppelin"))
+    Meeting.objects.update(state="published", source=sourced.source)
+    build.meeting(2, state="published", is_sample=True)
+    refresh_entries()
+
+    assert f"Source: news item {sourced.source.number}" in client.get(f"/en/search/?q=Zeppelin&kind={kind}").text
+    sample = client.get("/en/search/?q=1403-02").text
+    assert "/meetings/1403-02/" in sample
+    assert "Source: news item" not in sample
