@@ -45,11 +45,11 @@ SHARED_MOBILE = gettext_lazy("Several producers share this mobile number. Each o
 TAKEN_AS_PRODUCER = gettext_lazy("No national ID or licence number is given, so this is an individual producer.")
 SAME_NUMBER = gettext_lazy("The same number also appears in row %(row)s.")
 SAME_NAME = gettext_lazy(
-    "The same name also appears in row %(row)s. If rows %(row)s and %(own)s are the same firm, delete one of them. "
+    "The same name also appears in row %(row)s. If rows %(row)s and %(own)s are the same firm, skip one of them. "
     "If they are two firms, give each its national ID or licence number."
 )
-SAME_FIRM = gettext_lazy("Rows %(row)s and %(own)s refer to the same existing firm. Delete one of them.")
-SIMILAR_NAME = gettext_lazy("“%(name)s” resembles “%(other)s” in row %(row)s. If they are one firm, delete one row.")
+SAME_FIRM = gettext_lazy("Rows %(row)s and %(own)s refer to the same existing firm. Skip one of them.")
+SIMILAR_NAME = gettext_lazy("“%(name)s” resembles “%(other)s” in row %(row)s. If they are one firm, skip one row.")
 NAME_KEPT = gettext_lazy("The file has a different name for an existing firm. The firm keeps its current name.")
 ONLY_A_NAME = gettext_lazy("The row has only a name: “%(name)s”. If this is a note, delete it from the file.")
 FILLS_BLANKS = gettext_lazy("A member’s missing details are filled in. The member is notified, if it can be reached.")

@@ -148,7 +148,7 @@ def test_number_of_another_firm_refuses(staff):
 def test_two_rows_for_one_member_refuse(staff):
     member()
     checked = check(staff, "Company,National ID", f"Looms,{NUMBER}", f"Looms,{OTHER_NUMBER}")
-    assert checked.problems == [[3, "National ID", "Rows 2 and 3 refer to the same existing firm. Delete one of them."]]
+    assert checked.problems == [[3, "National ID", "Rows 2 and 3 refer to the same existing firm. Skip one of them."]]
 
 
 def test_one_number_for_two_members_refuses(staff):

@@ -65,7 +65,7 @@ def test_sheet_may_have_no_rows_left(client, staff):
 
 def test_repeated_name_names_both_rows():
     [problem] = check("Company,About", "Looms,Weaving", "Looms,Dyeing").problems
-    assert "If rows 2 and 3 are the same firm, delete one of them." in problem[2]
+    assert "If rows 2 and 3 are the same firm, skip one of them." in problem[2]
 
 
 @pytest.mark.parametrize("name", ["firms.html", "firms.HTM"])

@@ -161,7 +161,7 @@ def test_member_added_after_the_preview_is_asked_about(send):
 
 def test_similar_new_rows_get_a_warning():
     assert list(check([SHORT, NUMBER, PHONE], [LONG, "", PHONE]).layout.warnings) == [
-        f"Row 3: “{LONG}” resembles “{SHORT}” in row 2. If they are one firm, delete one row."
+        f"Row 3: “{LONG}” resembles “{SHORT}” in row 2. If they are one firm, skip one row."
     ]
     assert not check([SHORT, NUMBER], [LONG, OTHER_NUMBER]).layout.warnings
 
