@@ -349,3 +349,10 @@ def test_share_needs_several_rows(client):
         build.payment(build.funding(plan, 500, pledged=500, institution=build.institution(name_en=name)), paid)
 
     assert texts(section(client.get(PAGE), "money"), "h3") == ["Paid to Plan", "75% came from Host"]
+
+
+def test_only_payer_has_no_share(client):
+    build.payment(build.funding(plan_with(), 500, pledged=500, institution=build.institution(name_en="Host")), 300)
+    build.funding(plan_with(), 500, pledged=500, institution=build.institution(name_en="Bank"))
+
+    assert texts(section(client.get(PAGE), "money"), "h3") == ["Paid to Plan", "Paid by Host"]

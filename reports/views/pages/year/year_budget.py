@@ -36,21 +36,19 @@ def year_budget(rows: YearRows, addresses: Addresses, words: Words) -> Block | N
     lines = [line(share, scale, words) for share in plans]
     first = ON_PHONE if rows.progress.figures.is_final else 0  # a running year needs the room for its chart
     all_funders = ngettext("Show %(count)s funder", "Show the %(count)s funders", len(funders))
-    went_to = _("{share} went to {name}") if len(plans) > 1 else _("Paid to {name}")
-    came_from = _("{share} came from {name}") if len(funders) > 1 else _("Paid by {name}")
     return {
         **paid_of_budget(total, words),
         "sample": any(row.funding.plan.is_sample for row in rows.money),
         "url": addresses.money(),
         "day": words.day(rows.money_day),
         "list_unit": unit_for(scale)[1],
-        "plans_finding": finding(went_to, plans[0], total, words),
+        "plans_finding": finding(_("{share} went to {name}"), _("Paid to {name}"), plans[0], total, words),
         "plans": lines[:first],
         "more_plans": lines[first:ON_WIDE_SCREEN],
         "more_title": other_plans(lines, first, words),
         "last_plans": lines[ON_WIDE_SCREEN:],
         "last_title": other_plans(lines, ON_WIDE_SCREEN, words),
-        "funders_finding": finding(came_from, funders[0], total, words),
+        "funders_finding": finding(_("{share} came from {name}"), _("Paid by {name}"), funders[0], total, words),
         "funders": [line(share, scale, words) for share in funders],
         "funders_title": all_funders % {"count": words.count(len(funders))},
     }
@@ -87,13 +85,14 @@ def other_plans(plans: list[Block], shown: int, words: Words) -> str:
     return text % {"count": words.count(count)}
 
 
-def finding(text: str, largest: Share, total: Sums, words: Words) -> str:
-    """The largest share of the payments, in whole percent. Only the whole is 100%."""
+def finding(part: str, whole: str, largest: Share, total: Sums, words: Words) -> str:
+    """The largest share of the payments, in whole percent. Never 100%, which would read as paid in full."""
     if not total.paid:
         return _("No payments are recorded")
+    if largest.sums.paid == total.paid:
+        return format_html(whole, name=largest.name)
     percent = (Decimal(100 * largest.sums.paid) / total.paid).to_integral_value(ROUND_HALF_UP)
-    shown = min(int(percent), 100 if largest.sums.paid == total.paid else 99)
-    return format_html(text, share=with_percent_sign(words.figure(shown)), name=largest.name)
+    return format_html(part, share=with_percent_sign(words.figure(min(int(percent), 99))), name=largest.name)
 
 
 def line(share: Share, scale: int, words: Words) -> Block:
