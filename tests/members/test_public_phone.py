@@ -60,3 +60,12 @@ def test_consent_follows_the_phone(client, firm_a):
     names = re.findall(r'<input[^>]*\sname="(\w+)"', page)
     assert names[names.index("public_phone") + 1] == "shows_phone"
     assert names.count("shows_phone") == 1
+
+
+@pytest.mark.usefixtures("english")
+def test_staff_are_told_that_the_phone_needs_consent(client, staff):
+    client.force_login(staff)
+    firm = build_firms.firm()
+
+    for address in (reverse("admin:members_firm_add"), reverse("admin:members_firm_change", args=[firm.pk])):
+        assert "Hidden until you record consent for this number" in client.get(address, follow=True).text

@@ -72,6 +72,9 @@ class MemberForm(ReviewedForm):
         capabilities.queryset = Capability.objects.filter(Q(children=None) | own)
         self.fields["sections"].required = False
         self.fields["language"].required = False
+        self.fields["public_phone"].help_text = _(
+            "Hidden until you record consent for this number on the member’s page, under “Public directory”."
+        )
 
     def require_details(self, kind: str) -> None:
         """Staff may not know a firm's number or city, but its dues depend on its size."""
