@@ -131,3 +131,14 @@ def test_planned_row_can_be_skipped(running_year, facilitator):
 
     undo(clerk, batch)
     assert not ProgressEntry.objects.counting().exists()
+
+
+def test_next_sheet_is_no_step(running_year):
+    pages = Page([HEADS, ["Market", "Survey", None, 40]], "A"), Page([HEADS, ["Market", None, None, 70]], "B")
+    steps = Steps(None, progress_importer(running_year, None), as_xlsx(*pages), "a.xlsx")
+    steps.sent.answers.values = {"as_of": "1403/06/31", answer_key(HEADS): "3"}
+    steps.sent.read(steps.importer, steps.sent.answers)
+    checked = wizard.check(steps.importer, steps.sent)
+
+    assert figures(checked) == [40]
+    assert list(checked.warnings) == []

@@ -230,3 +230,13 @@ def test_payments_that_only_share_their_recording_time_stay_apart(desk, first, i
             build.payment(row, 70, **{"paid_on": RAISED_ON, "recorded_at": payment.recorded_at} | values)
             reverse_on_page(desk, payment)
             assert paid() == [(row.pk, 70)]
+
+
+def test_reversed_part_does_not_reverse_the_others(desk, first, staff):
+    decision = build.adopted_decision(adopted_on=RAISED_ON)
+    approved_funding(500, plan=first.plan, institution=first.institution, decision=decision, raised_from=3000)
+    pay(desk, first, 3200)
+    services.reverse_payment(payment=first.payments.get(), reason="Wrong", by=staff)
+
+    assert "already been reversed" in reverse_on_page(desk, first.payments.get()).text
+    assert [amount for _row, amount in paid()] == [2700, 200]

@@ -4,7 +4,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import translation
 
+from actionplans.models import Activity
 from filing.models import ImportBatch
+from spreadsheets.reading.sheets import SKIP
 from spreadsheets.reading.skipped_rows import rows_to_skip
 from spreadsheets.reading.table import Table
 from tests.spreadsheets.importers import TVTO, Wizard, drafts, pledges, stored
@@ -184,3 +186,18 @@ def test_row_numbers_have_no_separator(desk):
     wizard = Wizard(desk, "firms", [*FIRMS[:2], *[[]] * 1200, *FIRMS[2:]])
     assert wizard.text("//tbody//th").split() == ["1204"]
     assert "1203" in skip(wizard, "1204").previewed
+
+
+def test_cell_merged_sideways_is_not_repeated(desk):
+    rows = [[*HEADS, "Done when"], [*PLANS[1], "Held"], ["Brand", "Logo", "Aban", None]]
+    wizard = skip(Wizard(desk, "plans", Page(rows, merged=["C3:D3"])), "2")
+
+    assert activities(wizard) == [("Brand", "Logo")]
+    assert Activity.objects.get(title="Logo").done_when == ""
+
+
+def test_omitted_sheet_needs_no_valid_rows(desk):
+    wizard = Wizard(desk, "plans", as_xlsx(Page(PLANS[:2], "A"), Page([HEADS, PLANS[2]], "B"))).press("match")
+    wizard.press("answer", {"heading-1": SKIP, "skip-1": "all"})
+
+    assert activities(wizard) == [("Market", "Fair")]

@@ -395,3 +395,13 @@ def test_plan_that_is_put_back_is_not_outdated(editor, plan, other):
     amend(editor, plan, query=joining(), lead="")
 
     assert not has_outdated_text(pending())
+
+
+def test_withdrawn_plan_may_have_no_history(editor, plan, other, staff):
+    """Undoing a plan's import deletes its history."""
+    amend(editor, plan, lead="")
+    amend(editor, other, query=joining(), objective="Exports")
+    withdraw(editor, plan)
+    ActionPlan.history.filter(id=plan.pk).delete()
+
+    assert adopt(staff).number
