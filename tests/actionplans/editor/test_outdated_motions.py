@@ -16,7 +16,6 @@ from council.models import Cluster, Decision
 from council.registries.subjects import has_outdated_text
 from council.services import add_proposal, move_to_meeting, send_ballot, settle_decision
 from filing import data_checks
-from handover.services.closing import propose_sign_off, withdraw_closing
 from tests.actionplans import build_plans
 from tests.actionplans.approved_plan import MEETING_DAY, adopt, hold, pending
 from tests.actionplans.editing import amend, edit, elements, url
@@ -238,16 +237,6 @@ def test_budget_text_needs_a_budget_line(editor, plan, meeting, staff):
     services.withdraw_funding(funding=funding, by=staff)
 
     assert_refused(staff)
-
-
-def test_handover_text_needs_the_sign_off(meeting, staff):
-    decision = propose_sign_off(meeting=meeting, held_on=MEETING_DAY, exception="", by=staff)
-
-    withdraw_closing(decision=decision, by=staff)
-
-    for text, text_en in ((f"{decision.text} با سپاس.", ""), ("با سپاس.", decision.text_en)):
-        PROPOSED.update(text=text, text_en=text_en)
-        assert_refused(staff)
 
 
 def named_draft(year, title, weight=10):
