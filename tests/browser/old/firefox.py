@@ -2,10 +2,11 @@
 
 import json
 import os
+import signal
 import socket
 import subprocess
 import time
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 PREFERENCES = {
     "marionette.port": 0,  # a free one; the profile's file says which
@@ -102,7 +103,9 @@ def firefox(program, profile, *, width, height):
     (profile / "user.js").write_text("\n".join(lines))
     command = [program, "--headless", "--no-remote", "--marionette", "--profile", str(profile), "--width", str(width)]
     offline = os.environ | {"MOZ_DISABLE_NONLOCAL_CONNECTIONS": "1", "MOZ_CRASHREPORTER_DISABLE": "1"}
-    with subprocess.Popen(command, env=offline, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+    with subprocess.Popen(
+        command, env=offline, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True
+    ) as process:
         driver = None
         try:
             driver = begin(process, profile / "MarionetteActivePort", width, height)
@@ -110,7 +113,9 @@ def firefox(program, profile, *, width, height):
         finally:
             if driver:
                 driver.connection.close()
-            process.terminate()
+            # Stop the whole process group: the program may be a launcher script that does not pass signals on.
+            with suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGTERM)
 
 
 def begin(process, port_file, width, height):
