@@ -216,6 +216,7 @@ class SignOfLife(models.Model):
 
     name = models.CharField(_("name"), max_length=40, unique=True)
     at = models.DateTimeField(_("time"))
+    running_time = models.DurationField(default=dt.timedelta, db_default=dt.timedelta())  # see ``tasks.date_check``
 
     class Meta:
         verbose_name = _("heartbeat")

@@ -33,7 +33,7 @@ from persian.text import search_key, sort_key
 from post import kinds
 from post.gateways.responses import SENTENCES
 from post.models import Message
-from post.tasks import clock
+from post.tasks import clock, date_check
 from post.tasks.heartbeat import WORKER
 from search.indexing import refresh_entries
 from search.models import SearchEntry
@@ -130,7 +130,7 @@ COMPUTED = {
     "post.Message.reply_to": lambda: EMAIL,
     "post.Message.provider_id": lambda: f"Melipayamak {LAST}",
     "post.Message.sent_as": lambda: SHA256[:32],
-    "post.SignOfLife.name": lambda: WORKER,
+    "post.SignOfLife.name": lambda: longest_of([WORKER, date_check.LAST_RUN, date_check.WAITING]),
     "post.SetAside.job": lambda: longest_of(clock.jobs()),
     "post.SetAside.row": lambda: "k" * Message._meta.get_field("key").max_length,
     "post.SetAside.problem": lambda: longest_of([addresses_to_mend.TWIN, addresses_to_mend.UNREADABLE, *SENTENCES]),

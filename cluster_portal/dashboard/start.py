@@ -18,7 +18,7 @@ from core.governance import ngettext
 from council.models import Meeting, ProgramYear
 from handover.services import earlier_handover
 from ops.backups.retention import last_backup
-from ops.monitoring.dashboard import MAY_LOOK
+from ops.monitoring.readings import MAY_LOOK
 from persian.digits import localised
 from persian.jalali import today
 from post.channels import can_send_messages

@@ -14,6 +14,7 @@ from notices.notifications.following import Part, news_letter
 from notices.registries.subjects import JOB, Fresh, News, news_of
 from post.models import Message
 from post.services import send_missing
+from post.tasks import date_check
 from post.tasks.failed_jobs import do_each
 
 AT_A_TIME = 100  # followers per batch; a batch blocks other SQLite writers
@@ -24,8 +25,12 @@ WEEK = dt.timedelta(days=7)  # what is new on a follower's own page, where an SM
 
 
 def write_letters() -> int:
-    """Process the next batch of due followers and return its size. One query if none is due."""
-    return write_next() if Follower.objects.due(timezone.now()).exists() else 0
+    """Process the next batch of due followers and return its size. One query if none is due.
+
+    Digests wait like scheduled jobs: under a wrong date they would skip all news until that date.
+    """
+    is_due = Follower.objects.due(timezone.now()).exists() and not date_check.is_in_doubt()
+    return write_next() if is_due else 0
 
 
 @transaction.atomic

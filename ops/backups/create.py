@@ -18,8 +18,8 @@ from ops.backups import BackupError, postgresql, sqlite
 from ops.backups.archive import SETTINGS, Archive, written
 from ops.backups.database_copy import Copied
 from ops.backups.folders import give_name, own_folder
-from ops.backups.results import COPY, record_result
-from ops.backups.retention import Backup, copy_away, name_at, remove_outdated, time_of
+from ops.backups.retention import Backup, name_at, remove_outdated, time_of
+from ops.backups.second_copy import copy_away
 from ops.backups.settings_file import settings_in_use
 
 MANY = 500
@@ -44,8 +44,6 @@ def make_backup() -> Made:
     with naming(root), own_folder(root) as folder:
         made = write_backup(root, folder)
         copy_faults = copy_away(made.backup.place)
-        if settings.BACKUP_COPY:
-            record_result(COPY, " ".join(copy_faults))
         made.faults.extend(copy_faults + remove_outdated(root, time_of(made.backup.place)))
     return made
 

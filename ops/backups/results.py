@@ -12,6 +12,7 @@ from ops.backups.folders import give_name, private_file
 
 PREFIX = ".result-"
 COPY = "backup_copy"
+COPY_CLAIM = "backup_copy_claim"  # has a problem while the folder of the copy is another portal's
 LONGEST = 300  # characters of a problem
 
 

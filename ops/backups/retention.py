@@ -2,24 +2,16 @@
 
 import datetime as dt
 import re
-import secrets
-import shutil
 from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
 from django.conf import settings
 from django.utils import timezone
 
-from ops.backups.folders import UNFINISHED, give_name, leave_to_owner, private_file
 from persian.jalali import to_jalali
 
 _NAME = re.compile(r"portal-(\d{8}T\d{6})Z\.(?:tar|sealed)", re.ASCII)
-OWNER = ".portal"
-OF_ANOTHER = (
-    "another portal keeps its backups there. Set BACKUP_COPY to a separate folder. If that portal no longer exists,"
-)
 _TIME = "%Y%m%dT%H%M%S"
 FRESH = dt.timedelta(days=2)
 MINUTE = dt.timedelta(minutes=1)  # a name collision moves a timestamp slightly ahead
@@ -63,38 +55,6 @@ def time_of(path: Path) -> dt.datetime:
 
 def name_at(moment: dt.datetime, *, is_sealed: bool) -> str:
     return f"portal-{moment.astimezone(dt.UTC):{_TIME}}Z.{'sealed' if is_sealed else 'tar'}"
-
-
-def copy_away(place: Path) -> list[str]:
-    """Copy the backup to BACKUP_COPY, if set, and return any errors. The original is unaffected."""
-    if not settings.BACKUP_COPY:
-        return []
-    away = Path(settings.BACKUP_COPY)
-    unfinished = away / f"{UNFINISHED}{place.name}"
-    try:
-        name = owner_of(place.parent, secrets.token_hex(16))
-        if owner_of(away, name) != name:
-            return [f"No copy was written to {away}: {OF_ANOTHER} delete {away / OWNER}."]
-        for left_over in away.glob(f"{UNFINISHED}portal-*"):
-            left_over.unlink()
-        with place.open("rb") as content, private_file(unfinished) as out:
-            shutil.copyfileobj(content, out, 1024 * 1024)
-        give_name(unfinished, away / place.name)
-    except OSError as error:
-        with suppress(OSError):
-            unfinished.unlink(missing_ok=True)
-        return [f"No copy was written to {away}: {error.strerror or error}."]
-    return remove_outdated(away, time_of(place))
-
-
-def owner_of(folder: Path, name: str) -> str:
-    """The folder's owner, claiming it for ``name`` if it has none. Two portals would prune each other's backups."""
-    mark = folder / OWNER
-    if mark.exists() and (known := mark.read_text()):
-        return known
-    mark.write_text(name)
-    leave_to_owner(mark, folder)
-    return name
 
 
 def remove_outdated(folder: Path, newest: dt.datetime) -> list[str]:

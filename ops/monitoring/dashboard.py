@@ -5,22 +5,20 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from accounts.registries.waiting import Kind, WaitingItem
-from actionplans.models import ActionPlan
-from members.models import Firm
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
 from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
-from ops.monitoring.readings import Reading
-
-MAY_LOOK = "post.view_setaside"  # the permission to view failed jobs
+from ops.monitoring.readings import MAY_LOOK, Reading
+from ops.monitoring.second_copy import has_work_to_lose, second_copy
 
 
 def waiting_items(user: User) -> list[WaitingItem]:
-    """Problems that no other dashboard queue shows. One query while there is no backup."""
+    """Problems that no other dashboard queue shows. A query each while a backup or its copy is missing."""
     if not user.has_perm(MAY_LOOK):
         return []
-    readings = [*web_server(), site(), mail_server(), backup(), *nightly_results(), *disks(), errors(), slow_pages()]
+    backups = [backup(), *second_copy(), *nightly_results()]
+    readings = [*web_server(), site(), mail_server(), *backups, *disks(), errors(), slow_pages()]
     wrong = [reading for reading in readings if reading.is_wrong and not can_wait(reading)]
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
         "Mail server, backup, disks, error pages."
@@ -31,10 +29,7 @@ def waiting_items(user: User) -> list[WaitingItem]:
 
 def can_wait(reading: Reading) -> bool:
     """The first backup is not overdue until plans are approved or members added."""
-    if reading.name != "backup" or reading.is_known:
-        return False
-    plans, members = (rows.order_by().values("pk") for rows in (ActionPlan.objects.approved(), Firm.objects.active()))
-    return not plans.union(members, all=True).order_by().exists()
+    return reading.name == "backup" and not reading.is_known and not has_work_to_lose()
 
 
 def watch_the_watcher() -> None:

@@ -21,9 +21,11 @@ from ops.disk_space import DEBIAN_POSTGRES, database_folder
 from ops.monitoring import request_metrics
 from ops.monitoring.channels import channels
 from ops.monitoring.commands import START_WORKER, advised
+from ops.monitoring.date_question import computer_date
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 from ops.monitoring.readings import HOUR, LOOKS, MINUTE, TWICE, Reading, Words, moment_of
+from ops.monitoring.second_copy import second_copy
 from ops.monitoring.shared_services import PROMOTE, bucket, standby
 from ops.unavailable import lacks_its_tables
 from persian.digits import localised
@@ -51,6 +53,7 @@ def read_all() -> list[Reading]:
         site(),
         mail_server(),
         backup(),
+        *second_copy(),
         *nightly_results(),
         *disks(),
         *bucket(),
@@ -64,7 +67,7 @@ def of_tables() -> list[Reading]:
     if maintenance.is_resting():
         return []
     try:
-        found = [measure() for measure in (worker, messages, codes, tasks)] + channels()
+        found = [measure() for measure in (worker, computer_date, messages, codes, tasks)] + channels()
     except DatabaseError as error:
         return [database(error)]
     return [database(None), *found, *standby()]

@@ -1,29 +1,21 @@
-"""Monitor readings for the nightly job: the second copy of the backup, and each integrity check."""
+"""Monitor readings for the results that the nightly job recorded."""
 
-from django.conf import settings
 from django.utils.text import format_lazy
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from core.command_name import COMMAND
-from ops.backups.results import COPY, last_result
+from ops.backups.results import last_result
 from ops.monitoring.readings import Reading, Words, moment_of
 from ops.upgrade.steps import checks
 
 
 def nightly_results() -> list[Reading]:
     advice = _("Stored data no longer matches its checksums. This command checks again and lists what is affected.")
-    readings = [
+    return [
         recorded(name, format_lazy(_("Nightly check {name}"), name=name), advice, f"{COMMAND} nightly --checks-only")
         for name in checks()
     ]
-    if not settings.BACKUP_COPY:
-        return readings
-    advice = _(
-        "The newest backup is on this machine only. Check that the folder in BACKUP_COPY is mounted and has free "
-        "space, then make a backup."
-    )
-    return [recorded(COPY, _("Second backup copy"), advice, f"{COMMAND} backup"), *readings]
 
 
 def recorded(name: str, title: Words, advice: Words, command: str) -> Reading:

@@ -15,9 +15,9 @@ from django.views.decorators.http import require_safe
 
 from core.admin.pages import frame
 from ops.monitoring import request_metrics
-from ops.monitoring.dashboard import MAY_LOOK
+from ops.monitoring.date_question import confirm_date
 from ops.monitoring.health_checks import read_all
-from ops.monitoring.readings import Reading
+from ops.monitoring.readings import MAY_LOOK, Reading
 
 MOST_PAGES = 10
 
@@ -73,4 +73,7 @@ def as_text(readings: list[Reading]) -> list[str]:
 
 def watch_urls(site: Any) -> list[Any]:
     """URLs under ``/admin/``, protected by the admin's sign-in."""
-    return [path("watch/", site.admin_view(watch), name="watch")]
+    return [
+        path("watch/", site.admin_view(watch), name="watch"),
+        path("watch/date/", site.admin_view(confirm_date), name="confirm_date"),
+    ]

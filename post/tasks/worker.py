@@ -14,10 +14,11 @@ from multiprocessing.connection import Connection
 from django.core.management import call_command
 from django.db import close_old_connections
 
+from core import maintenance
 from core.db.timeouts import WORKER, limit_waits
 from post import channels
 from post.delivery import deliver_due
-from post.tasks import heartbeat
+from post.tasks import date_check, heartbeat
 from post.tasks.clock import works
 from post.tasks.supervisor import END_WITHIN
 
@@ -84,6 +85,8 @@ def do_works(stop: threading.Event, every: float) -> None:
 
 
 def run_clock() -> None:
+    if not maintenance.is_resting() and date_check.must_wait():
+        return
     try:
         call_command("tick")
     except SystemExit:

@@ -37,7 +37,7 @@ def test_the_page_takes_as_many_queries_with_more_rows(client, healthy, staff, d
     client.force_login(staff)
     client.get("/admin/watch/")
 
-    with django_assert_num_queries(15):
+    with django_assert_num_queries(16):
         client.get("/admin/watch/")
 
 

@@ -21,11 +21,15 @@ from django.core.management import call_command
 from django.db import connection, transaction
 from django.db.models import QuerySet
 from django.test import TestCase, override_settings
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone, translation
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, rule
 
-from post.models import SetAside
+from core.db.change_tracking import WRITE
+from post.models import SetAside, SignOfLife
+from post.tasks.date_check import accept_date
+from post.tasks.worker import run_clock
 from tests.simulation import outbox
 from tests.simulation.browser import Browser, RefusedError
 
@@ -213,6 +217,15 @@ class Simulation(RuleBasedStateMachine):
     def deferred_constraints_hold(self):
         """No history is ever committed, so the database would not check them by itself."""
         connection.check_constraints()
+
+    @invariant(every=50)
+    def a_mistyped_date_changes_nothing(self):
+        accept_date()
+        self.clock.shift(dt.timedelta(days=self.pick([-365, -31, 31, 365])))
+        with CaptureQueriesContext(connection) as queries:
+            run_clock()
+        written = {found["table"] for query in queries if (found := WRITE.match(query["sql"]))}
+        assert written == {SignOfLife._meta.db_table}
 
     # For actions and invariants
 

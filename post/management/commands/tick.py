@@ -5,6 +5,7 @@ from django.core.management.base import BaseCommand
 from core import governance, maintenance, modules
 from post.models import SetAside
 from post.tasks.clock import jobs
+from post.tasks.date_check import accept_date, is_far_from
 from post.tasks.failed_jobs import forget_solved, set_aside
 from post.tasks.heartbeat import move, show_life
 
@@ -12,7 +13,7 @@ logger = logging.getLogger(__name__)
 
 
 class Command(BaseCommand):
-    help = "Run every scheduled job once. Safe to run at any time and more than once."
+    help = "Run every scheduled job once. Safe to run more than once. It takes the computer's date as right."
 
     def handle(self, *args, **options):
         """One job's failure does not stop the others; staff are told, and the exit status says whether all went."""
@@ -20,8 +21,12 @@ class Command(BaseCommand):
             self.stdout.write("The portal is being upgraded. The jobs will run next time.")
             return
         show_life()  # where there is no worker, this is one
+        began = accept_date()
         failed = {}
         for name, job in jobs().items():
+            if is_far_from(began):
+                self.stdout.write("The computer's date has changed. The remaining jobs were not run.")
+                return
             move()
             try:
                 if modules.allows("jobs", name):

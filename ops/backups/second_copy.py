@@ -1,0 +1,78 @@
+"""The second copy of each backup, and the mark that says which portal a folder of backups belongs to."""
+
+import secrets
+import shutil
+from contextlib import suppress
+from pathlib import Path
+
+from django.conf import settings
+
+from ops.backups.folders import UNFINISHED, give_name, leave_to_owner, private_file
+from ops.backups.results import COPY, COPY_CLAIM, record_result
+from ops.backups.retention import remove_outdated, time_of
+
+OWNER = ".portal"
+OF_ANOTHER = (
+    "another portal keeps its backups there. Set BACKUP_COPY to a separate folder. If that portal no longer exists,"
+)
+
+
+class ClaimedError(Exception):
+    """The folder has another portal's mark."""
+
+
+def copy_away(place: Path) -> list[str]:
+    """Copy the backup to BACKUP_COPY, if set; record and return any errors. The original is unaffected."""
+    if not settings.BACKUP_COPY:
+        return []
+    away = Path(settings.BACKUP_COPY)
+    claim = ""
+    try:
+        write_copy(place, away)
+    except ClaimedError:
+        claim = f"No copy was written to {away}: {OF_ANOTHER} delete {away / OWNER}."
+        faults = [claim]
+    except OSError as error:
+        faults = [f"No copy was written to {away}: {error.strerror or error}."]
+    else:
+        faults = remove_outdated(away, time_of(place))
+    record_result(COPY_CLAIM, claim)
+    record_result(COPY, " ".join(faults))
+    return faults
+
+
+def write_copy(place: Path, away: Path) -> None:
+    name = claim_folder(place.parent, secrets.token_hex(16))
+    if claim_folder(away, name) != name:
+        raise ClaimedError
+    for left_over in away.glob(f"{UNFINISHED}portal-*"):
+        left_over.unlink()
+    unfinished = away / f"{UNFINISHED}{place.name}"
+    try:
+        with place.open("rb") as content, private_file(unfinished) as out:
+            shutil.copyfileobj(content, out, 1024 * 1024)
+        give_name(unfinished, away / place.name)
+    except OSError:
+        with suppress(OSError):
+            unfinished.unlink(missing_ok=True)
+        raise
+
+
+def claim_folder(folder: Path, name: str) -> str:
+    """The folder's owner, claiming it for ``name`` if it has none. Two portals would prune each other's backups."""
+    if known := read_owner(folder):
+        return known
+    mark = folder / OWNER
+    mark.write_text(name)
+    leave_to_owner(mark, folder)
+    return name
+
+
+def read_owner(folder: Path) -> str:
+    mark = folder / OWNER
+    return mark.read_text() if mark.exists() else ""
+
+
+def is_claimed_by_another(folder: Path, backups: Path) -> bool:
+    """Whether the folder belongs to another portal than the one that writes to ``backups``."""
+    return read_owner(folder) not in ("", read_owner(backups))

@@ -1,0 +1,67 @@
+"""The health check of the backups' second copy: missing in an office, refused by its folder, or failed."""
+
+from pathlib import Path
+from shlex import quote
+
+from django.conf import settings
+from django.db import DatabaseError
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from actionplans.models import ActionPlan
+from core import maintenance
+from core.command_name import COMMAND
+from members.models import Firm
+from ops.backups.results import COPY, COPY_CLAIM, last_result
+from ops.backups.second_copy import OWNER
+from ops.monitoring.nightly import recorded
+from ops.monitoring.readings import Reading
+from ops.office import is_office
+
+TITLE = _("Second backup copy")
+
+
+def second_copy() -> list[Reading]:
+    """One query in an office that has no second copy."""
+    if not settings.BACKUP_COPY:
+        return [missing_copy()] if is_office() else []
+    claim = last_result(COPY_CLAIM)
+    if claim and claim.problem:
+        advice = _(
+            "The folder in BACKUP_COPY is marked as another portal’s, as it is after a restore on a new computer. If "
+            "that portal no longer runs, this command removes the mark and makes a backup. If it does, choose another "
+            "folder."
+        )
+        mark = Path(settings.BACKUP_COPY) / OWNER
+        return [recorded(COPY, TITLE, advice, f"rm -f {quote(str(mark))} && {COMMAND} backup")]
+    advice = _(
+        "The newest backup is on this machine only. Check that the folder in BACKUP_COPY is mounted and has free "
+        "space, then make a backup."
+    )
+    return [recorded(COPY, TITLE, advice, f"{COMMAND} backup")]
+
+
+def missing_copy() -> Reading:
+    try:
+        is_needed = not maintenance.is_resting() and has_work_to_lose()
+    except DatabaseError:  # which has its own check
+        is_needed = False
+    return Reading(
+        COPY,
+        TITLE,
+        lambda: gettext("All backups are on this computer’s disk. Set up a copy on a USB drive."),
+        is_wrong=is_needed,
+        is_known=False,
+        advice=_(
+            "If that disk fails, the backups are lost with the data. Plug in a USB drive and stop the portal. Then run "
+            "this command, enter a folder on the drive, and start the portal again."
+        ),
+        command=f"{COMMAND} setup --existing keep",
+    )
+
+
+def has_work_to_lose() -> bool:
+    """Whether any plan is approved or any member added. One query."""
+    plans = ActionPlan.objects.approved().order_by().values("pk")
+    members = Firm.objects.active().order_by().values("pk")
+    return plans.union(members, all=True).order_by().exists()
