@@ -136,9 +136,17 @@ def answers_are_waited_for(app_configs, **kwargs):
 def addresses_to_call_are_of_the_web(app_configs, **kwargs):
     """Met at the start, not at the hour when somebody should have been told."""
     names = [name for name in ("WATCH_URL", "WATCH_PING_URL") if getattr(settings, name)]
-    wrong = [name for name in names if not re.match(r"https?://[^/\s]+", getattr(settings, name))]
-    hint = "Use https://host/path, or leave it empty."
+    wrong = [name for name in names if not is_web_url(getattr(settings, name))]
+    hint = "Use https://host/path, or leave it empty. In a password, write / as %2F, ? as %3F and # as %23."
     return [Error((f"{name} is not a valid URL."), hint=hint, id="portal.E008") for name in wrong]
+
+
+def is_web_url(url: str) -> bool:
+    try:
+        parts = urlsplit(url)
+        return bool(re.match(r"https?://[^/\s]+", url) and parts.hostname and parts.port != 0)
+    except ValueError:  # a port that is no number: the start of a password with a slash in it
+        return False
 
 
 @register(TAG)

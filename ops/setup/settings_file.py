@@ -17,7 +17,7 @@ from ops.setup.mail import SCHEMES
 from ops.setup.parsers import GATEWAYS
 
 SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET|FALLBACKS")
-LOGIN = re.compile(r"(?<=://)([^:/@]*):[^@]*@")
+LOGIN = re.compile(r"(?<=://)([^:/]*):.*@")
 HIDDEN = "••••"
 FIRST_LINE = "# See .env.example for what each setting means and for the other available settings.\n"
 
@@ -58,6 +58,7 @@ def answers_in(values: dict[str, str]) -> dict[str, str]:
     answers = {
         "site": urlsplit(values.get("SITE_URL", "")).netloc,
         "database": values.get("DATABASE_URL", ""),
+        "backup_copy": values.get("BACKUP_COPY", ""),
         "mail_from": values.get("DEFAULT_FROM_EMAIL", ""),
         "sms_user": values.get("SMS_USER", ""),
         "sms_key": values.get("SMS_KEY", ""),

@@ -7,7 +7,7 @@ from django.core.management.base import CommandParser
 
 from core.commands import TranslatedCommand
 from core.db.timeouts import PAGES, limit_waits
-from ops.monitoring.alerts import call, remember_people
+from ops.monitoring.alerts import remember_people
 from ops.monitoring.health_checks import read_all
 from ops.monitoring.incidents import has_looked, notice
 from ops.monitoring.probes import (
@@ -16,6 +16,7 @@ from ops.monitoring.probes import (
     knock_at_the_web_server,
     probe_site,
 )
+from ops.monitoring.webhooks import call
 
 
 class Command(TranslatedCommand):
