@@ -7,11 +7,13 @@ import sys
 import time
 from collections.abc import Sequence
 
+from django.conf import settings
 from django.utils import timezone
 
 from core import maintenance
 from core.paths import PROGRAM
 from core.processes import ProcessGroup
+from ops.backups.results import COPY, last_result
 from ops.backups.retention import last_backup
 
 SERVE = "import sys; sys.path[0] = sys.argv[1]; from cluster_portal.command import serve_pages; serve_pages()"
@@ -22,7 +24,7 @@ POLL_SECONDS = 0.5
 
 
 class Nightly:
-    """Runs the job in a process of its own, at most hourly, while no backup is under a day old."""
+    """Runs the job in a process of its own, at most hourly, while a backup is due."""
 
     def __init__(self, environment: dict[str, str], command: Sequence[str] = (*MANAGE, "nightly")) -> None:
         self.environment, self.command = environment, command
@@ -37,8 +39,8 @@ class Nightly:
         is_recent = self.checked_at is not None and abs(now - self.checked_at) < RETRY_AFTER
         if self.running or is_recent or maintenance.is_resting():
             return
-        self.checked_at, backup = now, last_backup()
-        if backup is None or now - backup.time >= BACKUP_EVERY:
+        self.checked_at = now
+        if is_backup_due(now):
             self.start()
 
     def start(self) -> None:
@@ -53,6 +55,13 @@ class Nightly:
         if self.running:
             self.running.end()
             self.running = None
+
+
+def is_backup_due(now: dt.datetime) -> bool:
+    """Daily, and at once when a second copy has just been set up."""
+    backup = last_backup()
+    is_copy_untried = bool(settings.BACKUP_COPY) and last_result(COPY) is None
+    return backup is None or now - backup.time >= BACKUP_EVERY or is_copy_untried
 
 
 def run_portal() -> None:

@@ -1,7 +1,7 @@
 """The setup wizard, ``manage.py setup``: from an empty folder to a portal with its administrator and its cluster.
 
-``wizard`` runs the ``steps``, which ask their ``questions`` through ``prompts``. ``database``, ``mail`` and ``sms``
-test the answers, ``settings_file`` saves them, and ``finish`` continues with the new settings.
+``wizard`` runs the ``steps``, which ask their ``questions`` through ``prompts``. ``database``, ``mail``, ``sms`` and
+``backup_copy`` test the answers, ``settings_file`` saves them, and ``finish`` continues with the new settings.
 """
 
 

@@ -1,8 +1,10 @@
 """Setup: parse and validate answers. A parser returns the clean value or raises ValueError with advice."""
 
+import os
 import re
 from ipaddress import ip_address
 from pathlib import Path
+from urllib.parse import unquote
 
 from django.contrib.auth.hashers import make_password
 from django.contrib.auth.password_validation import validate_password
@@ -150,6 +152,18 @@ def read_file(text: str) -> str:
     if not path.is_file():
         raise ValueError(_("The file %(file)s does not exist.") % {"file": path})
     return str(path.resolve())
+
+
+def read_folder(text: str) -> str:
+    """A full path, or nothing. Any other word would name a folder beside the portal's own data."""
+    typed = read_key(text).strip("'\"")
+    if typed.startswith("file://"):  # as a file manager copies it
+        typed = unquote(typed.removeprefix("file://"))
+    path = Path(os.path.expanduser(typed))  # noqa: PTH111  (pathlib raises for an unknown user)
+    if typed and not path.is_absolute():
+        words = _("Enter the folder’s full path, such as %(example)s.")
+        raise ValueError(words % {"example": "/media/office/USB/portal"})
+    return str(path) if typed else ""
 
 
 def read_past_year(text: str) -> str:

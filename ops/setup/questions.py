@@ -85,6 +85,11 @@ QUESTIONS = {
     "sms_sender": Question(_("SMS: sender number"), may_be_empty=True),
     "sms_code_template": Question(_("SMS: name or number of the approved template for one-time codes")),
     "test_sms_to": Question(_("Mobile number for a test SMS"), parsers.read_number),
+    "backup_copy": Question(
+        _("Folder on another drive for a copy of each backup, such as /media/office/USB/portal (optional)"),
+        parsers.read_folder,
+        may_be_empty=True,
+    ),
     "admin_name": Question(_("First administrator: full name"), parsers.read_text),
     "admin": Question(_("First administrator: email address or mobile number"), parsers.read_person),
     "admin_password": Question(

@@ -12,6 +12,7 @@ from core.command_name import COMMAND
 from core.env_file import read_text, values_in
 from core.paths import IS_INSTALLED, settings_path
 from ops.setup import INTERRUPTED, NOT_FINISHED, WRONG_ANSWER, Stop, bootstrap, settings_file, steps
+from ops.setup.backup_copy import ask_backup_copy
 from ops.setup.database import Found, try_database
 from ops.setup.finish import finish_elsewhere
 from ops.setup.prompts import Draft, Talk
@@ -38,11 +39,14 @@ def go_through(given: dict[str, str], *, is_asking: bool, say: Say) -> None:
 
 
 def take_steps(talk: Talk, path: Path, text: str, known: dict[str, str]) -> None:
-    if wants_change(talk, path, text):
+    is_changing = wants_change(talk, path, text)
+    if is_changing:
         values, found = ask_settings(talk)
     else:
         values, found = {}, try_what_is_there(known)
         steps.confirm_demo_database(talk, found)
+    if needs_backup_question(talk, known | values, is_changing=is_changing):
+        values |= ask_backup_copy(talk, known)
     administrator = steps.ask_administrator(talk) if not found.administrators else None
     to_load, to_fill_in = ("", "") if found.cluster else steps.ask_cluster(talk, path.parent)
     if values:
@@ -80,6 +84,12 @@ def ask_settings(talk: Talk) -> tuple[dict[str, str], Found]:
     database, found = steps.ask_database(talk)
     steps.confirm_demo_database(talk, found)
     return site | database | steps.ask_mail(talk, site) | steps.ask_sms(talk, site), found
+
+
+def needs_backup_question(talk: Talk, values: dict[str, str], *, is_changing: bool) -> bool:
+    """An office is asked, also when it keeps settings that lack the copy. A flag always counts."""
+    is_local = urlsplit(values.get("SITE_URL", "")).scheme == "http"
+    return "backup_copy" in talk.given or (is_local and (is_changing or not values.get("BACKUP_COPY")))
 
 
 def try_what_is_there(known: dict[str, str]) -> Found:

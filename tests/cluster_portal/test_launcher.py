@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from cluster_portal import launcher
 from core import maintenance
+from ops.backups.results import COPY, record_result
 from ops.backups.retention import Backup
 from ops.monitoring import commands
 from ops.monitoring.health_checks import read_all
@@ -39,6 +40,17 @@ def test_recent_backup_is_enough(nightly, monkeypatch, hours, runs):
     now = timezone.now()
     monkeypatch.setattr(launcher, "last_backup", lambda: Backup(now - dt.timedelta(hours=hours), 1, Path()))
     nightly.tick(now)
+    assert bool(nightly.running) == runs
+
+
+@pytest.mark.parametrize(("results", "runs"), [([], True), ([""], False), (["unplugged"], False)])
+def test_new_second_copy_is_made_at_once(nightly, monkeypatch, settings, tmp_path, results, runs):
+    settings.BACKUP_ROOT = tmp_path
+    settings.BACKUP_COPY = "/media/usb"
+    monkeypatch.setattr(launcher, "last_backup", lambda: Backup(timezone.now(), 1, Path()))
+    for problem in results:
+        record_result(COPY, problem)
+    nightly.tick(timezone.now())
     assert bool(nightly.running) == runs
 
 

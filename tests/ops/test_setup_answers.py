@@ -260,12 +260,12 @@ def test_secrets_come_from_a_file_or_else_from_the_environment(tmp_path, monkeyp
 def test_what_was_answered_before_the_end_of_input_is_offered_again(session, tmp_path):
     database = f"sqlite:///{tmp_path}/db.sqlite3"
     with pytest.raises(Stop) as stopped:
-        session(["localhost", database, "2", "1", "زهرا"])
+        session(["localhost", database, "2", "1", "", "زهرا"])
     assert stopped.value.code == 130
     kept = json.loads((tmp_path / ".env.answers").read_text(encoding="utf-8"))
     assert (kept["admin_name"], kept["database"]) == ("زهرا", database)
 
-    notes = session(["", "", "", "", "", "a@example.ir", "", "4"])
+    notes = session(["", "", "", "", "", "", "a@example.ir", "", "4"])
 
     assert notes.told["administrator"]["name"] == "زهرا"
     assert any("shown only once" in line for line in notes.said)
@@ -276,7 +276,7 @@ def test_a_wrong_answer_is_asked_again_and_another_password_too(session, tmp_pat
     database = f"sqlite:///{tmp_path}/db.sqlite3"
     password = ["short", "three blue rivers", "three blue river", "three blue rivers", "three blue rivers"]
 
-    notes = session(["portal", "localhost", "9", database, "2", "1", "زهرا", "a@", "a@example.ir", *password, "4"])
+    notes = session(["portal", "localhost", "9", database, "2", "1", "", "زهرا", "a@", "a@example.ir", *password, "4"])
 
     assert check_password("three blue rivers", notes.told["administrator"]["password"])
     assert any("The two entries do not match" in line for line in notes.said)
@@ -292,7 +292,7 @@ class OwnGateway:
 def test_a_gateway_of_ones_own_is_asked_about_but_wants_only_what_it_needs(session, tmp_path):
     answers = ["localhost", f"sqlite:///{tmp_path}/db.sqlite3", "2", "own", f"{__name__}.OwnGateway", *("", "", "", "")]
 
-    notes = session([*answers, "09123456789", "زهرا", "a@example.ir", "", "4"])
+    notes = session([*answers, "09123456789", "", "زهرا", "a@example.ir", "", "4"])
 
     written = values_in(notes.file.read_text())
     assert [name for name in written if name.startswith("SMS_")] == ["SMS_GATEWAY"]

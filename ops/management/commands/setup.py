@@ -21,9 +21,9 @@ EPILOG = f"""\
 Secrets have no flags, because other users of the machine could read them. They are read from the environment, or
 from the file given with --secrets, as NAME=value lines: {", ".join(SECRETS)}.
 
-Exit status: 0 success, 2 an answer is missing or invalid, 3 the database, mail server or SMS is not working (in both
-cases no setting was changed), 4 the settings were saved but a later step failed, 130 interrupted. Answers are saved
-until setup finishes, and offered as defaults when you run the command again.
+Exit status: 0 success, 2 an answer is missing or invalid, 3 the database, mail server, SMS or backup folder is not
+working (in both cases no setting was changed), 4 the settings were saved but a later step failed, 130 interrupted.
+Answers are saved until setup finishes, and offered as defaults when you run the command again.
 """
 
 

@@ -1,0 +1,58 @@
+"""Setup: ask an office for the folder of the backups' second copy, and test writing there."""
+
+import tempfile
+from pathlib import Path
+
+from django.utils.translation import gettext as _
+
+from core.paths import data_folder
+from ops.backups.second_copy import OWNER, is_claimed_by_another
+from ops.setup import Problem
+from ops.setup.prompts import Talk
+
+QUESTION = "backup_copy"
+
+
+def ask_backup_copy(talk: Talk, known: dict[str, str]) -> dict[str, str]:
+    """The setting to write; nothing if it stays as it is. A script that names no folder needs no drive plugged in."""
+    present = known.get("BACKUP_COPY", "")
+    if not talk.is_asking and QUESTION not in talk.given and talk.ask(QUESTION) == present:
+        return {}
+    backups = data_folder() / (known.get("BACKUP_ROOT") or "backups")
+    values = {}
+
+    def attempt() -> str:
+        folder = talk.ask(QUESTION)
+        result = try_folder(Path(folder), backups) if folder else _("You can set up a second copy later.")
+        if folder or present:
+            values["BACKUP_COPY"] = folder
+        return result
+
+    talk.until_it_works(attempt, [QUESTION], skip=_("skip this step"))
+    return values
+
+
+def try_folder(folder: Path, backups: Path) -> str:
+    """Write a test file there. Only the folder itself is created, so that a drive that is unplugged is noticed."""
+    names = {"folder": folder, "mark": folder / OWNER}
+    try:
+        folder.mkdir(mode=0o700, exist_ok=True)
+        with tempfile.TemporaryFile(dir=folder, buffering=0) as file:
+            file.write(b"test")
+        is_claimed = is_claimed_by_another(folder, backups)
+    except FileNotFoundError:
+        text = _("%(folder)s was not found. Check that the drive is plugged in and that the path is right.")
+        raise Problem(text % names) from None
+    except OSError as error:
+        text = _("Nothing can be written to %(folder)s: %(reason)s. Choose another folder.")
+        raise Problem(text % (names | {"reason": error.strerror})) from None
+    if is_claimed:
+        text = _(
+            "%(folder)s holds another portal’s backups. To continue with its data, stop here and restore its newest "
+            "backup. Otherwise choose another folder, or delete %(mark)s if you have restored it already."
+        )
+        raise Problem(text % names)
+    if folder.stat().st_dev == data_folder().stat().st_dev:
+        text = _("Backups will be copied to %(folder)s, but it is on the portal’s own disk. Another drive is safer.")
+        return text % names
+    return _("Backups will be copied to %(folder)s.") % names
