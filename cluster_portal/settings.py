@@ -48,6 +48,7 @@ SECURITY_CONTACT = env.str("SECURITY_CONTACT", default="mailto:security@localhos
 # What is installed -----------------------------------------------------------
 INSTALLED_APPS = [
     "cluster_portal.apps.PortalAdminConfig",
+    "ops",  # before auth, whose changepassword it replaces
     "django.contrib.auth",
     "django.contrib.contenttypes",
     "django.contrib.sessions",
@@ -64,7 +65,6 @@ INSTALLED_APPS = [
     "allauth.mfa",
     "allauth.usersessions",
     "cluster_portal.apps.ClusterPortalConfig",
-    "ops",
     "persian",
     "core",
     "filing",
@@ -358,6 +358,8 @@ SECURE_HSTS_SECONDS = 0 if INSECURE else 63072000
 SECURE_HSTS_INCLUDE_SUBDOMAINS = env.flag("HSTS_SUBDOMAINS", default=False) and not INSECURE
 SECURE_HSTS_PRELOAD = env.flag("HSTS_PRELOAD", default=False) and not INSECURE
 SILENCED_SYSTEM_CHECKS = ["security.W005", "security.W021"]  # they ask for these two on every site
+if PLAIN_HTTP:  # these ask for HTTPS, and ops.checks allows PLAIN_HTTP on localhost only
+    SILENCED_SYSTEM_CHECKS += ["security.W004", "security.W008", "security.W012", "security.W016"]
 SECURE_REFERRER_POLICY = "same-origin"
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = not INSECURE
 SESSION_COOKIE_SAMESITE = CSRF_COOKIE_SAMESITE = LANGUAGE_COOKIE_SAMESITE = "Lax"

@@ -9,6 +9,8 @@ from collections.abc import Callable
 
 from django.conf import settings
 
+from ops.office import start_command
+
 UNITS = ("cluster-portal-web.service", "cluster-portal-worker.service")
 BEGIN_WITHIN = 60  # seconds
 LOOK = 0.5
@@ -19,7 +21,8 @@ def begin_anew() -> str:
     """Stop web and worker so that systemd restarts them. Returns the result, or instructions for the operator."""
     before = {unit: state_of(unit) for unit in UNITS}
     if any(state.get("WorkingDirectory") != str(settings.DATA_DIR) for state in before.values()):
-        return f"{BY_HAND}."  # there is no systemd, or its units are those of another portal
+        start = start_command()  # there is no systemd, or its units are those of another portal
+        return f"Now start the portal, after stopping it if it still runs: {start}" if start else f"{BY_HAND}."
     if all(state["MainPID"] == "0" for state in before.values()):
         return "Web and worker are stopped; they can be started now."
     by_root = f"sudo systemctl restart {' '.join(UNITS)}"

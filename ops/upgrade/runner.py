@@ -17,6 +17,7 @@ from core.db.failover import has_several
 from ops.backups.create import make_backup
 from ops.backups.encryption import key_for
 from ops.backups.restore import restore_backup
+from ops.office import start_command
 from ops.upgrade import UpgradeError, processes
 from ops.upgrade.pending_migrations import has_tables, missing_migrations, needs_rest, unknown_migrations
 from ops.upgrade.steps import ON_THE_TABLES, WHILE_PAGES_GO_ON, ComplaintError, Step, checks, said_by
@@ -49,7 +50,8 @@ def upgrade(say: Callable[[str], None], *, is_stopped: bool = False, despite_che
             refuse_while_others_work()
             refuse_without_way_back()
         for step in WHILE_PAGES_GO_ON:
-            take(step, say, (f"Nothing was changed; the portal is running as before. {AGAIN}"))
+            still_running = "" if start_command() else "; the portal is running as before"
+            take(step, say, f"Nothing was changed{still_running}. {AGAIN}")
         if rests and backup_of_interrupted() is None:
             maintenance.begin()
             say("Maintenance page: shown")
@@ -127,7 +129,7 @@ def change_tables(say: Callable[[str], None], missing: list[str], *, rests: bool
         for name in checks():
             check(name, say, despite_checks=despite_checks)
     except BaseException as error:  # also Ctrl-C
-        how_it_stands = go_back(backup) if rests else GOES_ON
+        how_it_stands = go_back(backup) if rests else without_rollback()
         raise UpgradeError(f"{error or type(error).__name__}\n{how_it_stands}\n{AGAIN}") from error
 
 
@@ -169,6 +171,16 @@ def backup_of_interrupted() -> Path | None:
     return Path(facts["notes"]["backup"])
 
 
+def without_rollback() -> str:
+    if start := start_command():
+        return f"Nothing was rolled back, and no data is lost. {keep_working(start)}"
+    return GOES_ON
+
+
+def keep_working(start: str) -> str:
+    return f"To keep working meanwhile, install the previous release again and run: {start}"
+
+
 def go_back(backup: Path | None) -> str:
     """Roll back and return a description of the portal's state."""
     try:
@@ -179,6 +191,8 @@ def go_back(backup: Path | None) -> str:
     except Exception as error:  # noqa: BLE001 (stay in maintenance mode and report any failure)
         return f"The database could not be restored from {backup}: {error}\nThe maintenance page stays on."
     maintenance.end()
+    if start := start_command():
+        return f"The database is as it was before the upgrade. {keep_working(start)}"
     return (
         "The database is as it was before the upgrade, and the previous release is still running. Before restarting "
         "web or worker, put its code back in this folder (docs/operations/upgrading.md)."

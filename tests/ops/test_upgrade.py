@@ -17,6 +17,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
 from core import maintenance
+from ops import office
 from ops.backups.create import Made
 from ops.backups.retention import Backup
 from ops.upgrade import processes, runner, steps
@@ -90,6 +91,32 @@ def test_a_second_call_does_the_steps_again_and_nothing_else(upgrade):
 
     assert upgrade.run() == ["Settings", "Tables", "Now restart web and worker."]
     assert not upgrade.backup.exists()
+
+
+@pytest.fixture
+def installed_office(settings, monkeypatch):
+    settings.PLAIN_HTTP = True
+    monkeypatch.setattr(office, "IS_INSTALLED", True)
+    monkeypatch.setattr(office, "COMMAND", "cluster-portal")
+
+
+def test_office_is_told_to_start(upgrade, installed_office):
+    said = []
+
+    runner.upgrade(said.append)
+
+    assert said[-1] == "Now start the portal, after stopping it if it still runs: cluster-portal start"
+
+
+@pytest.mark.parametrize("missing", [ADDS, BREAKS])
+def test_failed_office_upgrade_names_start(upgrade, installed_office, missing):
+    upgrade.missing = missing
+    upgrade.does = fail
+
+    with pytest.raises(runner.UpgradeError, match="previous release again and run: cluster-portal start") as failure:
+        upgrade.run()
+
+    assert "still running" not in str(failure.value)
 
 
 def test_a_step_that_fails_is_taken_back_and_pages_go_on(upgrade):
