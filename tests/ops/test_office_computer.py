@@ -1,0 +1,138 @@
+"""The manual's section “On an office computer”, command by command, with the installed package."""
+
+import re
+import shutil
+import signal
+import subprocess
+import time
+from contextlib import contextmanager
+from http.cookiejar import CookieJar
+from urllib.parse import urlencode
+from urllib.request import HTTPCookieProcessor, ProxyHandler, build_opener
+
+import lxml.html
+import pytest
+from django.conf import settings
+
+from deploy.demo import is_ready
+from tests.support.live import free_port
+from tests.support.package import build, call, install, own_environment
+
+MANUAL = settings.BASE_DIR / "docs" / "operations"
+EXAMPLE_FOLDER = "/media/office/USB/portal"
+MOBILE = "09161234567"
+PASSWORD = "three blue rivers"
+INSTITUTION = "Work that must survive"
+
+
+def commands_under(page, heading):
+    section = (MANUAL / page).read_text(encoding="utf-8").partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    return re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
+
+
+def test_persian_page_has_the_same_commands():
+    english = commands_under("backups.md", "On an office computer")
+
+    assert len(english) == 2
+    assert commands_under("installation.fa.md", "روی رایانه دفتر") == english
+
+
+class Computer:
+    """A home folder with the package in ``~/my-cluster/.venv``, and the path at which it sees the drive."""
+
+    def __init__(self, home, program, port):
+        self.home = home
+        self.program = program
+        self.port = port
+        self.folder = home / "my-cluster"
+        self.drive = home / "USB" / "portal"
+        self.log = home / "log"
+        self.folder.mkdir(parents=True)
+        (self.folder / ".venv").symlink_to(program.parent.parent)
+
+    def run(self, *words, **environment):
+        done = call(self.program, *words, folder=self.folder, PWD=str(self.folder), **environment)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    @contextmanager
+    def following(self, commands):
+        """Run the manual's lines, of which the last starts the portal. The package is installed already."""
+        script = commands.replace(EXAMPLE_FOLDER, str(self.drive))
+        script = script.replace("python3 -m venv .venv && ", "").replace('pip install "$clone"\n', "")
+        script = script.replace("cluster-portal start\n", "exec cluster-portal start\n")
+        with self.log.open("w") as log:
+            process = subprocess.Popen(
+                ["bash", "-e", "-c", script],
+                cwd=self.home,
+                env=own_environment(HOME=str(self.home)),
+                stdin=subprocess.PIPE,
+                stdout=log,
+                stderr=log,
+            )
+        try:
+            process.stdin.write(b"en\n")  # setup asks for its language
+            process.stdin.close()
+            while not (is_ready(self.port) and (self.folder / "backups" / ".result-backup_copy").exists()):
+                assert process.poll() is None, self.log.read_text()
+                time.sleep(0.1)  # polling another process: there is nothing to wait on
+            yield Visitor(self.port)
+        finally:
+            process.send_signal(signal.SIGINT)
+            process.wait(timeout=60)
+
+    def copies(self):
+        return sorted(path.name for path in self.drive.glob("portal-*.tar"))
+
+
+class Visitor:
+    def __init__(self, port):
+        self.site = f"http://localhost:{port}"
+        self.opener = build_opener(ProxyHandler({}), HTTPCookieProcessor(CookieJar()))
+
+    def open(self, path, data=None):
+        with self.opener.open(f"{self.site}{path}", data, timeout=300) as response:
+            return response.read().decode()
+
+    def submit(self, path, **values):
+        forms = lxml.html.fromstring(self.open(path)).forms
+        form = next(form for form in forms if set(values) <= set(form.fields))
+        return self.open(form.action or path, urlencode(dict(form.form_values()) | values).encode())
+
+    def sign_in(self):
+        self.submit("/en/accounts/login/", login=MOBILE, password=PASSWORD)
+
+
+@pytest.mark.long
+@pytest.mark.sqlite
+def test_office_survives_the_loss_of_its_disk(tmp_path):
+    add_copy, restore = commands_under("backups.md", "On an office computer")
+    program = install(build(settings.BASE_DIR, "wheel", tmp_path / "wheel"), tmp_path / "installed")
+    port = free_port()
+    old = Computer(tmp_path / "old", program, port)
+    answers = [f"--site=localhost:{port}", "--admin-name=Clerk", f"--admin={MOBILE}"]
+    old.run("setup", "--no-input", *answers, "--cluster-name=Name", "--cluster-province=Yazd", ADMIN_PASSWORD=PASSWORD)
+    old.drive.parent.mkdir()
+
+    with old.following(add_copy) as clerk:
+        clerk.sign_in()
+        clerk.submit("/en/admin/council/institution/add/", name=INSTITUTION, kind="other")
+    old.run("backup")
+    copies = old.copies()
+    assert len(copies) == 2
+
+    new = Computer(tmp_path / "new", program, port)
+    old.drive.parent.rename(new.drive.parent)
+    shutil.rmtree(old.home)
+
+    with new.following(restore.replace("FILE.tar", copies[-1])) as clerk:
+        clerk.sign_in()
+        assert INSTITUTION in clerk.open("/en/admin/council/institution/")
+        assert re.search(r"Second backup copy:</span>\s+Succeeded", clerk.open("/en/admin/watch/"))
+    assert new.copies()[:-1] == copies
+
+    restored = new.log.read_text()
+    upgraded = new.run("upgrade")
+    for output in (restored, upgraded):
+        assert "after stopping it if it still runs: cluster-portal start\n" in output
+        assert re.findall(r"web and worker|503|security\.W\d+|WARNINGS", output) == []
