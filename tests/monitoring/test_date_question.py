@@ -50,9 +50,12 @@ def test_opening_the_page_confirms_nothing(clerk):
     assert date_check.must_wait()
 
 
-def test_only_the_shown_day_is_confirmed(clerk, clock):
+def test_only_the_shown_day_is_confirmed(clerk, facilitator, clock):
+    clock.move_to(dt.datetime.fromisoformat("2027-03-23T23:55+03:30"))
+    clerk.logout()
+    clerk.force_login(facilitator)
     form = form_with(clerk.get(PAGE), "day")
-    clock.shift(dt.timedelta(hours=9))  # past midnight in Tehran
+    clock.shift(dt.timedelta(minutes=10))
 
     page = clerk.post(PAGE, form, follow=True).text
 
