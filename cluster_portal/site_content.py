@@ -13,6 +13,7 @@ from actionplans.models import ActionPlan
 from core import modules
 from council.models import Decision, Institution, Meeting, ProgramYear, Seat
 from dues.models import FeeSchedule
+from editions.domain.closing.document import downloadable_report
 from handover.models import Criterion, Duty
 from ideas.models import Idea
 from market.models import CaseFigures, Finding, Need, ProcurementCase
@@ -36,6 +37,7 @@ def content_annotations(day: dt.date) -> dict[str, Any]:
         "progress": [years, ActionPlan.objects.approved()],
         "reach": [Course.objects.filter(state=Course.State.CLOSED), *(one.rows for one in sources(now=midnight))],
         "surveys": [ReturnRound.objects.exclude(published={}, closed_on=None)],
+        "closing_report": [downloadable_report()],
         "purchases": [CaseFigures.objects.all(), cases],
         "market": [Need.objects.filter(opened_at__isnull=False), Finding.objects.public()],
         "members": [DirectoryEntry.objects.all()],

@@ -157,6 +157,10 @@ class Cluster(models.Model):
         return min(last, year_of(self.handed_over_on)) if self.handed_over_on else last
 
     @property
+    def last_ordinal(self) -> int:
+        return self.last_year - self.first_year + 1
+
+    @property
     def ending_starts_on(self) -> dt.date:
         """The day from which the end of the programme is prepared."""
         day = year_bounds(self.last_year)[1] - LEAD_TIME

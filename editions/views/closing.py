@@ -2,7 +2,6 @@
 
 import re
 
-from django.contrib.auth.models import AnonymousUser
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils.module_loading import import_string
@@ -12,7 +11,7 @@ from django.views.decorators.http import require_safe
 from core import governance
 from core.cache.caching import public_page
 from documents.responses import word_response
-from editions.domain.closing.document import closing_document, programme_reports
+from editions.domain.closing.document import closing_document, downloadable_report
 from editions.models import ClosingReport, ClosingVersion
 from persian.digits import to_latin
 
@@ -21,8 +20,7 @@ FILES = "editions.documents.closing.files"  # slow to import: it writes Word fil
 
 def is_published() -> bool:
     """Whether the public can download it."""
-    is_public = ClosingReport.objects.visible_to(AnonymousUser()).exists()
-    return is_public and (ClosingVersion.objects.exists() or programme_reports().exists())
+    return downloadable_report().exists()
 
 
 @require_safe

@@ -8,7 +8,7 @@ Format 4 adds the years without a report and the criteria met at a sign-off by e
 """
 
 from django.contrib.auth.models import AnonymousUser
-from django.db.models import QuerySet
+from django.db.models import Exists, QuerySet
 
 from core import modules
 from council.models import Cluster, ProgramYear
@@ -17,7 +17,7 @@ from editions.domain.document.handover import exception_counts, sign_off
 from editions.domain.document.results import purchase_facts, year_rows
 from editions.domain.document.values import texts
 from editions.domain.result_lines import Document
-from editions.models import ClosingReport, YearEdition
+from editions.models import ClosingReport, ClosingVersion, YearEdition
 from editions.models.closing import CRITERIA
 from persian.jalali import today, year_of
 from reports.domain.reading.reading import read_years, round_of
@@ -27,6 +27,12 @@ def programme_reports() -> QuerySet[YearEdition]:
     """The published annual reports of the programme's years, oldest first."""
     rows = YearEdition.objects.filter(state=YearEdition.State.PUBLISHED, year__in=ProgramYear.objects.of_programme())
     return rows.select_related("year", "decision").defer("document").order_by("year__year")
+
+
+def downloadable_report() -> QuerySet[ClosingReport]:
+    """The closing report, if the public can download it."""
+    has_content = Exists(ClosingVersion.objects.all()) | Exists(programme_reports())
+    return ClosingReport.objects.visible_to(AnonymousUser()).filter(has_content)
 
 
 def begun_years() -> range:
