@@ -53,15 +53,17 @@ class ActionplansConfig(AppConfig):
         from actionplans.hooks import paper as paper_corrections
         from actionplans.hooks import subjects as linked
         from actionplans.hooks.decision_links import paper_links, plan_links
+        from actionplans.hooks.planning_queues import meeting_panel
         from actionplans.services import accept_fundings, dropping, run_plan_proposals
         from actionplans.services.earlier_approval import undo_earlier_approval
         from actionplans.services.redating import follow_date
         from actionplans.services.undoing import undo_fundings, undo_plans
         from council.registries import effects, redating, subjects
-        from council.registries.panels import decision_links
+        from council.registries.panels import decision_links, meeting_panels
 
         decision_links.register(paper_links)
         decision_links.register(plan_links)
+        meeting_panels.register(10, meeting_panel)
         effects.register(
             "plans", run_plan_proposals, kinds=kinds.plan_kinds(), undo=undo_plans, guard=refuse_dependents
         )

@@ -1,6 +1,7 @@
 """Dashboard tasks for an upcoming year: plan it, approve it, start it."""
 
 import datetime as dt
+from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q
 from django.urls import reverse
@@ -10,21 +11,32 @@ from accounts.registries.waiting import Kind, WaitingItem
 from actionplans.admin.planning.years import planning_url
 from actionplans.models import ActionPlan, Funding
 from core.governance import gettext as _
-from council.models import Cluster, ProgramYear
+from council.models import Cluster, Meeting, ProgramYear
 from council.models.cluster import LEAD_TIME
 from persian.digits import localised
 from persian.jalali import format_day, today
 
 
-def next_steps(user: User) -> list[WaitingItem]:
-    """Years whose plans the council has approved, and approved ones that have begun. One query."""
+def next_steps(user: User, *, meeting: Meeting | None = None) -> list[WaitingItem]:
+    """Years whose plans the council has approved, and approved ones that have begun. One query.
+
+    With a ``meeting``, only the years of which it approved a plan.
+    """
     if not user.has_perm("council.approve_year"):
         return []
     tabled = ActionPlan.objects.awaiting_approval().filter(year=OuterRef("pk"))
     approved = ActionPlan.objects.approved().filter(year=OuterRef("pk"))
     is_decided = Q(Exists(approved), ~Exists(tabled), state=ProgramYear.State.PLANNING)
     has_begun = Q(state=ProgramYear.State.APPROVED, start__lte=today())
-    return [next_step(year) for year in ProgramYear.objects.filter(is_decided | has_begun).order_by("year")]
+    years = ProgramYear.objects.filter(is_decided | has_begun).order_by("year")
+    if meeting:
+        years = years.filter(Exists(approved.filter(approved_by__agenda_item__meeting=meeting)))
+    return [next_step(year) for year in years]
+
+
+def meeting_panel(meeting: Meeting, user: User) -> dict[str, Any] | None:
+    steps = next_steps(user, meeting=meeting)
+    return {"template": "admin/actionplans/year_steps.html", "context": {"steps": steps}} if steps else None
 
 
 def next_step(year: ProgramYear) -> WaitingItem:

@@ -12,6 +12,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.urls import reverse
+from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
@@ -22,6 +23,12 @@ from core.admin.record_parts import Event, Fact, RowList, admin_url, facts_of, i
 
 RECENT_EVENTS = 10
 NOT_FACTS = {"id", "is_sample", "key", "password", "row_version", "slug", "state"}
+
+
+def return_url(request: HttpRequest) -> str:
+    """The page of this site that linked to a form with ``?next=``, to which saving or cancelling returns."""
+    url = request.GET.get("next", "")
+    return url if url.startswith("/") and url_has_allowed_host_and_scheme(url, allowed_hosts=None) else ""
 
 
 class RecordAdmin(admin.ModelAdmin):
@@ -109,7 +116,13 @@ class RecordAdmin(admin.ModelAdmin):
         context = context | {"form": context["adminform"].form} | page
         return super().render_change_form(request, context, *args, **kwargs)
 
+    def response_post_save_add(self, request: HttpRequest, obj: Any) -> Any:
+        back = return_url(request)
+        return redirect(back) if back else super().response_post_save_add(request, obj)
+
     def response_post_save_change(self, request: HttpRequest, obj: Any) -> Any:
+        if back := return_url(request):
+            return redirect(back)
         if self.opens_on_record:
             return redirect(self.with_list_filters(request, admin_url(obj)))
         return super().response_post_save_change(request, obj)
@@ -133,7 +146,8 @@ class RecordAdmin(admin.ModelAdmin):
         has_list = not self.is_single and self.has_view_or_change_permission(request)
         back = reverse(f"admin:{self.opts.app_label}_{self.opts.model_name}_changelist" if has_list else "admin:index")
         context = {
-            "back": self.with_list_filters(request, admin_url(obj) if obj and self.opens_on_record else back),
+            "back": return_url(request)
+            or self.with_list_filters(request, admin_url(obj) if obj and self.opens_on_record else back),
             "help_page": self.help_page,
             "add_another": self.add_another and self.has_add_permission(request),
         }

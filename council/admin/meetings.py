@@ -7,7 +7,6 @@ from django.shortcuts import redirect
 from django.template.defaultfilters import linebreaksbr
 from django.urls import path, reverse
 from django.utils.html import format_html
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext
 
@@ -15,6 +14,7 @@ from accounts.admin.replaced_forms import ReplacedFormAdmin
 from core.admin.actions import Action
 from core.admin.admin import DeclaredList, WorkingDaysAdmin, column, jalali_year_filter
 from core.admin.record_parts import Row, RowList, admin_url
+from core.admin.records import return_url
 from core.admin.tabs import CURRENT, ChoiceTabs, tab_filter
 from core.db.pagination import how_many
 from council import services
@@ -126,8 +126,7 @@ class MeetingAdmin(WorkingDaysAdmin, ClosingAdmin, RowsShownAdmin, CouncilAdmin,
 
     def response_post_save_add(self, request, obj):
         """A new meeting opens in the editor, unless the user came from a page that needs it (``?next=``)."""
-        back = request.GET.get("next", "")
-        if back.startswith("/") and url_has_allowed_host_and_scheme(back, allowed_hosts=None):
+        if back := return_url(request):
             return redirect(back)
         return redirect("admin:council_meeting_board", obj.pk)
 

@@ -79,6 +79,7 @@ class DecisionLinks:
 
 
 decision_links = DecisionLinks()
+meeting_panels = Panels()  # what follows a meeting's decisions, on its page in the admin
 member_panels = Panels()  # cards of a council member's dashboard; the subject is None
 member_record_panels = Panels()  # cards of their “My record” page
 decision_panels = Panels(is_record=True)

@@ -28,6 +28,7 @@ from council.admin.editor.steps import lead_of, may_take, next_steps, stages_of
 from council.documents.paper import unreached
 from council.domain.calling.proposals import last_sent
 from council.models import AgendaItem, Decision, EditorDraft, Meeting
+from council.registries.panels import meeting_panels
 from council.services.early_start import can_hold_today
 from council.templatetags.council import meeting_name
 from persian.digits import localised
@@ -274,6 +275,12 @@ def may_call_second(board, user):
     return is_missed and not is_done and board.rule is not None and user.has_perm("council.call_meeting")
 
 
+def follow_ups(board, user):
+    """Panels of what the meeting's decisions call for. No query until one is adopted."""
+    has_adopted = any(line.decision.number for item in board.items for line in item.decisions)
+    return meeting_panels.of(board.meeting, user) if has_adopted else []
+
+
 def context_of(board, user):
     """What the agenda, the attendance and the preview are drawn from."""
     is_editable = may_edit(board.meeting, user)
@@ -292,6 +299,7 @@ def context_of(board, user):
         "lead": lead_of(board),
         "may_hold_today": is_editable and can_hold_today(board.meeting) and user.has_perm("council.call_meeting"),
         "may_call_second": may_call_second(board, user),
+        "follow_ups": follow_ups(board, user),
         "item_kinds": AgendaItem.Kind.choices,
     }
 
