@@ -20,6 +20,7 @@ from actionplans.forms import funding_label
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
 from actionplans.notifications.visits import visits_url
 from actionplans.registries.measures import awaiting_totals
+from core import cluster_settings
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
@@ -123,6 +124,12 @@ def without_final_report(year: ProgramYear, request: HttpRequest) -> Kind:
     )
 
 
+def is_last_year(year: ProgramYear) -> bool:
+    """Whether the programme ends with it, and no network has taken over that could continue its work."""
+    cluster = cluster_settings.cluster()
+    return cluster is not None and not cluster.allows_year(year.ordinal + 1)
+
+
 def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = ()) -> HttpResponse:
     """``ending``: the ticked activities, when the form is shown again."""
     found, is_closed = open_in(year), year.state == CLOSED
@@ -130,6 +137,8 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
     taken = [] if is_closed else list(taken_along(year))
     gone = {row.continues_id for row in taken}
     unfinished = list(left_behind(year)) if is_closed else [row for row in found.unfinished if row.pk not in gone]
+    is_last = is_last_year(year)
+    default = ENDS if is_last else GOES_ON
     context = admin.site.each_context(request) | {
         "opts": ActionPlan._meta,
         "title": _("Close the year"),
@@ -143,8 +152,10 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
             if kind.rows
         ],
         "awaiting_totals": [] if is_closed else awaiting_totals(year),
+        "is_last": is_last,
         "unfinished": [
-            (row, row in ending if request.method == "POST" else row.after_year == ENDS) for row in unfinished
+            (row, row in ending if request.method == "POST" else (row.after_year or default) == ENDS)
+            for row in unfinished
         ],
         "seen": found.version,
     }
@@ -222,7 +233,7 @@ def money_meetings_and_visits(found: OpenInYear, visits: str) -> list[Kind]:
         ),
         Kind(
             _("Budget lines not approved by a decision"),
-            _("They lapse when the year closes. Enter them again for one of next year’s plans."),
+            _("They lapse when the year closes. If they are still needed, enter them again for a later plan."),
             [(funding_label(row), f"{money}{row.pk}/change/") for row in found.pledged],
         ),
         Kind(

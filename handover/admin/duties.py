@@ -2,8 +2,10 @@
 
 from django import forms
 from django.contrib import admin
+from django.contrib.auth.context_processors import PermWrapper
 from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
+from django.template.loader import render_to_string
 from django.urls import path, reverse
 from django.utils.translation import gettext_lazy
 
@@ -153,6 +155,11 @@ class DutyAdmin(ReplacedListAdmin, WorkingDaysAdmin, ClosingAdmin, CouncilAdmin)
             return self.record_fieldsets
         details = (gettext_lazy("Details"), {"fields": ["shown_owner", "shown_giver", "due_on"]})
         return [details, *self.record_fieldsets[1:]]
+
+    def record_notes(self, request: HttpRequest, obj: Duty | None) -> list[str]:
+        if obj is None or obj.state != Duty.State.TRANSFERRED:
+            return []
+        return [render_to_string("admin/handover/awaits_officer.html", {"perms": PermWrapper(request.user)})]
 
     def record_actions(self, request: HttpRequest, obj: Duty) -> list[Action]:
         for name, (title, _service, before, _after) in STEPS.items():

@@ -131,7 +131,11 @@ class PersonField(forms.CharField):
 class OfficerForm(forms.ModelForm):
     """Who acts for a network; the person is named by an address, because staff see no list of users."""
 
-    person = PersonField(label=_("user (email or mobile number)"), max_length=254)
+    person = PersonField(
+        label=_("user (email or mobile number)"),
+        max_length=254,
+        help_text=_("They need an account, but no role. An administrator can add one under “Users”."),
+    )
 
     class Meta:
         model = NetworkOfficer

@@ -54,9 +54,10 @@ def pdf_data(day):
 
 def standing_words(found, duties):
     accepted = sum(duty.state == Duty.State.ACCEPTED for duty in duties)
-    return _(
-        "Readiness %(share)s%%; %(met)s of %(all)s required criteria met; %(done)s of %(duties)s tasks accepted."
-    ) % {
+    text = _("Readiness %(share)s%%; %(met)s of %(all)s required criteria met; %(done)s of %(duties)s tasks accepted.")
+    if not duties:
+        text = _("Readiness %(share)s%%; %(met)s of %(all)s required criteria met.")
+    return text % {
         "share": percent(found.share),
         "met": number(found.met),
         "all": number(found.must_haves),

@@ -13,12 +13,13 @@ from actionplans.domain import leftovers
 from actionplans.hooks import queues
 from actionplans.models import ActionPlan, Activity, Funding
 from actionplans.registries import year_guards
-from council.models import ProgramYear
+from council.models import Cluster, ProgramYear
 from filing.models import StateChange
 from persian.jalali import to_gregorian
 from tests.actionplans import build_plans
 from tests.actionplans.build_desk import entries, row, save
 from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.refusals import refusal_messages
 
 pytestmark = pytest.mark.django_db
@@ -47,6 +48,22 @@ def after_year(plan):
     return list(plan.activities.order_by("number").values_list("after_year", flat=True))
 
 
+@pytest.mark.parametrize(
+    ("cluster", "fate"),
+    [({"years": 3}, "ends"), ({"years": 4}, "goes_on"), ({"handed_over_on": dt.date(2025, 3, 1)}, "goes_on")],
+    ids=["last year", "extended", "handed over"],
+)
+def test_work_continues_only_into_a_next_year(client, facilitator, plan, cluster, fate):
+    Cluster.objects.update(**cluster)
+    with time_machine.travel(FARVARDIN):
+        client.force_login(facilitator)
+        page = client.get(CLOSE).text
+        submit_form(client, CLOSE, button="Close the year")
+
+    assert ("continue next year" in page) is (fate == "goes_on")
+    assert set(after_year(plan)) == {fate, ""}
+
+
 def test_the_page_lists_what_is_open_and_what_happens_to_each(client, facilitator, plan):
     build.funding(plan, approved=1_000_000)
     build.funding(plan)
@@ -63,7 +80,7 @@ def test_the_page_lists_what_is_open_and_what_happens_to_each(client, facilitato
         ("Budget lines not approved by a decision", 1),
         ("Supervision visits due", 5),
     ]
-    assert [(one.number, ends) for one, ends in context["unfinished"]] == [(1, False), (3, False)]
+    assert [(one.number, ends) for one, ends in context["unfinished"]] == [(1, True), (3, True)]  # the last year
     assert all(client.get(url).status_code == 200 for kind in context["kinds"] for _words, url in kind.rows)
 
 

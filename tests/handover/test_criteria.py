@@ -27,7 +27,7 @@ def test_the_default_list_brings_ten_criteria_all_to_be_confirmed(staff):
     assert (made, len(rows), sum(row.weight for row in rows)) == (10, 10, Decimal(100))
     assert [row.order for row in rows] == list(range(1, 11))
     assert {row.confirmed_by for row in rows} == {None}
-    assert [row.key for row in rows if row.threshold is None] == ["own-income"]
+    assert {row.key: row.threshold for row in rows if row.threshold != 3} == {"records-and-accounts": 4}
     assert {row.source_en for row in rows} == {"The portal’s default list; to be confirmed by the council"}
     assert StateChange.objects.filter(model="handover.criterion", new="to be confirmed", by=staff).count() == 10
 

@@ -10,15 +10,18 @@ from lxml import html
 
 from accounts.domain import roles
 from accounts.models import User
+from council.models import Decision, Seat
 from editions.models.closing import CRITERIA
 from editions.services.verifying import faults
+from handover.models import Criterion, HandoverClosing
 from handover.services import assess
+from members.models import Network
 from persian.jalali import today
 from post.tasks.clock import works
 from tests.handover import build_handover
 from tests.support import build
 from tests.support.ending import morning
-from tests.support.journeys import Clerk, Person
+from tests.support.journeys import Clerk, Person, press
 from tests.support.paper import scan
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db, pytest.mark.usefixtures("english", "no_messages")]
@@ -97,6 +100,10 @@ def invite_successor(clerk):
     groups = [group.pk for group in Group.objects.filter(name__in=[roles.ADMINISTRATOR, roles.STAFF])]
     clerk.follow("Dashboard", "Users", "Add user")
     clerk.press("Save", {"full_name": "Successor", "email": "successor@example.org", "groups": groups})
+    return copy_invitation(clerk)
+
+
+def copy_invitation(clerk):
     if "/accounts/invitation/" not in clerk.page.source:
         clerk.press("*link*")
     return re.search(r"https?://[^/\s]+(/[^\s\"<]*invitation/[^\s\"<]+)", clerk.page.source)[1]
@@ -136,6 +143,65 @@ def test_office_hands_over(clerk):
     assert "One of the network’s own years." in public("progress/1404/")
     assert "Online shop" in public("progress/1404/")
     assert list(faults()) == []
+
+
+def hand_over_task(clerk):
+    clerk.follow("Dashboard", "Handover", "Add a task", "Add a network")
+    clerk.press("Save", {"name": "Carpet Network", "kind": "inclusive", "legal_form": "association"})
+    clerk.page = clerk.page.browser.open("/en/admin/")  # the pop-up has closed
+    clerk.follow("Handover", "Add a task")
+    task = {"title": "Keep the accounts", "due_on": today().isoformat()}
+    clerk.press("Save", task | {"holder_seat": Seat.objects.get().pk, "receiver": Network.objects.get().pk})
+    clerk.follow("Start working jointly*")
+    clerk.press("Start working jointly")
+    clerk.follow("Hand over *")
+    clerk.press("Hand over")
+    assert "An officer of the network must sign in and accept this task." in clerk.text
+
+
+def accept_task_as_new_officer(clerk):
+    clerk.follow("Users", "Add user")
+    clerk.press("Save", {"full_name": "Officer", "email": "officer@example.org"})
+    invitation = copy_invitation(clerk)
+    clerk.follow("Handover", "Officers", "Add network officer")
+    office = {"network": Network.objects.get().pk, "person": "officer@example.org", "valid_from": today().isoformat()}
+    clerk.press("Save", office)
+
+    page = Person().open(invitation).forms[-1].submit().accepted()
+    page = press(page, "Save password", {"password*": build.PASSWORD})
+    [respond] = page.tree.xpath("//main//a[contains(., 'Respond')]/@href")
+    press(page.browser.open(respond), "Accept*")
+
+
+def meet_default_criteria(clerk):
+    """Each at its neighbours' pass score of 3; only the records need full marks."""
+    clerk.follow("Handover", "Add the default criteria")
+    clerk.press("Add the default criteria")
+    clerk.follow("Assess")
+    records = Criterion.objects.get(key="records-and-accounts")
+    clerk.press("Review before recording", {"*-score": "3", "*-note": "Seen.", f"*[!0-9]{records.pk}-score": "4"})
+    clerk.press("Record scores")
+    clerk.follow("Handover", "Record confirmation")
+    criteria = list(Criterion.objects.values_list("pk", flat=True))
+    clerk.press("Mark as confirmed", {"decision": Decision.objects.adopted().get().pk, "criteria": criteria})
+
+
+def test_office_hands_over_without_an_exception(clerk):
+    clerk.follow("Dashboard", "Switch on “Handover”")
+    clerk.press("Save", {"handover": "on"})
+    hand_over_task(clerk)
+    accept_task_as_new_officer(clerk)
+    meet_default_criteria(clerk)
+    clerk.follow("Dashboard", "Propose the sign-off")
+    clerk.press("Propose the sign-off")
+    hold_meeting(clerk)
+    publish_closing_report(clerk)
+
+    page = public("handover/")
+    assert HandoverClosing.objects.get(state="closed").exception == ""
+    assert "7 of 7 required criteria met" in page
+    assert "1 of 1 tasks accepted" in page
+    assert "Closing report (PDF)" in page
 
 
 def crawl(*paths):

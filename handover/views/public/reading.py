@@ -96,7 +96,7 @@ class Line:
     @property
     def status(self):
         """The word of ``includes/status.html``."""
-        if self.newest is None:
+        if self.newest is None or self.criterion.threshold is None:
             return "not_started"
         return "done" if self.is_met else "behind"
 
@@ -203,5 +203,6 @@ def scorecard(request):
     card = read_scorecard(user=request.user, day=day)
     page = Paginator(card.duties, DUTIES_ON_A_PAGE).get_page(request.GET.get("page"))
     context = {"room": "handover", "card": card, "page": page, "day": day, "run_by": run_by()}
+    context["is_over"] = bool(card.closing or governance.handed_over_on())
     with governance.as_of(day):
         return render(request, "handover/scorecard.html", context)
