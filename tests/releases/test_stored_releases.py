@@ -3,23 +3,27 @@
 On PostgreSQL the same database says whether its pages are compiled: nobody has counted its rows, as after any loading.
 """
 
+import hashlib
+
 import pytest
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from django.utils.html import strip_tags
 
 from accounts.domain import roles
 from accounts.models import User
+from actionplans.models import ActionPlan
 from filing.models import StateChange
 from tests.releases import stored
 from tests.reports.shown import section
 from tests.support.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
-COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce", "36635e1c", "e7e6b684"]
-WITHOUT_SAMPLE = {"e7e6b684"}  # it added no migration
+COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce", "36635e1c", "e7e6b684", "c4d5b7cb"]
+WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb"}  # they added no table or column, and changed no row
 if connection.vendor == "postgresql":
     COMMITS = [commit for commit in COMMITS if commit not in WITHOUT_SAMPLE]
 # The others are upgraded by ``make test-extended``.
@@ -28,6 +32,14 @@ IN_CI = {"sqlite": {COMMITS[0], "a54099ce", COMMITS[-1]}, "postgresql": {COMMITS
 SMALL_OFFICE = "36635e1c", "used"
 # A default office after its third year, with a published annual report.
 ENDED_OFFICE = "e7e6b684", "used"
+# A default office in its second year, with the first year's report in schema 9.
+RUNNING_OFFICE = "c4d5b7cb", "used"
+PUBLISHED_SHA256 = {
+    "snapshot.json": "663f95269ae64d3fa5e4a35699f71e6f7cbeb49899c9ec1474232327581f4faf",
+    "report.pdf": "80cc3361cb90dd8a16f2dad2adad8668fcf9ddbb2ec324e872515d1fbc1f625d",
+    "report.xlsx": "83051a1e3dd53226921e48551e0af6b16341db348a9fd07a6b315841d2940d9c",
+    "report.csv": "34db064ac1093ce76fed407be970fd20a326ba12548f6a931ef0884d239cbd32",
+}
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -151,6 +163,8 @@ def test_it_opens_whole(release):
         check_small_office(visitor)
     elif (release.commit, STORED[connection.vendor]) == ENDED_OFFICE:
         check_ended_office(visitor)
+    elif (release.commit, STORED[connection.vendor]) == RUNNING_OFFICE:
+        check_running_office(visitor)
     else:
         check_sample(visitor)
 
@@ -180,6 +194,37 @@ def check_ended_office(visitor):
     assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
     assert "64 reported, not verified" in section(Client().get("/en/progress/1403/"), "achieved").text
     assert "رایانه نمونه دز" in Client().get("/members/").text
+
+
+def check_running_office(visitor):
+    assert len(visitor.met) > 90
+    assert {"/council/meetings/1402-01/minutes.pdf", "/trainings/course-1402-05/"} <= set(visitor.met)
+    check_desks(User.objects.get(email="clerk@cluster.example"), DESKS["admin"])
+    plans = {
+        (1401, 1, "closed"): "آموزش بسته‌بندی",
+        (1401, 2, "closed"): "سردخانه مشترک",
+        (1401, 3, "closed"): "نمایشگاه تهران",
+        (1402, 1, "running"): "آموزش بسته‌بندی",
+        (1402, 2, "running"): "سردخانه مشترک",
+        (1402, 3, "running"): "نشان تجاری مشترک",
+    }
+    assert set(ActionPlan.objects.values_list("year__year", "number", "state")) == set(plans)
+    for (year, number, _state), title in plans.items():
+        assert title in Client().get(f"/progress/{year}/plans/{number}/").text
+    directory = Client().get("/members/").text
+    for firm in ("خرمای زرین", "رطب جنوب", "کبکاب دشتستان", "شیره نخل"):
+        assert firm in directory
+    assert Client().get("/certificates/3BEB-GA4Z-9G4E-8D3N-569R/").status_code == 200
+    check_published_report("/progress/1401/editions/1/")
+
+
+def check_published_report(address):
+    for name, digest in PUBLISHED_SHA256.items():
+        assert hashlib.sha256(Client().get(address + name).getvalue()).hexdigest() == digest, name
+    page = " ".join(strip_tags(Client().get(f"/en{address}").text).split())
+    assert "88.3% reported by the secretariat, not verified" in page
+    assert "65.0% reported, not verified. Last report 20 March 2023." in page
+    assert "ضایعات درصد 20 at most 12 17 —" in page
 
 
 def check_desks(user, desks):
