@@ -81,20 +81,22 @@ class Book:
         self.hidden = [sheet.name for sheet in sheets if sheet.visible != SheetVisibleEnum.Visible]
         self.archive = zipfile.ZipFile(io.BytesIO(content)) if content.startswith(b"PK") else None
         self.parts = sheet_parts(self.archive) if self.archive and "xl/workbook.xml" in self.archive.namelist() else {}
+        self.is_ods = self.archive is not None and not self.parts
 
     @cached_property
     def oversized(self) -> list[str]:
         """The sheets that exceed the limits. Those of an XLSX file are never parsed; XLS and ODS are loaded whole."""
         if self.archive and self.parts:
             return [name for name in self.sheets if is_oversized(self.archive, self.parts[name])]
-        return [name for name in self.sheets if is_beyond(*self.book.get_sheet_by_name(name).end or (0, 0))]
+        ends = {name: self.book.get_sheet_by_name(name, load_merged_cells=False).end for name in self.sheets}
+        return [name for name, end in ends.items() if end and is_beyond(*end)]
 
     def sheet(self, name: str) -> "CalamineSheet":
         """Parsed once, because that is most of the work."""
         if name in self.oversized:
             raise too_many_rows()
         if name not in self.parsed:
-            self.parsed[name] = self.book.get_sheet_by_name(name)
+            self.parsed[name] = self.book.get_sheet_by_name(name, load_merged_cells=not self.is_ods)
         return self.parsed[name]
 
     def rows(self, name: str, most: int | None = None) -> Iterator[list[Any]]:
@@ -132,7 +134,7 @@ class Book:
                 grid.rows[row][column] = number_format.apply(grid.rows[row][column])
         for (row, column), fault in looks.faults.items():
             grid.put(row, column, fault)
-        grid.merge(self.sheet(name).merged_cell_ranges or looks.merged)
+        grid.merge(looks.merged if self.is_ods else self.sheet(name).merged_cell_ranges)
         return grid
 
     def appearance(self, name: str) -> Appearance:
