@@ -32,7 +32,7 @@ def media_storage(url: str, key: str, secret: str) -> dict[str, Any]:
     if find_spec("storages") is None or find_spec("boto3") is None:
         raise ImproperlyConfigured(
             "MEDIA_STORAGE_URL needs a library that is not installed: "
-            f"{sys.executable} -m pip install 'django-storages[s3]'"
+            f"{sys.executable} -m pip install 'django-storages[s3]~=1.14'"
         )
     return {
         "BACKEND": "filing.bucket.BucketStorage",

@@ -1,5 +1,6 @@
 """The package that people install: built here, installed elsewhere, with a folder of its own for each portal."""
 
+import io
 import re
 import signal
 import sqlite3
@@ -8,18 +9,24 @@ import time
 import tomllib
 import zipfile
 from contextlib import closing, contextmanager
+from secrets import token_urlsafe
 from urllib.request import urlopen
 
 import pytest
 from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
+from docx import Document
 from packaging.requirements import Requirement
+from pypdf import PdfReader
 
 from deploy.demo import is_ready
 from tests.post.mail_server import MailServer
 from tests.post.provider import Provider
 from tests.releases.stored import RELEASES, restore_sqlite, unpack
+from tests.spreadsheets.workbooks import WRITERS, Page
+from tests.support.http_user import HttpUser
 from tests.support.live import free_port
-from tests.support.package import asked_by, build, call, install, own_environment
+from tests.support.package import asked_by, build, call, install, install_newest, own_environment
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite]  # what is installed is the same for both databases
 ROOT = settings.BASE_DIR
@@ -69,7 +76,7 @@ def test_the_package_asks_for_the_libraries_of_the_checkout(wheel, program):
     assert {str(one).lower() for one in asked if not one.marker} == {
         str(Requirement(line)).lower() for line in wanted if line
     }
-    assert [str(one) for one in asked if one.marker] == ['django-storages[s3]>=1.14; extra == "s3"']
+    assert [str(one) for one in asked if one.marker] == ['django-storages[s3]~=1.14; extra == "s3"']
 
 
 def test_the_command_says_in_both_languages_what_comes_next(program, tmp_path):
@@ -187,6 +194,55 @@ def test_the_installed_command_sets_up_a_portal_of_ones_own(program, tmp_path):
         until(lambda: is_ready(port) and any(folder.glob("backups/[!.]*")), process, tmp_path / "log")
     assert process.returncode == 0
     assert not is_ready(port)
+
+
+@pytest.mark.release
+def test_the_newest_allowed_libraries_work(wheel, tmp_path):
+    """The package ignores the pins that every other test runs with. This one needs the package index."""
+    program = install_newest(wheel, tmp_path / "installed")
+    port = free_port()
+    log = tmp_path / "log"
+    folder = tmp_path / "office"
+    open_stored_office(program, folder, port)
+
+    with begun(program, "serve", "--port", str(port), folder=folder, log=log) as process:
+        until(lambda: is_ready(port), process, log)
+        clerk = HttpUser(port)
+        clerk.open("/en/accounts/login/")
+        clerk.submit(login="clerk@cluster.example", password="three blue rivers")
+        for ending, write in WRITERS.items():
+            clerk.open("/en/admin/council/seat/import/")
+            clerk.submit(file=SimpleUploadedFile(f"seats.{ending}", write(seats_with_one_role(ending))))
+            clerk.submit(act="write")
+        pdf = PdfReader(io.BytesIO(get(port, "/en/progress/1402/state.pdf")))
+        word = Document(io.BytesIO(get(port, "/en/progress/1402/state.docx")))
+
+    with closing(sqlite3.connect(folder / "db.sqlite3")) as database:
+        seats = database.execute("SELECT person FROM council_seat WHERE role = 'observer'").fetchall()
+    assert {person for (person,) in seats} == {f"{name} {ending}" for name in ("Sara", "Nima") for ending in WRITERS}
+    assert "2023/24" in pdf.pages[0].extract_text()
+    assert "2023/24" in " ".join(paragraph.text for paragraph in word.paragraphs)
+    assert re.findall(r".*(?:Traceback| ERROR ).*", log.read_text()) == []
+
+
+def open_stored_office(program, folder, port):
+    unpack(RELEASES / "c4d5b7cb" / "used-media.tar.gz", folder)
+    restore_sqlite(RELEASES / "c4d5b7cb", "used", folder).rename(folder / "db.sqlite3")
+    (folder / ".env").write_text(f"PLAIN_HTTP=1\nSECRET_KEY={token_urlsafe(64)}\nSITE_URL=http://localhost:{port}\n")
+    password = "clerk = User.objects.get(); clerk.set_password('three blue rivers'); clerk.save()"
+    for words in (["upgrade"], ["shell", "-c", password]):
+        done = call(program, *words, folder=folder)
+        assert done.returncode == 0, done.stdout + done.stderr
+
+
+def seats_with_one_role(ending):
+    """The second person's role is only in a merged cell."""
+    rows = [
+        ["Name", "Role", "Voting", "From"],
+        [f"Sara {ending}", "observer", "no", "1402/02/01"],
+        [f"Nima {ending}", None, "no", "1402/02/01"],
+    ]
+    return Page(rows, merged=["B2:B3"])
 
 
 @contextmanager

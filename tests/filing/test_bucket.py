@@ -4,6 +4,7 @@ import io
 import os
 import subprocess
 import sys
+import tomllib
 
 import boto3
 import pytest
@@ -215,7 +216,7 @@ def test_settings_that_lead_nowhere_are_refused(url, key, told):
         media_storage(url, key, "secret")
 
 
-def test_the_start_says_how_to_install_the_library_that_is_missing():
+def test_the_start_says_how_to_install_the_library_that_is_missing(settings):
     without = "import sys; sys.modules['storages'] = None; import cluster_portal.settings"
     environment = os.environ | {"MEDIA_STORAGE_URL": "s3://b", "MEDIA_STORAGE_KEY": "k", "MEDIA_STORAGE_SECRET": "s"}
 
@@ -223,4 +224,6 @@ def test_the_start_says_how_to_install_the_library_that_is_missing():
         [sys.executable, "-c", without], env=environment, capture_output=True, text=True, check=False
     )
 
-    assert ended.stderr.splitlines()[-1].endswith(f"{sys.executable} -m pip install 'django-storages[s3]'")
+    project = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    (extra,) = project["optional-dependencies"]["s3"]
+    assert ended.stderr.splitlines()[-1].endswith(f"{sys.executable} -m pip install '{extra}'")

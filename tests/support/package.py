@@ -44,6 +44,14 @@ def install(wheel, home):
     return home / "bin" / "cluster-portal"
 
 
+def install_newest(wheel, home):
+    """The command, installed as the README says: pip takes the newest versions allowed from the package index."""
+    venv.create(home, symlinks=True)
+    command = [sys.executable, "-m", "pip", "--python", home / "bin" / "python", "install", "--quiet", "--no-input"]
+    subprocess.run([*command, "--no-compile", wheel], check=True)
+    return home / "bin" / "cluster-portal"
+
+
 def asked_by(place):
     text = next(place.glob("cluster_portal-*.dist-info/METADATA")).read_text()
     return re.findall(r"^Requires-Dist: (.+)$", text, re.MULTILINE)
