@@ -19,7 +19,7 @@ from core import modules
 from persian.jalali import today
 
 WAYS, WAITING_SHOWN = "accounts/start_ways.html", 6
-HASTE = [Kind.PERSON, Kind.LATE, Kind.MEETING, Kind.REST]
+HASTE = [Kind.WARNING, Kind.PERSON, Kind.LATE, Kind.MEETING, Kind.REST]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -21,6 +21,7 @@ class Kind(StrEnum):
     LATE = "late"  # a day has passed, or something stands still
     REST = "rest"
     MEETING = "meeting"  # said by the card of the council's next meeting
+    WARNING = "warning"  # data is at risk: shown above everything else, with its hint
 
 
 @dataclass(frozen=True)

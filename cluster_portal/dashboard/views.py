@@ -57,6 +57,7 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "budget": budget_of(years[0].year, user) if years else None,
         "meeting": meeting_card(user, items),
         "waiting": items,
+        "warnings": pending[Kind.WARNING],
         "people": pending[Kind.PERSON],
         "late": pending[Kind.LATE],
         "for_meetings": [item for item in pending[Kind.MEETING] if item.is_task],

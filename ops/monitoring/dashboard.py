@@ -10,21 +10,27 @@ from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 from ops.monitoring.readings import MAY_LOOK, Reading
-from ops.monitoring.second_copy import has_work_to_lose, second_copy
+from ops.monitoring.second_copy import has_work_to_lose, last_copy, missing_copy
 
 
 def waiting_items(user: User) -> list[WaitingItem]:
     """Problems that no other dashboard queue shows. A query each while a backup or its copy is missing."""
     if not user.has_perm(MAY_LOOK):
         return []
-    backups = [backup(), *second_copy(), *nightly_results()]
+    backups = [backup(), *last_copy(), *nightly_results()]
     readings = [*web_server(), site(), mail_server(), *backups, *disks(), errors(), slow_pages()]
     wrong = [reading for reading in readings if reading.is_wrong and not can_wait(reading)]
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
         "Mail server, backup, disks, error pages."
     )
     title, url = _("System problems"), reverse("admin:watch")
-    return [WaitingItem(len(wrong), title, url, hint, urgent=True, is_task=False, kind=Kind.LATE)]
+    problems = WaitingItem(len(wrong), title, url, hint, urgent=True, is_task=False, kind=Kind.LATE)
+    return [problems, *(copy_warning(reading) for reading in missing_copy() if reading.is_wrong)]
+
+
+def copy_warning(reading: Reading) -> WaitingItem:
+    title = _("Set up a second copy of the backups.")
+    return WaitingItem(1, title, reverse("admin:watch"), reading.say(), urgent=True, is_task=False, kind=Kind.WARNING)
 
 
 def can_wait(reading: Reading) -> bool:

@@ -64,7 +64,7 @@ def waiting_items(user: User) -> list[WaitingItem]:
     """One query."""
     if not user.has_perm(MAY_LOOK) or not date_check.is_in_doubt():
         return []
-    return [WaitingItem(1, question(), reverse("admin:confirm_date"), str(WAITING), urgent=True, kind=Kind.LATE)]
+    return [WaitingItem(1, question(), reverse("admin:confirm_date"), str(WAITING), urgent=True, kind=Kind.WARNING)]
 
 
 @for_who_may(MAY_LOOK)

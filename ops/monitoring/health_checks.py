@@ -25,7 +25,7 @@ from ops.monitoring.date_question import computer_date
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 from ops.monitoring.readings import HOUR, LOOKS, MINUTE, TWICE, Reading, Words, moment_of
-from ops.monitoring.second_copy import second_copy
+from ops.monitoring.second_copy import last_copy, missing_copy
 from ops.monitoring.shared_services import PROMOTE, bucket, standby
 from ops.unavailable import lacks_its_tables
 from persian.digits import localised
@@ -53,7 +53,8 @@ def read_all() -> list[Reading]:
         site(),
         mail_server(),
         backup(),
-        *second_copy(),
+        *missing_copy(),
+        *last_copy(),
         *nightly_results(),
         *disks(),
         *bucket(),

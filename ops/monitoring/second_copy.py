@@ -21,10 +21,10 @@ from ops.office import is_office
 TITLE = _("Second backup copy")
 
 
-def second_copy() -> list[Reading]:
-    """One query in an office that has no second copy."""
+def last_copy() -> list[Reading]:
+    """The result of the last copy, if one is set up."""
     if not settings.BACKUP_COPY:
-        return [missing_copy()] if is_office() else []
+        return []
     claim = last_result(COPY_CLAIM)
     if claim and claim.problem:
         advice = _(
@@ -41,15 +41,18 @@ def second_copy() -> list[Reading]:
     return [recorded(COPY, TITLE, advice, f"{COMMAND} backup")]
 
 
-def missing_copy() -> Reading:
+def missing_copy() -> list[Reading]:
+    """For an office without a second copy: a problem once it has work to lose. One query there."""
+    if settings.BACKUP_COPY or not is_office():
+        return []
     try:
         is_needed = not maintenance.is_resting() and has_work_to_lose()
     except DatabaseError:  # which has its own check
         is_needed = False
-    return Reading(
+    reading = Reading(
         COPY,
         TITLE,
-        lambda: gettext("All backups are on this computer’s disk. Set up a copy on a USB drive."),
+        lambda: gettext("All backups are on this computer’s disk. Keep a copy on a USB drive."),
         is_wrong=is_needed,
         is_known=False,
         advice=_(
@@ -58,6 +61,7 @@ def missing_copy() -> Reading:
         ),
         command=f"{COMMAND} setup --existing keep",
     )
+    return [reading]
 
 
 def has_work_to_lose() -> bool:

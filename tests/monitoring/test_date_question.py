@@ -34,6 +34,16 @@ def test_dashboard_asks_for_the_date(clerk):
     assert f'href="{PAGE}"' in page
 
 
+def test_question_precedes_the_tasks(clerk):
+    page = clerk.get("/en/admin/").text
+
+    assert page.index("until you confirm it") < page.index('id="todo"')
+
+
+def test_account_page_lists_the_question(clerk):
+    assert QUESTION in clerk.get("/en/accounts/").text
+
+
 def test_question_is_jalali_in_persian(clerk):
     assert "آیا امروز سه‌شنبه ۳ فروردین ۱۴۰۶ است؟" in clerk.get("/admin/").text
 

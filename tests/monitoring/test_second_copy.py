@@ -10,9 +10,10 @@ from django.db import OperationalError
 from ops.monitoring import second_copy
 from tests.members import build_firms
 from tests.support import build
+from tests.support.journeys import Person
 
-pytestmark = pytest.mark.django_db
-WARNING = "Set up a copy on a USB drive."
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
+WARNING = "Keep a copy on a USB drive."
 STATUS = "/en/admin/watch/"
 
 
@@ -34,10 +35,11 @@ def back_up():
 
 
 @pytest.mark.parametrize("work", [lambda: build.approve(build.activity().plan), build_firms.firm], ids=["plan", "firm"])
-def test_office_with_work_is_warned_once(office, work):
+def test_office_with_work_is_warned_once(office, healthy, work):
     work()
 
-    assert office.get("/en/admin/").text.count(WARNING) == 1
+    assert Person(healthy).admin("index").text.count(WARNING) == 1
+    assert "System problems" not in office.get("/en/admin/").text
     assert [reading.command.rpartition("manage.py ")[2] for reading in copy_problems(office)] == [
         "setup --existing keep"
     ]
@@ -66,7 +68,7 @@ def test_check_survives_a_lost_database(office, monkeypatch):
 
     monkeypatch.setattr(second_copy, "has_work_to_lose", fail)
 
-    assert [reading.is_wrong for reading in second_copy.second_copy()] == [False]
+    assert [reading.is_wrong for reading in second_copy.missing_copy()] == [False]
 
 
 @pytest.mark.django_db(transaction=True)

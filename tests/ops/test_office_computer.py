@@ -6,15 +6,12 @@ import signal
 import subprocess
 import time
 from contextlib import contextmanager
-from http.cookiejar import CookieJar
-from urllib.parse import urlencode
-from urllib.request import HTTPCookieProcessor, ProxyHandler, build_opener
 
-import lxml.html
 import pytest
 from django.conf import settings
 
 from deploy.demo import is_ready
+from tests.support.http_user import HttpUser
 from tests.support.live import free_port
 from tests.support.package import build, call, install, own_environment
 
@@ -76,7 +73,7 @@ class Computer:
             while not (is_ready(self.port) and (self.folder / "backups" / ".result-backup_copy").exists()):
                 assert process.poll() is None, self.log.read_text()
                 time.sleep(0.1)  # polling another process: there is nothing to wait on
-            yield Visitor(self.port)
+            yield sign_in(self.port)
         finally:
             process.send_signal(signal.SIGINT)
             process.wait(timeout=60)
@@ -85,22 +82,16 @@ class Computer:
         return sorted(path.name for path in self.drive.glob("portal-*.tar"))
 
 
-class Visitor:
-    def __init__(self, port):
-        self.site = f"http://localhost:{port}"
-        self.opener = build_opener(ProxyHandler({}), HTTPCookieProcessor(CookieJar()))
+def sign_in(port):
+    clerk = HttpUser(port)
+    clerk.open("/en/accounts/login/")
+    clerk.submit(login=MOBILE, password=PASSWORD)
+    return clerk
 
-    def open(self, path, data=None):
-        with self.opener.open(f"{self.site}{path}", data, timeout=300) as response:
-            return response.read().decode()
 
-    def submit(self, path, **values):
-        forms = lxml.html.fromstring(self.open(path)).forms
-        form = next(form for form in forms if set(values) <= set(form.fields))
-        return self.open(form.action or path, urlencode(dict(form.form_values()) | values).encode())
-
-    def sign_in(self):
-        self.submit("/en/accounts/login/", login=MOBILE, password=PASSWORD)
+def text_of(clerk, path):
+    clerk.open(path)
+    return " ".join(clerk.page.text_content().split())
 
 
 @pytest.mark.long
@@ -115,8 +106,9 @@ def test_office_survives_the_loss_of_its_disk(tmp_path):
     old.drive.parent.mkdir()
 
     with old.following(add_copy) as clerk:
-        clerk.sign_in()
-        clerk.submit("/en/admin/council/institution/add/", name=INSTITUTION, kind="other")
+        clerk.open("/en/admin/council/institution/add/")
+        clerk.page.xpath("//select[@name='kind']")[0].value = "other"
+        clerk.submit(name=INSTITUTION)
     old.run("backup")
     copies = old.copies()
     assert len(copies) == 2
@@ -126,9 +118,8 @@ def test_office_survives_the_loss_of_its_disk(tmp_path):
     shutil.rmtree(old.home)
 
     with new.following(restore.replace("FILE.tar", copies[-1])) as clerk:
-        clerk.sign_in()
-        assert INSTITUTION in clerk.open("/en/admin/council/institution/")
-        assert re.search(r"Second backup copy:</span>\s+Succeeded", clerk.open("/en/admin/watch/"))
+        assert INSTITUTION in text_of(clerk, "/en/admin/council/institution/")
+        assert "Second backup copy: Succeeded" in text_of(clerk, "/en/admin/watch/")
     assert new.copies()[:-1] == copies
 
     restored = new.log.read_text()
