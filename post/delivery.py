@@ -15,6 +15,7 @@ from post.failures import Fault, fault_of, is_dead_address
 from post.gateways.responses import NeedsStaff, own_sentence
 from post.models import Message
 from post.sms_help import ask_for_help, help_came
+from post.tasks import date_check
 
 logger = logging.getLogger(__name__)
 
@@ -86,15 +87,23 @@ def reason_to_drop(message):
 
 
 def drop(message, reason):
-    row = Message.objects.filter(pk=message.pk)
-    row.drop(reason)
-    row.update(is_in_transit=message.is_in_transit, attempts=message.attempts - 1)  # as they were before the claim
+    Message.objects.filter(pk=message.pk).drop(reason)
+    release(message)
+
+
+def release(message: Message) -> None:
+    """Undo the claim of a message that was not tried."""
+    Message.objects.filter(pk=message.pk).update(is_in_transit=message.is_in_transit, attempts=message.attempts - 1)
 
 
 def deliver(message, resting):
     """One try. Whatever the channel raises is kept in the row: a failed mail must never stop the next one."""
     try:
-        if reason := reason_to_drop(message):
+        reason = reason_to_drop(message)
+        if reason == Message.DropReason.OBSOLETE and date_check.is_in_doubt():
+            release(message)  # it may be obsolete only by a wrong date; the lease says when it is checked again
+            return 0
+        if reason:
             drop(message, reason)
             return 0
         kept = SENDERS[message.channel](message)

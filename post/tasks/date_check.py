@@ -6,7 +6,7 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
 
-from post.models import SignOfLife
+from post.models import Message, SignOfLife
 from post.tasks.heartbeat import STUCK_AFTER
 
 LAST_RUN = "scheduler"
@@ -14,6 +14,7 @@ WAITING = "waiting scheduler"
 LONGEST_GAP = dt.timedelta(days=25)  # longer than the Nowruz holidays, shorter than a mistyped month
 LONGEST_WAIT = dt.timedelta(hours=24)  # of the worker's running time, so that a server resumes unattended
 LONGEST_ROUND = dt.timedelta(seconds=STUCK_AFTER)  # a longer pause between two checks means that it was off
+LATEST_RETRY = dt.timedelta(days=2)  # a message that is due later was postponed under a wrong date
 
 
 def last_run() -> dt.datetime | None:
@@ -50,5 +51,8 @@ def accept_date() -> dt.datetime:
     """End any wait, and return the moment that later dates are compared with."""
     now = timezone.now()
     SignOfLife.objects.update_or_create(name=LAST_RUN, defaults={"at": now})
-    SignOfLife.objects.filter(name=WAITING).delete()
+    has_waited, _rows = SignOfLife.objects.filter(name=WAITING).delete()
+    if has_waited:
+        postponed = Message.objects.filter(state=Message.State.WAITING, next_try_at__gt=now + LATEST_RETRY)
+        postponed.update(next_try_at=now)
     return now

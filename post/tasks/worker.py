@@ -85,7 +85,7 @@ def do_works(stop: threading.Event, every: float) -> None:
 
 
 def run_clock() -> None:
-    if not maintenance.is_resting() and date_check.must_wait():
+    if maintenance.is_resting() or date_check.must_wait():
         return
     try:
         call_command("tick")

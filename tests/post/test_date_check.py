@@ -10,6 +10,8 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from market.models import Need
+from post import kinds
+from post.models import Message
 from post.services import send_later
 from post.tasks import clock as scheduler
 from post.tasks import date_check
@@ -175,6 +177,25 @@ def test_sending_and_imports_go_on(clock, runs, monkeypatch):
     assert runs == []
     assert done == ["import"]
     assert [message.to for message in mail.outbox] == [["reader@example.org"]]
+
+
+@pytest.mark.parametrize(("is_date_right", "state"), [(False, "sent"), (True, "dropped")])
+def test_message_is_not_dropped_by_a_doubtful_date(clock, runs, monkeypatch, is_date_right, state):
+    monkeypatch.setattr(kinds, "still_applies", lambda _message: timezone.now() < NOON + 7 * DAY)
+    send_later(channel="mail", to="firm@example.org", subject="Tender", body="Text", key="date/2")
+    clock.shift(31 * DAY)
+    call_command("worker", "--once")
+    assert Message.objects.values_list("state", "attempts").get() == ("waiting", 0)
+
+    if is_date_right:
+        date_check.accept_date()
+        clock.shift(ROUND)
+    else:
+        clock.move_to(NOON + ROUND)
+    run_clock()
+    call_command("worker", "--once")
+
+    assert Message.objects.get().state == state
 
 
 @pytest.mark.usefixtures("cluster", "runs")
