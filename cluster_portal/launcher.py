@@ -13,8 +13,8 @@ from django.utils import timezone
 from core import maintenance
 from core.paths import PROGRAM
 from core.processes import ProcessGroup
-from ops.backups.results import COPY, last_result
 from ops.backups.retention import last_backup
+from ops.backups.second_copy import last_copy_result
 
 SERVE = "import sys; sys.path[0] = sys.argv[1]; from cluster_portal.command import serve_pages; serve_pages()"
 MANAGE = (sys.executable, str(PROGRAM / "manage.py"))
@@ -58,9 +58,9 @@ class Nightly:
 
 
 def is_backup_due(now: dt.datetime) -> bool:
-    """Daily, and at once when a second copy has just been set up."""
+    """Daily, and at once when a second copy has just been set up or moved."""
     backup = last_backup()
-    is_copy_untried = bool(settings.BACKUP_COPY) and last_result(COPY) is None
+    is_copy_untried = bool(settings.BACKUP_COPY) and last_copy_result() is None
     return backup is None or now - backup.time >= BACKUP_EVERY or is_copy_untried
 
 

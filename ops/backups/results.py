@@ -2,9 +2,10 @@
 
 import json
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from django.conf import settings
 
@@ -12,7 +13,6 @@ from ops.backups.folders import give_name, private_file
 
 PREFIX = ".result-"
 COPY = "backup_copy"
-COPY_CLAIM = "backup_copy_claim"  # has a problem while the folder of the copy is another portal's
 LONGEST = 300  # characters of a problem
 
 
@@ -22,18 +22,27 @@ class Result(NamedTuple):
 
 
 def record_result(name: str, problem: str) -> None:
+    record(name, Result(time.time(), problem[:LONGEST]))
+
+
+def record(name: str, values: Sequence[object]) -> None:
     """A folder that cannot be written takes no backup either, and that raises its own alert."""
     path = Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"
     unfinished = path.with_name(f"{path.name}.new")
     with suppress(OSError):
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         with private_file(unfinished) as file:
-            file.write(json.dumps([time.time(), problem[:LONGEST]]).encode())
+            file.write(json.dumps(values).encode())
         give_name(unfinished, path)
 
 
 def last_result(name: str) -> Result | None:
+    values = read_record(name)
+    return Result(*values) if values else None
+
+
+def read_record(name: str) -> list[Any]:
     try:
-        return Result(*json.loads((Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}").read_bytes()))
+        return list(json.loads((Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}").read_bytes()))
     except (OSError, ValueError):
-        return None
+        return []

@@ -4,17 +4,26 @@ import secrets
 import shutil
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 from django.conf import settings
 
 from ops.backups.folders import UNFINISHED, give_name, leave_to_owner, private_file
-from ops.backups.results import COPY, COPY_CLAIM, record_result
+from ops.backups.results import COPY, Result, last_result, read_record, record, record_result
 from ops.backups.retention import remove_outdated, time_of
 
 OWNER = ".portal"
+TARGET = "backup_copy_target"
 OF_ANOTHER = (
     "another portal keeps its backups there. Set BACKUP_COPY to a separate folder. If that portal no longer exists,"
 )
+
+
+class Target(NamedTuple):
+    """The folder that the last copy went to, and whether it had another portal's mark."""
+
+    folder: str
+    is_claimed: bool = False
 
 
 class ClaimedError(Exception):
@@ -26,19 +35,29 @@ def copy_away(place: Path) -> list[str]:
     if not settings.BACKUP_COPY:
         return []
     away = Path(settings.BACKUP_COPY)
-    claim = ""
+    is_claimed = False
     try:
         write_copy(place, away)
     except ClaimedError:
-        claim = f"No copy was written to {away}: {OF_ANOTHER} delete {away / OWNER}."
-        faults = [claim]
+        is_claimed = True
+        faults = [f"No copy was written to {away}: {OF_ANOTHER} delete {away / OWNER}."]
     except OSError as error:
         faults = [f"No copy was written to {away}: {error.strerror or error}."]
     else:
         faults = remove_outdated(away, time_of(place))
-    record_result(COPY_CLAIM, claim)
+    record(TARGET, Target(settings.BACKUP_COPY, is_claimed))
     record_result(COPY, " ".join(faults))
     return faults
+
+
+def last_target() -> Target:
+    """Releases before 0.10.0 recorded none."""
+    return Target(*(read_record(TARGET) or [settings.BACKUP_COPY]))
+
+
+def last_copy_result() -> Result | None:
+    """None until a copy to the present BACKUP_COPY was tried."""
+    return last_result(COPY) if last_target().folder == settings.BACKUP_COPY else None
 
 
 def write_copy(place: Path, away: Path) -> None:

@@ -5,22 +5,21 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from core.command_name import COMMAND
-from ops.backups.results import last_result
+from ops.backups.results import Result, last_result
 from ops.monitoring.readings import Reading, Words, moment_of
 from ops.upgrade.steps import checks
 
 
 def nightly_results() -> list[Reading]:
     advice = _("Stored data no longer matches its checksums. This command checks again and lists what is affected.")
+    command = f"{COMMAND} nightly --checks-only"
     return [
-        recorded(name, format_lazy(_("Nightly check {name}"), name=name), advice, f"{COMMAND} nightly --checks-only")
+        recorded(name, last_result(name), format_lazy(_("Nightly check {name}"), name=name), advice, command)
         for name in checks()
     ]
 
 
-def recorded(name: str, title: Words, advice: Words, command: str) -> Reading:
-    result = last_result(name)
-
+def recorded(name: str, result: Result | None, title: Words, advice: Words, command: str) -> Reading:
     def say() -> str:
         if result is None:
             return gettext("Not run yet.")

@@ -12,8 +12,8 @@ from actionplans.models import ActionPlan
 from core import maintenance
 from core.command_name import COMMAND
 from members.models import Firm
-from ops.backups.results import COPY, COPY_CLAIM, last_result
-from ops.backups.second_copy import OWNER
+from ops.backups.results import COPY
+from ops.backups.second_copy import OWNER, last_copy_result, last_target
 from ops.monitoring.nightly import recorded
 from ops.monitoring.readings import Reading
 from ops.office import is_office
@@ -25,20 +25,20 @@ def last_copy() -> list[Reading]:
     """The result of the last copy, if one is set up."""
     if not settings.BACKUP_COPY:
         return []
-    claim = last_result(COPY_CLAIM)
-    if claim and claim.problem:
+    result = last_copy_result()
+    if last_target().is_claimed:
         advice = _(
             "The folder in BACKUP_COPY is marked as another portal’s, as it is after a restore on a new computer. If "
             "that portal no longer runs, this command removes the mark and makes a backup. If it does, choose another "
             "folder."
         )
         mark = Path(settings.BACKUP_COPY) / OWNER
-        return [recorded(COPY, TITLE, advice, f"rm -f {quote(str(mark))} && {COMMAND} backup")]
+        return [recorded(COPY, result, TITLE, advice, f"rm -f {quote(str(mark))} && {COMMAND} backup")]
     advice = _(
         "The newest backup is on this machine only. Check that the folder in BACKUP_COPY is mounted and has free "
         "space, then make a backup."
     )
-    return [recorded(COPY, TITLE, advice, f"{COMMAND} backup")]
+    return [recorded(COPY, result, TITLE, advice, f"{COMMAND} backup")]
 
 
 def missing_copy() -> list[Reading]:

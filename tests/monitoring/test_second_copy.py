@@ -6,7 +6,9 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 from django.db import OperationalError
+from django.utils import timezone
 
+from cluster_portal.launcher import is_backup_due
 from ops.monitoring import second_copy
 from tests.members import build_firms
 from tests.support import build
@@ -69,6 +71,18 @@ def test_check_survives_a_lost_database(office, monkeypatch):
     monkeypatch.setattr(second_copy, "has_work_to_lose", fail)
 
     assert [reading.is_wrong for reading in second_copy.missing_copy()] == [False]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_new_folder_inherits_no_result(office, settings, tmp_path):
+    settings.BACKUP_COPY = str(tmp_path)
+    back_up()
+    assert not is_backup_due(timezone.now())
+
+    settings.BACKUP_COPY = str(tmp_path / "new drive")
+
+    assert is_backup_due(timezone.now())
+    assert "backup_copy" in {reading.name for reading in office.get(STATUS).context["unknown"]}
 
 
 @pytest.mark.django_db(transaction=True)

@@ -135,7 +135,7 @@ def test_it_says_one_line_and_only_its_owner_may_read_it(backup_folder, settings
         ".lock",
         ".portal",
         ".result-backup_copy",
-        ".result-backup_copy_claim",
+        ".result-backup_copy_target",
         newest.place.name,
     ]
     copied = tmp_path / "away" / newest.place.name
