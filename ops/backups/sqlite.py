@@ -20,7 +20,7 @@ PAGES = 100  # written in one step; the smallest database has ten times as many
 
 PATIENCE = 20  # seconds to wait for another writer
 TABLES = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
-IN_USE = "Another process is writing to the database. Stop web and worker, and restore again."
+IN_USE = "Another process is writing to the database. Stop the portal, and restore again."
 
 
 def living_file() -> Path:

@@ -17,7 +17,8 @@ from ops.setup.mail import SCHEMES
 from ops.setup.parsers import GATEWAYS
 
 SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET|FALLBACKS")
-LOGIN = re.compile(r"(?<=://)([^:/]*):.*@")
+LOGIN = re.compile(r"(?<=://)([^:/@]*):[^@]*@")
+WEB_LOGIN = re.compile(r"(?<=://).*@")
 HIDDEN = "••••"
 FIRST_LINE = "# See .env.example for what each setting means and for the other available settings.\n"
 
@@ -31,6 +32,8 @@ def shown(text: str) -> list[str]:
 
 
 def without_password(address: str) -> str:
+    if address.startswith("http"):  # a webhook's user may be a token
+        return WEB_LOGIN.sub(f"{HIDDEN}@", address)
     return LOGIN.sub(rf"\1:{HIDDEN}@", address)
 
 

@@ -84,7 +84,7 @@ def refuse_newer_tables() -> None:
     if unknown := unknown_migrations():
         raise UpgradeError(
             f"The database is from a later release than this one, {settings.PORTAL_VERSION}: it has {unknown[-1]}. "
-            "Nothing was changed. Put the later release in this folder."
+            "Nothing was changed. Install the later release."
         )
 
 

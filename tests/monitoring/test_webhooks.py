@@ -97,5 +97,6 @@ def test_check_refuses_an_unescaped_password(settings, login, errors):
     assert "s3c" not in str(found)
 
 
-def test_setup_hides_the_whole_password():
-    assert shown("WATCH_URL=https://me@example.org:p@ss@host/a") == ["WATCH_URL=https://me@example.org:••••@host/a"]
+@pytest.mark.parametrize("login", ["me@example.org:p@ss", "token"])
+def test_setup_hides_the_whole_login(login):
+    assert shown(f"WATCH_URL=https://{login}@host/a") == ["WATCH_URL=https://••••@host/a"]

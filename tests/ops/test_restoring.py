@@ -234,7 +234,7 @@ def test_a_file_that_somebody_holds_is_not_waited_for_without_end(tmp_path, monk
 
     with sqlite.opened(living) as other, beside.alone():
         other.execute("BEGIN IMMEDIATE")
-        with pytest.raises(create.BackupError, match=r"^Another process is writing .*Stop web and worker"):
+        with pytest.raises(create.BackupError, match=r"^Another process is writing .*Stop the portal"):
             beside.take_place()
 
 
