@@ -13,14 +13,13 @@ from django.utils.http import urlencode
 
 from accounts.domain.current_user import signed_in_user
 from actionplans import services
-from actionplans.domain.leftovers import OpenInYear, open_in
+from actionplans.domain.leftovers import OpenInYear, default_after_year, open_in
 from actionplans.domain.progress.figures import year_progress
 from actionplans.domain.supervision import ever_had_supervisor
 from actionplans.forms import funding_label
 from actionplans.models import ActionPlan, Activity, Funding, Indicator, IndicatorReading, ProgressEntry
 from actionplans.notifications.visits import visits_url
 from actionplans.registries.measures import awaiting_totals
-from core import cluster_settings
 from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
@@ -124,12 +123,6 @@ def without_final_report(year: ProgramYear, request: HttpRequest) -> Kind:
     )
 
 
-def is_last_year(year: ProgramYear) -> bool:
-    """Whether the programme ends with it, and no network has taken over that could continue its work."""
-    cluster = cluster_settings.cluster()
-    return cluster is not None and not cluster.allows_year(year.ordinal + 1)
-
-
 def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = ()) -> HttpResponse:
     """``ending``: the ticked activities, when the form is shown again."""
     found, is_closed = open_in(year), year.state == CLOSED
@@ -137,8 +130,7 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
     taken = [] if is_closed else list(taken_along(year))
     gone = {row.continues_id for row in taken}
     unfinished = list(left_behind(year)) if is_closed else [row for row in found.unfinished if row.pk not in gone]
-    is_last = is_last_year(year)
-    default = ENDS if is_last else GOES_ON
+    default = default_after_year(year)
     context = admin.site.each_context(request) | {
         "opts": ActionPlan._meta,
         "title": _("Close the year"),
@@ -152,7 +144,7 @@ def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = (
             if kind.rows
         ],
         "awaiting_totals": [] if is_closed else awaiting_totals(year),
-        "is_last": is_last,
+        "is_last": default == ENDS,
         "unfinished": [
             (row, row in ending if request.method == "POST" else (row.after_year or default) == ENDS)
             for row in unfinished

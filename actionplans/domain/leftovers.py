@@ -22,6 +22,7 @@ from actionplans.models import (
 )
 from actionplans.models.plan import ActivityQuerySet
 from actionplans.models.undecided import undecided
+from core import cluster_settings
 from council.models import Decision, Meeting, ProgramYear
 
 
@@ -98,3 +99,10 @@ def unfinished_activities(year: ProgramYear) -> ActivityQuerySet:
     rows = rows.exclude(plan__state=ActionPlan.State.STOPPED).in_newest_baseline()
     rows = rows.with_standing(as_of=default_day(year)).select_related("plan__year")
     return rows.filter(Q(standing__isnull=True) | Q(standing__lt=100)).order_by("plan__number", "number")
+
+
+def default_after_year(year: ProgramYear) -> str:
+    """Unfinished work continues, unless the programme ends with this year and no network has taken over."""
+    cluster = cluster_settings.cluster()
+    is_last = cluster is not None and not cluster.allows_year(year.ordinal + 1)
+    return Activity.AfterYear.ENDS if is_last else Activity.AfterYear.GOES_ON

@@ -88,13 +88,13 @@ def settle_closed(plan: ActionPlan, *, by: User) -> None:
 
 
 def settle_leftovers(plan: ActionPlan, *, by: User) -> None:
-    """What became unfinished goes on in the next year; what became complete is left over no longer."""
+    """What became unfinished goes on if there is a next year; what became complete is left over no longer."""
     unfinished = set(leftovers.unfinished_activities(plan.year).filter(plan=plan).values_list("pk", flat=True))
     for activity in plan.activities.select_for_update(of=("self",)).order_by("number"):
         if activity.pk not in unfinished:
             say_after(activity, "", by=by)
         elif not activity.after_year:
-            say_after(activity, AfterYear.GOES_ON, by=by)
+            say_after(activity, leftovers.default_after_year(plan.year), by=by)
 
 
 @transaction.atomic

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.middleware import FACTORS
+from core import governance
 from council.domain.addresses import absolute
 from council.models import Cluster
 from council.services.brand import brand_at
@@ -75,16 +76,20 @@ def closing_words():
 
 
 def criterion_row(row):
+    is_over = governance.handed_over_on() is not None
+    no_threshold = "—" if is_over else _("to be set by the council")
+    unconfirmed = "—" if is_over else _("To be confirmed by the council")
+    unmet = _("No pass score") if row.threshold is None else _("Not met")
     return {
         "text": str(row),
         "must_have": _("required") if row.must_have else "",
         "weight": number(row.weight),
-        "threshold": _("to be set by the council") if row.threshold is None else number(row.threshold),
+        "threshold": no_threshold if row.threshold is None else number(row.threshold),
         "score": number(row.score),
         "day": format_day(row.scored_on) if row.scored_on else "",
         "is_met": row.is_met_by(row.score),
-        "standing": _("Met") if row.is_met_by(row.score) else _("Not met"),
-        "confirmed": str(row.confirmed_by) if row.confirmed_by else _("To be confirmed by the council"),
+        "standing": _("Met") if row.is_met_by(row.score) else unmet,
+        "confirmed": str(row.confirmed_by) if row.confirmed_by else unconfirmed,
     }
 
 

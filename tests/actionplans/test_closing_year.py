@@ -64,6 +64,17 @@ def test_work_continues_only_into_a_next_year(client, facilitator, plan, cluster
     assert set(after_year(plan)) == {fate, ""}
 
 
+@pytest.mark.parametrize(("years", "fate"), [(3, "ends"), (4, "goes_on")])
+def test_late_cut_continues_only_into_a_next_year(facilitator, supervisor, plan, years, fate):
+    Cluster.objects.update(years=years)
+    activity = plan.activities.get(number=2)
+    with time_machine.travel(FARVARDIN):
+        services.close_year(year=plan.year, by=facilitator)
+        services.verify_entry(entry=activity.entries.get(), percent=Decimal(60), reason="کمتر است", by=supervisor)
+
+    assert after_year(plan)[1] == fate
+
+
 def test_the_page_lists_what_is_open_and_what_happens_to_each(client, facilitator, plan):
     build.funding(plan, approved=1_000_000)
     build.funding(plan)

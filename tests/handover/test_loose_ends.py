@@ -2,8 +2,9 @@
 
 import pytest
 
-from handover.documents.checklist import standing_words
+from handover.documents.checklist import pdf_data, standing_words
 from handover.domain.standing import readiness_of
+from persian.jalali import today
 from tests.handover import build_handover
 from tests.support import build
 from tests.support.ending import morning, sign_off
@@ -58,6 +59,15 @@ def test_score_without_a_pass_score_has_no_verdict():
 
     assert "No pass score" in scorecard()
     assert "Not met" not in scorecard()
+
+
+def test_checklist_follows_the_page(staff):
+    build_handover.criterion(3, threshold=None)
+    sign_off(staff)
+
+    [row] = pdf_data(today())["criteria"]
+
+    assert [row["threshold"], row["standing"], row["confirmed"]] == ["—", "No pass score", "—"]
 
 
 def test_admin_awaits_no_confirmation_afterwards(staff):
