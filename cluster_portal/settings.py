@@ -12,6 +12,7 @@ from csp.constants import NONE, SELF
 from django.core.exceptions import ImproperlyConfigured
 from django.utils.translation import gettext_lazy as _
 
+from cluster_portal.log_config import log_config
 from cluster_portal.media_storage import media_storage
 from core.env_file import Environment
 from core.paths import PROGRAM, data_folder, settings_path
@@ -388,15 +389,4 @@ LOG_FORMAT = env.str("LOG_FORMAT", default="line")
 if LOG_FORMAT not in {"line", "json"}:
     raise ImproperlyConfigured("Set LOG_FORMAT to line or json, or leave it unset.")
 LOG_LEVEL = env.str("LOG_LEVEL", default="INFO").upper() or "INFO"
-LOGGING = {
-    "version": 1,
-    "disable_existing_loggers": False,
-    "formatters": {
-        "line": {"()": "ops.logs.LineFormatter"},
-        "json": {"()": "ops.logs.JsonFormatter"},
-    },
-    "handlers": {"console": {"class": "logging.StreamHandler", "formatter": LOG_FORMAT, "level": LOG_LEVEL}},
-    # Django's own handlers would write what was typed.
-    "loggers": {"django": {"handlers": []}, "django.server": {"handlers": ["console"], "propagate": False}},
-    "root": {"handlers": ["console"], "level": LOG_LEVEL},
-}
+LOGGING = log_config(formatter=LOG_FORMAT, level=LOG_LEVEL)
