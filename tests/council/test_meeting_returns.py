@@ -2,6 +2,7 @@
 
 import pytest
 
+from core.admin.records import return_url
 from council.models import Meeting, ProgramYear
 from persian.jalali import today
 from tests.support import build
@@ -69,12 +70,8 @@ def test_ended_seat_form_returns(staff):
 
 
 @pytest.mark.parametrize("target", ["//other.example/", "https://other.example/", "/\\other.example"])
-def test_form_returns_to_no_other_site(clerk, target):
-    clerk.page = clerk.page.browser.admin("council_councilrule_add", next=target)
-
-    clerk.press("Save")
-
-    assert clerk.page.url.endswith("/council/councilrule/")
+def test_form_returns_to_no_other_site(rf, target):
+    assert return_url(rf.get("/", {"next": target})) == ""
 
 
 def test_vote_on_plans_offers_approving_the_year(staff):

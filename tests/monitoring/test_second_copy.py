@@ -9,6 +9,7 @@ from django.db import OperationalError
 from django.utils import timezone
 
 from cluster_portal.launcher import is_backup_due
+from core import maintenance
 from ops.monitoring import second_copy
 from tests.members import build_firms
 from tests.support import build
@@ -62,6 +63,13 @@ def test_others_are_not_warned(office, settings, name, value):
     setattr(settings, name, value)
 
     assert WARNING not in office.get(STATUS).text
+
+
+def test_upgrade_keeps_the_check_off_the_database(office, django_assert_num_queries):
+    maintenance.begin()
+
+    with django_assert_num_queries(0):
+        second_copy.missing_copy()
 
 
 def test_check_survives_a_lost_database(office, monkeypatch):

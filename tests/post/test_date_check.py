@@ -9,6 +9,7 @@ from django.core import mail
 from django.core.management import call_command
 from django.utils import timezone
 
+from core import maintenance
 from market.models import Need
 from post import kinds
 from post.models import Message
@@ -155,6 +156,13 @@ def test_portal_without_a_last_run_is_not_asked(clock):
     clock.shift(365 * DAY)
 
     assert not date_check.must_wait()
+
+
+def test_upgrade_keeps_the_check_off_the_database(django_assert_num_queries):
+    maintenance.begin()
+
+    with django_assert_num_queries(0):
+        run_clock()
 
 
 def test_demo_is_not_asked(clock, runs, settings):
