@@ -1,0 +1,74 @@
+"""All that an annual or closing report prints, as plain values that can be stored and compared."""
+
+import datetime as dt
+import json
+import re
+from io import BytesIO
+from typing import Any
+
+from django.template.loader import render_to_string
+from django.utils import translation
+from django.utils.html import strip_tags
+from openpyxl import load_workbook
+from pypdf import PdfReader
+
+from editions.documents.closing.content import Content
+from editions.documents.outputs.listing import listing
+from editions.documents.outputs.pdf import report_data, report_pdf
+from editions.documents.outputs.reader import Reader
+from editions.documents.outputs.word import report_word
+from editions.documents.outputs.workbook import workbook
+from editions.views.public.content import content
+from reports.domain.wording.words import Words
+from tests.support.word_text import Word
+
+Document = dict[str, Any]
+SHA256 = "0" * 64
+ISSUED_ON = dt.date(2025, 4, 5)
+
+
+def page(document: Document, _language: str) -> Any:
+    context = {"frozen": content(document, Words()), "head": {"year": document["year"]["year"]}}
+    markup = render_to_string("editions/content.html", context)
+    return {"words": strip_tags(markup).split(), "bars": re.findall(r'<svg class="meter.*?</svg>', markup)}
+
+
+def blocks(document: Document, language: str) -> Any:
+    printed = report_data(Reader(document, language), SHA256, "")
+    return [printed["cover"], *printed["blocks"]]
+
+
+def pdf(document: Document, language: str) -> Any:
+    pages = PdfReader(BytesIO(report_pdf(document, SHA256, "", language))).pages
+    return [re.sub(r"\s", "", one.extract_text()) for one in pages]
+
+
+def word(document: Document, language: str) -> Any:
+    return Word(report_word(document, SHA256, language)).text().splitlines()
+
+
+def xlsx(document: Document, language: str) -> Any:
+    book = load_workbook(BytesIO(workbook(document, SHA256, "", language)))
+    return {sheet.title: list(sheet.values) for sheet in book}
+
+
+def csv(document: Document, language: str) -> Any:
+    return listing(document, SHA256, language).decode().splitlines()
+
+
+OUTPUTS = {output.__name__: output for output in (page, blocks, pdf, word, xlsx, csv)}
+
+
+def annual_output(name: str, document: Document, language: str) -> Any:
+    with translation.override(language):
+        return _as_json(OUTPUTS[name](document, language))
+
+
+def closing_output(document: Document, closing: Document, language: str) -> Any:
+    """The blocks that both its PDF and its Word file are set from."""
+    with translation.override(language):
+        return _as_json(Content([document], closing, ISSUED_ON).blocks())
+
+
+def _as_json(value: Any) -> Any:
+    return json.loads(json.dumps(value, default=str))
