@@ -16,6 +16,7 @@ urlpatterns = [
     path("editions/schema-7.json", views.schema, {"number": 7}, name="schema_7"),
     path("editions/schema-8.json", views.schema, {"number": 8}, name="schema_8"),
     path("editions/schema-9.json", views.schema, {"number": 9}, name="schema_9"),
+    path("editions/schema-10.json", views.schema, {"number": 10}, name="schema_10"),
     path("closing-report.pdf", closing.closing_pdf, name="closing_pdf"),
     path("closing-report.docx", closing.closing_word, name="closing_word"),
     path("editions/feed.atom", files.edition_feed, name="feed"),

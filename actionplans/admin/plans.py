@@ -152,7 +152,8 @@ class ActionPlanAdmin(ListedAdmin):
         if plan.bar is None:
             return DASH
         bar = meter(plan.bar["fill"], plan.bar["tick"])
-        return format_html('<div class="progress">{}<span>{}</span></div>', bar, plan.bar["verified"])
+        cell = format_html('<div class="progress">{}<span>{}</span></div>', bar, plan.bar["verified"])
+        return format_html("{}<small>{}</small>", cell, plan.bar["note"]) if plan.bar["note"] else cell
 
     @admin.display(description=_("status"))
     def status(self, plan):

@@ -44,8 +44,11 @@ CHANGED_IN_7 = {  # new or removed fields, and those that follow the new status 
     "purchases", "response", "is_running", "lacks_final_report", "compared_from", "compared_to", "status",
     "display_status", "plans_by_status", "update_overdue", "withdrawn", "activities_left_out",
 }  # fmt: skip
-# These follow from other fields, so a change in them is listed already. All are new in schema 8.
-DERIVED = {"has_schedule", "shortfall", "fell_short", "missed_deadline", "unverified_reports"}
+# These follow from other fields, so a change in them is listed already. All are new in schema 8 or 10.
+DERIVED = {
+    "has_schedule", "shortfall", "fell_short", "missed_deadline", "unverified_reports", "latest", "is_waiting",
+    "is_current",
+}  # fmt: skip
 TEXTS = {"narrative", "fall_reason", "obstacle", "corrective_action", "note", "reason", "progress_word"}
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself

@@ -9,7 +9,7 @@ from django.utils.translation import ngettext, pgettext
 
 from actionplans.domain.indicators.indicator_results import Result
 from actionplans.domain.progress.facts import DisplayStatus, Status, Unrated
-from actionplans.domain.progress.headline import LOOKS, Headline, count_text, status_counts
+from actionplans.domain.progress.headline import LOOKS, Headline, Percent, count_text, status_counts
 from actionplans.models import Indicator
 from actionplans.registries.measures import response_text
 from persian.numbers import number
@@ -17,15 +17,20 @@ from reports.domain.wording.words import sentence
 
 Row = dict[str, Any]
 STATUSES = {status.value: status for status in LOOKS}
-SHARES = ("done", "expected", "reported", "first_approved")
+SHARES = ("done", "expected", "reported", "first_approved", "latest")
 
 
 class StoredHeadline(Headline):
-    """A report names every amendment, and draws only verified work."""
+    """A report names every amendment, and draws no bar unless work is verified."""
 
     @property
     def names_amendment(self) -> bool:
         return self.is_amended
+
+    @property
+    def waiting_caveat(self) -> str:
+        """Before schema 10, the second figure was the reported one."""
+        return super().waiting_caveat or ("" if self.done is None else self.reported_text)
 
     @property
     def bar(self) -> str:
@@ -70,7 +75,7 @@ def year_headline(document: Row) -> Headline | None:
 
 
 def _headline(stored: Row, **more: bool) -> Headline:
-    values: Row = {name: _decimal(stored[name]) for name in SHARES} | more
+    values: Row = {name: _decimal(stored.get(name)) for name in SHARES} | more
     values |= {
         "status": Unrated.IN_PROGRESS if is_in_progress(stored) else STATUSES.get(stored["status"], Unrated.UNVERIFIED),
         "last_known": stored["last_known"] and Status(stored["last_known"]),
@@ -91,6 +96,11 @@ def row_note(headline: Headline) -> str:
     return f"{reported} {headline.row_note}".strip()
 
 
+def figure_with_unverified(headline: Headline) -> Percent | None:
+    """For the column beside the verified figure: the latest one, or the reported one where nothing is verified."""
+    return headline.reported if headline.done is None else headline.latest
+
+
 def plans_sentence(plans: list[Row]) -> str:
     """“9 action plans: 7 on track, 2 at risk.”"""
     counts = status_counts(plan_headline(plan).status for plan in plans)
@@ -108,6 +118,8 @@ def indicator_result(row: Row, plan: Row) -> Result:
         _decimal(row["target"]),
         reported=_decimal(row["reported"]),
         as_of=dt.date.fromisoformat(day) if day else None,
+        is_waiting=row.get("is_waiting", False),
+        is_current=row.get("is_current", False),
         is_retired=row.get("is_retired", False),
         lacks_final_report=plan.get("lacks_final_report", False),
     )
@@ -120,8 +132,9 @@ def indicator_results(*plans: Row) -> list[Result]:
 
 def indicator_note(row: Row, plan: Row) -> str:
     """Always empty before schema 7."""
-    notes = sentence(indicator_result(row, plan).not_reached_by), response_text(row.get("response"))
-    return _("; ").join(filter(None, notes))
+    result = indicator_result(row, plan)
+    reading = result.latest_note.removesuffix(".") or sentence(result.not_reached_by)
+    return _("; ").join(filter(None, [reading, response_text(row.get("response"))]))
 
 
 def _decimal(text: str | None) -> Any:

@@ -139,10 +139,10 @@ def plans_far_behind(edition):
 
 def delay_text(figures):
     text, measured = _("Plan %(number)s is %(points)s points behind."), figures.as_reported or figures
-    if figures.as_reported:
-        text = _("By its latest reports, plan %(number)s is %(points)s points behind.")
-    elif figures.status == Status.STOPPED:
+    if figures.status == Status.STOPPED:
         text = _("Plan %(number)s was stopped before it was finished.")
+    elif figures.as_reported:
+        text = _("By its latest reports, plan %(number)s is %(points)s points behind.")
     elif not figures.has_verification:
         text = _("Plan %(number)s has no verified report.")
     elif figures.is_final and figures.lacks_final_report:

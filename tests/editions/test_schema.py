@@ -23,6 +23,7 @@ from editions.domain.document import (
     SCHEMA_7,
     SCHEMA_8,
     SCHEMA_9,
+    SCHEMA_10,
 )
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
@@ -38,7 +39,7 @@ def validator(number):
     return Draft202012Validator(json.loads(schema_text(number)))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, LATEST = map(validator, range(1, 10))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, LATEST = map(validator, range(1, 11))
 
 
 def objects(part):
@@ -64,7 +65,8 @@ def objects(part):
         (SIXTH, SCHEMA_6),
         (SEVENTH, SCHEMA_7),
         (EIGHTH, SCHEMA_8),
-        (LATEST, SCHEMA_9),
+        (NINTH, SCHEMA_9),
+        (LATEST, SCHEMA_10),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -74,7 +76,7 @@ def test_it_is_a_schema_and_names_itself(found, name):
 
 
 def test_every_field_is_described_and_asked_for_and_no_other_is_allowed():
-    parts = [part for number in range(1, 9) for part in objects(validator(number).schema)]
+    parts = [part for number in range(1, 11) for part in objects(validator(number).schema)]
 
     assert parts
     for part in parts:
@@ -126,7 +128,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-9.json" in page
+    assert "/progress/editions/schema-10.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -140,7 +142,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-9.json" in page
+    assert "/progress/editions/schema-10.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

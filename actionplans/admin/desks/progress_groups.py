@@ -77,7 +77,7 @@ class PlanRow:
 
     @property
     def pending(self) -> Any:
-        return self.block.figures.reported if self.block and self.waiting else None
+        return self.block.figures.latest if self.block and self.waiting else None
 
 
 def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRow]:

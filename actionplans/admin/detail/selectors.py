@@ -12,10 +12,11 @@ from django.utils.translation import ngettext
 from accounts.models import User
 from actionplans.domain.amendments.change_lines import share
 from actionplans.domain.budget.budget_lines import BudgetLine, group_lines
-from actionplans.domain.indicators.indicator_results import Result, reported_value, share_of_target, with_verified
-from actionplans.domain.progress.arithmetic import PlanFigures
+from actionplans.domain.indicators.indicator_results import Result, reading_fields, share_of_target, with_readings
+from actionplans.domain.progress.arithmetic import PlanFigures, plan_cutoff
 from actionplans.domain.progress.facts import DisplayStatus
-from actionplans.domain.progress.figures import PlanProgress
+from actionplans.domain.progress.facts_read import year_timing
+from actionplans.domain.progress.figures import PlanProgress, default_day
 from actionplans.domain.progress.headline import LOOKS, activity_headline, headline_of, shown_percent
 from actionplans.models import ActionPlan, Activity, Funding, ProgressEntry, Verification
 from council.models import ProgramYear
@@ -42,7 +43,7 @@ def length(value: Any) -> str:
 def progress_bar(figures: PlanFigures) -> dict[str, Any]:
     headline = headline_of(figures)
     figure = headline.done_percent or headline.reported_text or "—"
-    return {"fill": headline.done, "tick": headline.expected, "verified": figure}
+    return {"fill": headline.done, "tick": headline.expected, "verified": figure, "note": headline.latest_note}
 
 
 def progress_summary(progress: PlanProgress) -> dict[str, Any] | None:
@@ -86,8 +87,10 @@ def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
     stored, found = {row.number: row for row in plan.activities.all()}, []
     for row in progress.figures.activities:
         verified = row.verified or 0
+        headline = activity_headline(row)
         figures = {
-            "expected": activity_headline(row).expected_percent,
+            "expected": headline.expected_percent,
+            "note": headline.latest_note,
             "verified": share(row.verified) if row.verified is not None else "",
             "status": Badge(*STATUSES[row.display_status]),
         }
@@ -118,15 +121,17 @@ def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone:
 def indicator_rows(plan: ActionPlan) -> list[dict[str, Any]]:
     """Each indicator with its newest verified reading, or else its reported one. One query."""
     rows = []
-    indicators = plan.indicators.current().annotate(reported=reported_value(OuterRef("pk")))
-    for row in with_verified(indicators).order_by("number"):
-        reached = share_of_target(row.verified, row)
+    cutoff = plan_cutoff(plan, default_day(plan.year), year_timing(plan.year))
+    for row in with_readings(plan.indicators.current()).order_by("number"):
+        result = Result(row, row.verified, row.target, **reading_fields(row, cutoff))
+        reached = share_of_target(row.verified, row) if result.has_verdict else None
         rows.append(
             {
                 "indicator": row,
                 "title": in_language(row.title, row.title_en),
                 "unit": in_language(row.unit, row.unit_en),
-                "value": Result(row, row.verified, row.target, reported=row.reported).text,
+                "value": result.text,
+                "note": result.latest_note,
                 "fill": reached,
                 "reached": "" if reached is None else shown_percent(reached),
             }

@@ -10,6 +10,7 @@ from decimal import Decimal
 from typing import Any, TypeVar
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
@@ -37,10 +38,15 @@ def verified_value(indicator: Any, until: Any = None) -> Subquery:
     return Subquery(verdicts_in_force(indicator, until).values("value")[:1])
 
 
+def counting_readings(indicator: Any, until: dt.date) -> QuerySet[Any]:
+    """The readings up to ``until`` that were not returned or withdrawn, newest first."""
+    readings: QuerySet[Any] = IndicatorReading.objects.counting().filter(indicator=indicator, as_of__lte=until)
+    return readings.order_by("-as_of", "-pk")
+
+
 def reported_value(indicator: Any, until: dt.date = dt.date.max) -> Subquery:
     """The newest reading up to ``until`` that was not returned or withdrawn, as an SQL expression."""
-    readings = IndicatorReading.objects.counting().filter(indicator=indicator, as_of__lte=until)
-    return Subquery(readings.order_by("-as_of", "-pk").values("value")[:1])
+    return Subquery(counting_readings(indicator, until).values("value")[:1])
 
 
 def with_verified(indicators: QuerySet[Any], until: dt.date | None = None, *more: str) -> QuerySet[Any]:
@@ -48,6 +54,29 @@ def with_verified(indicators: QuerySet[Any], until: dt.date | None = None, *more
     verdicts = verdicts_in_force(OuterRef("pk"), until)
     names = ("verified", "verified_as_of", *more)
     return indicators.annotate(**{name: Subquery(verdicts.values(COLUMNS[name])[:1]) for name in names})
+
+
+def with_readings(indicators: QuerySet[Any], until: dt.date = dt.date.max, *more: str) -> QuerySet[Any]:
+    """``with_verified``, and what ``reading_fields`` needs of the newest reading."""
+    return with_verified(indicators, until, "verified_reading", *more).annotate(
+        reported=reported_value(OuterRef("pk"), until),
+        reported_reading=Subquery(counting_readings(OuterRef("pk"), until).values("pk")[:1]),
+    )
+
+
+def reading_fields(row: Any, cutoff: dt.date | None) -> dict[str, Any]:
+    """Keyword arguments for ``Result``, from a row of ``with_readings`` and its plan's cutoff."""
+    return {
+        "as_of": row.verified_as_of,
+        "reported": row.reported,
+        "is_waiting": row.reported_reading != row.verified_reading,
+        "is_current": is_current(row.verified_as_of, cutoff),
+    }
+
+
+def is_current(verified_on: dt.date | None, cutoff: dt.date | None) -> bool:
+    """A stopped plan and a closed year have no cutoff, and so no current value."""
+    return verified_on is not None and cutoff is not None and verified_on >= cutoff
 
 
 def meets_target(value: Decimal | None, target: Decimal | None, direction: str) -> bool:
@@ -81,7 +110,8 @@ def target_is_met() -> Q:
 class Result:
     """An indicator's verified value, the date of that reading, and the target in force.
 
-    ``reported`` is shown in place of a missing verified value, and never meets or misses a target.
+    ``reported`` is shown in place of a missing verified value, and never meets or misses a target. If it is newer
+    than the verified value, a verdict needs both to give the same one.
     """
 
     indicator: Indicator
@@ -91,6 +121,31 @@ class Result:
     is_retired: bool = field(default=False, kw_only=True)
     lacks_final_report: bool = field(default=False, kw_only=True)  # its plan has no verified final report
     reported: Decimal | None = field(default=None, kw_only=True)
+    is_waiting: bool = field(default=False, kw_only=True)  # the newest reading, ``reported``, is not verified
+    is_current: bool = field(default=False, kw_only=True)  # the verified value is
+
+    def meets(self, value: Decimal | None) -> bool:
+        return meets_target(value, self.target, self.indicator.direction)
+
+    @property
+    def is_superseded(self) -> bool:
+        """Whether a waiting reading qualifies the verified value. A current one gives way only if it loses “Met”."""
+        if self.value is None or not self.is_waiting:
+            return False
+        return not self.is_current or (self.meets(self.value) and not self.meets(self.reported))
+
+    @property
+    def latest(self) -> Decimal | None:
+        """The waiting reading, where it follows the verified value."""
+        return self.reported if self.is_superseded and self.reported != self.value else None
+
+    @property
+    def is_contested(self) -> bool:
+        return self.is_superseded and self.meets(self.value) != self.meets(self.reported)
+
+    @property
+    def has_verdict(self) -> bool:
+        return self.value is not None and not self.is_contested
 
     @property
     def is_reported_only(self) -> bool:
@@ -100,26 +155,37 @@ class Result:
     def text(self) -> str:
         """“64”, “64 reported, not verified” or “No data”."""
         if self.is_reported_only:
-            return " ".join([number(self.reported), _("reported, not verified")])
+            return unverified_text(number(self.reported))
         return _("No data") if self.value is None else number(self.value)
 
     @property
+    def date_line(self) -> str:
+        return _("Last verified %(day)s") % {"day": format_day(self.as_of)}
+
+    @property
+    def latest_note(self) -> str:
+        """“Last verified 21 July 2024. 60 reported, not verified.”; empty where the verified value stands alone."""
+        if self.latest is None:
+            return ""
+        return f"{capfirst(self.not_reached_by) or self.date_line}. {unverified_text(number(self.latest))}."
+
+    @property
     def is_met(self) -> bool:
-        return meets_target(self.value, self.target, self.indicator.direction)
+        return self.has_verdict and self.meets(self.value)
 
     @property
     def falls_short(self) -> bool:
-        return self.value is not None and not self.is_met and not self.is_retired
+        return self.has_verdict and not self.is_met and not self.is_retired
 
     @property
     def is_missed(self) -> bool:
-        """Without a final report, nobody knows whether the target was reached after the last reading."""
-        return self.falls_short and not self.lacks_final_report
+        """Without a final report, or while a reading waits, nobody knows how far the target was missed, if at all."""
+        return self.falls_short and not (self.lacks_final_report or self.is_superseded)
 
     @property
     def not_reached_by(self) -> str:
-        """What to say in place of “missed” in a plan without a verified final report; otherwise empty."""
-        if self.falls_short and self.lacks_final_report:
+        """What to say in place of “missed” while that is not known; otherwise empty."""
+        if self.falls_short and not self.is_missed:
             return _("not reached by %(day)s") % {"day": format_day(self.as_of)}
         return ""
 
@@ -127,9 +193,13 @@ class Result:
 AnyResult = TypeVar("AnyResult", bound=Result)
 
 
+def unverified_text(figure: str) -> str:
+    return " ".join([figure, _("reported, not verified")])
+
+
 def reported_count(results: Iterable[Result]) -> str:
-    """Return “3 reported, not verified” to follow a count of targets met; empty if there are none."""
-    count = sum(row.is_reported_only for row in results)
+    """Return “3 reported, not verified” for those that have a reading but no verdict; empty if there are none."""
+    count = sum(row.is_reported_only or row.is_contested for row in results)
     return pgettext("indicators", "%(count)s reported, not verified") % {"count": number(count)} if count else ""
 
 

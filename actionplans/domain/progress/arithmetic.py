@@ -179,6 +179,7 @@ def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
         planned=planned,
         expected=expected,
         verified=done,
+        latest=done if reported == verified else Fraction(reported.percent),
         reported_on=reported and reported.as_of,
         verified_on=verified_on,
         finish=row.finish,
@@ -201,6 +202,7 @@ def activity_figures(plan, row, day, cutoff=None, *, is_final=False):
         display_status=status_rules.display_status(work),
         is_overdue=work.is_overdue,
         has_schedule=work.has_schedule,
+        latest=work.latest,
     )
 
 
@@ -230,6 +232,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         planned=planned_percent(baseline, day),
         expected=roll_up((row.facts.weight, row.expected) for row in rows),
         verified=verified,
+        latest=roll_up((row.facts.weight, row.latest) for row in rows),
         reported_on=newest_date(plan, baseline, plan.reported, day),
         verified_on=latest,
         finish=max((row.finish for row in baseline.activities), default=day),
@@ -243,7 +246,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
     shown, is_stale = status_rules.display_status(work), reported != FULL and not work.has_current_report
     then = expected_percent(plan, baseline, day, latest - timing.allowance) if latest and is_silent else work.expected
     first, is_waiting = plan.versions[0], any(row.reported_entry != row.verified_entry for row in rows)
-    is_unconfirmed = is_waiting and shown in status_rules.LACKS_VERIFICATION
+    is_unconfirmed = is_waiting and status_rules.is_delay_unsettled(work)
     return PlanFigures(
         number=plan.number,
         baseline=baseline,
@@ -254,7 +257,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         activities=rows,
         expected=work.expected,
         update_overdue=is_stale if shown == Unrated.UNVERIFIED else work.is_overdue,
-        left_out=count_left_out(rows, latest) if latest and cutoff and shown != Status.DONE else 0,
+        left_out=count_left_out(rows, latest) if latest and cutoff and verified != FULL else 0,
         is_final=work.is_final,
         display_status=shown,
         is_amended=any(one.terms != first.terms for one in plan.versions[1:] if one.version <= baseline.version),
@@ -262,6 +265,8 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         has_schedule=work.has_schedule,
         has_current_report=work.has_current_report,
         as_reported=plan_figures(plan.as_reported, day, approved_on, timing) if is_unconfirmed else None,
+        latest=work.latest,
+        cutoff=cutoff,
     )
 
 
@@ -291,6 +296,7 @@ def year_figures(facts, day):
         planned=roll_up((plan.weight, plan.planned) for plan in plans),
         reported=roll_up((plan.weight, plan.reported) for plan in plans),
         verified=roll_up((plan.weight, plan.verified) for plan in plans),
+        latest=roll_up((plan.weight, plan.latest) for plan in plans),
         plans=plans,
         expected=roll_up((plan.weight, plan.expected) for plan in plans),
         is_final=facts.timing.is_final(day),

@@ -231,11 +231,12 @@ class ActivityFigures:
     display_status: DisplayStatus = Status.NOT_STARTED
     is_overdue: bool = False  # unfinished work was expected, and it has no current verified report
     has_schedule: bool = True  # False for undated work
+    latest: Fraction = Fraction(0)  # the newest report, at the supervisor's figure once it is verified
 
     @property
     def is_complete(self) -> bool:
         """Verified as complete, or reported so by a newest report that awaits verification."""
-        return self.verified == 100 or (self.reported == 100 and self.reported_entry != self.verified_entry)
+        return 100 in (self.verified, self.latest)
 
     @property
     def missed_deadline(self) -> bool:
@@ -279,7 +280,9 @@ class PlanFigures(ReportDates):
     first_approved: Fraction | None = None  # verified progress by the first version, where that is clearly lower
     has_schedule: bool = True  # undated activities hold at most a quarter of its weight
     has_current_report: bool = True  # verified or not
-    as_reported: "PlanFigures | None" = None  # where it lacks verification: the figures by its newest reports
+    as_reported: "PlanFigures | None" = None  # where waiting reports decide its delay: as if they were verified
+    latest: Fraction = Fraction(0)  # including waiting reports; unlike ``reported``, it keeps the supervisor's cuts
+    cutoff: dt.date | None = None  # None once no further report is awaited
 
     @property
     def lacks_final_report(self) -> bool:
@@ -325,6 +328,7 @@ class YearFigures(ReportDates):
     update_overdue: bool = False
     has_schedule: bool = True  # undated activities hold at most a quarter of its weight
     has_ended: bool = False  # ``day`` is the year's last, and has passed
+    latest: Fraction | None = None
 
     @property
     def activities(self):

@@ -21,7 +21,7 @@ from actionplans.domain.progress.facts import (
     Unrated,
     YearFigures,
 )
-from actionplans.domain.progress.status_rules import LACKS_VERIFICATION
+from actionplans.domain.progress.status_rules import shows_latest
 from core import governance
 from core.charts.bars import meter
 from persian import jalali
@@ -78,7 +78,7 @@ class Headline:
     status: DisplayStatus
     done: Percent | None = None
     expected: Percent | None = None
-    reported: Percent | None = None  # always labelled as not verified
+    reported: Percent | None = None  # where nothing is verified, and always labelled so
     day: dt.date | None = None  # of the newest verified report, or else of the newest report
     is_stale: bool = False  # unverified, and overdue as well
     last_known: Status | None = None
@@ -89,6 +89,7 @@ class Headline:
     is_year: bool = False
     is_final: bool = False
     with_year: bool = False  # in dates, for what may be read in another year
+    latest: Percent | None = None  # including unverified reports, where that follows ``done``
 
     @property
     def look(self) -> Look:
@@ -117,6 +118,11 @@ class Headline:
         return self.is_reported_only or (self.is_year and has_no_verdict and self.done is not None)
 
     @property
+    def has_latest_in_sentence(self) -> bool:
+        """A closed year has no verdict to warn the reader, so its sentence gives both figures."""
+        return self.leads_with_figure and self.latest is not None
+
+    @property
     def title(self) -> str:
         """The verdict, or the figure that takes its place."""
         if not self.leads_with_figure:
@@ -138,13 +144,17 @@ class Headline:
             return _("reported by the secretariat, not verified")
         if self.done is None:
             return self.reported_text or _("No progress has been reported")
+        if self.has_latest_in_sentence:
+            return pgettext("after a year's percent", "of the work verified")
         if self.leads_with_figure:
             return pgettext("after a year's percent", "of the work done")
         return pgettext("headline", "%(share)s done") % {"share": self.done_percent}
 
     @property
-    def expected_text(self) -> str:
-        """What follows ``done_text``, with its comma."""
+    def second_text(self) -> str:
+        """What follows ``done_text``, with its punctuation."""
+        if self.has_latest_in_sentence:
+            return _("; ") + self.latest_text
         return "" if self.expected is None else _(", %(share)s expected") % {"share": self.expected_percent}
 
     @property
@@ -154,8 +164,19 @@ class Headline:
         return _("%(share)s reported, not verified") % {"share": shown_percent(self.reported)}
 
     @property
+    def latest_text(self) -> str:
+        if self.latest is None:
+            return ""
+        return _("%(share)s including unverified reports") % {"share": shown_percent(self.latest)}
+
+    @property
+    def latest_note(self) -> str:
+        """The verified figure's date and the latest figure, for a place that shows no other note."""
+        return "" if self.latest is None else f"{self.date_line}. {self.latest_text}."
+
+    @property
     def figures(self) -> str:
-        return self.done_text + self.expected_text
+        return self.done_text + self.second_text
 
     @property
     def row_figures(self) -> str:
@@ -166,6 +187,13 @@ class Headline:
     def sentence(self) -> str:
         """“At risk: 48.8% done, 62.3% expected”, “80.0% of the work done”."""
         return f"{self.title}{' ' if self.leads_with_figure else ': '}{self.figures}"
+
+    @property
+    def summary(self) -> str:
+        """The sentence for a place where it stands alone: it never leaves out the latest figure."""
+        if self.latest is None or self.has_latest_in_sentence:
+            return self.sentence
+        return f"{self.sentence}. {self.date_line}. {self.latest_text}"
 
     @property
     def day_text(self) -> str:
@@ -182,14 +210,18 @@ class Headline:
     def bar(self) -> SafeString | str:
         if self.is_reported_only:
             return meter(None, pending=self.reported)
-        return "" if self.done is None else meter(self.done, target=self.expected)
+        return "" if self.done is None else meter(self.done, target=self.expected, pending=self.latest)
+
+    @property
+    def waiting_caveat(self) -> str:
+        return "" if self.has_latest_in_sentence else self.latest_text
 
     @property
     def caveats(self) -> list[str]:
         """Sentences on what the figures leave out."""
         found = [_("Update overdue")] if self.is_stale else []
-        if self.done is not None and self.reported is not None:
-            found.append(self.reported_text)
+        if self.waiting_caveat:
+            found.append(self.waiting_caveat)
         if self.covers:
             text = _("Covers %(count)s of %(all)s activities")
             if self.is_year:
@@ -204,9 +236,9 @@ class Headline:
 
     @property
     def row_caveats(self) -> list[str]:
-        """For a row in a list, which has a date only where its figure is old or unverified."""
+        """For a row in a list, which has a date only where its figure is old, unverified or not the latest."""
         needs_date = isinstance(self.status, Unrated) and self.status != Unrated.IN_PROGRESS
-        found = [f"{self.date_line}."] if self.day and needs_date else []
+        found = [f"{self.date_line}."] if self.day and (needs_date or self.latest is not None) else []
         if self.day is None and self.status in (Unrated.UPDATE_OVERDUE, Unrated.NO_FINAL_REPORT):
             found.append(f"{self.done_text}.")
         if self.last_known:
@@ -245,20 +277,27 @@ class Headline:
 def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) -> Headline:
     """The headline of a plan, or of an approved year."""
     status, is_verified = figures.display_status, figures.has_verification
-    is_waiting = any(row.reported_entry != row.verified_entry for row in figures.activities)
     has_open_work = any((row.planned or row.reported) and not row.is_complete for row in figures.activities)
     shown = _year_status(figures) if isinstance(figures, YearFigures) else status
     return Headline(
         status=shown,
         done=figures.verified if is_verified else None,
         expected=figures.expected if is_verified and _is_compared(figures, shown) else None,
-        reported=figures.reported if is_waiting and (status in LACKS_VERIFICATION or not is_verified) else None,
+        reported=figures.reported if figures.has_report and not is_verified else None,
+        latest=_latest(figures, shown) if is_verified else None,
         day=figures.verified_up_to or figures.reported_up_to,
         is_stale=status == Unrated.UNVERIFIED and figures.update_overdue and has_open_work,
         is_final=figures.is_final,
         with_year=with_year,
         **(_of_year(figures) if isinstance(figures, YearFigures) else _of_plan(figures)),
     )
+
+
+def _latest(figures: ActivityFigures | PlanFigures | YearFigures, status: DisplayStatus) -> Fraction | None:
+    is_closed_year = isinstance(figures, YearFigures) and figures.is_final
+    verified = Fraction(figures.verified or 0)
+    latest = Fraction(figures.latest or 0)
+    return latest if shows_latest(status, verified, latest, is_closed_year=is_closed_year) else None
 
 
 def _year_status(year: YearFigures) -> DisplayStatus:
@@ -303,12 +342,12 @@ def _of_year(year: YearFigures) -> dict[str, Any]:
 
 def activity_headline(row: ActivityFigures) -> Headline:
     status, entry = row.display_status, row.verified_entry or row.reported_entry
-    is_waiting = row.reported_entry != row.verified_entry
     return Headline(
         status=status,
         done=row.verified,
         expected=row.expected if row.verified_entry and _is_compared(row, status) else None,
-        reported=row.reported if is_waiting and (status in LACKS_VERIFICATION or not row.verified_entry) else None,
+        reported=None if row.verified_entry else row.reported,
+        latest=_latest(row, status) if row.verified_entry else None,
         day=entry.as_of if entry else None,
     )
 

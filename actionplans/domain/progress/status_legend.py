@@ -19,7 +19,20 @@ def legend(interval: int, *, is_final: bool) -> list[tuple[str, str]]:
         (_("Planned"), _("What the schedule asks by a given date.")),
         *(closed_terms() if is_final else running_terms(interval)),
         (pgettext("headline", "Last verified"), _("The date of the newest verified report.")),
+        *waiting_terms(),
     ]
+
+
+def waiting_terms() -> list[tuple[str, str]]:
+    latest = _(
+        "Each activity’s newest report, at the verified figure if it has been checked. It follows the verified figure "
+        "where they differ, unless that is still current."
+    )
+    awaiting = _(
+        "A newer report is waiting. A closing verdict, such as “Completed” or “Met”, is given only if both figures "
+        "lead to it."
+    )
+    return [(_("Including unverified reports"), latest), (_("Awaiting verification"), awaiting)]
 
 
 def running_terms(interval: int) -> list[tuple[str, str]]:

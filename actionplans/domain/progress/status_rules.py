@@ -16,12 +16,16 @@ from actionplans.domain.progress.facts import (
     YearFigures,
     reaches_month,
 )
+from persian.numbers import rounded_percent
 
 FULL = 100
 ON_TRACK_POINTS, AT_RISK_POINTS = 10, 20
 # Where a year's plans have no current verified figure. At equal weight the first names the year.
 UNKNOWN = (Unrated.UPDATE_OVERDUE, Unrated.AWAITING, Unrated.UNVERIFIED)
-LACKS_VERIFICATION = (Unrated.UNVERIFIED, Unrated.AWAITING, Unrated.NO_FINAL_REPORT)
+CLOSING_VERDICTS = (Status.DONE, *Outcome)
+# The statuses of an open year that rest on current verified figures.
+CURRENT = (Status.ON_TRACK, Status.AT_RISK, Status.BEHIND, Status.NOT_STARTED, Unrated.IN_PROGRESS)
+MARGIN_POINTS = 5
 
 
 def by_points(expected: Fraction, verified: Fraction) -> Status:
@@ -55,6 +59,22 @@ def outcome(verified: Fraction) -> Outcome:
     return Outcome.PARTLY_DONE if verified else Outcome.NOT_DONE
 
 
+def closing_verdict(figure: Fraction) -> DisplayStatus:
+    return Status.DONE if figure == FULL else outcome(figure)
+
+
+def confirmed_status(status: DisplayStatus, latest: Fraction) -> DisplayStatus:
+    """A closing verdict stands only if the latest figure gives the same one. ``status`` is by the verified figure."""
+    return Unrated.AWAITING if status in CLOSING_VERDICTS and closing_verdict(latest) != status else status
+
+
+def shows_latest(status: DisplayStatus, verified: Fraction, latest: Fraction, *, is_closed_year: bool = False) -> bool:
+    """Whether the latest figure follows the verified one. ``status``: as shown."""
+    if is_closed_year or status in CLOSING_VERDICTS:
+        return abs(latest - verified) >= MARGIN_POINTS
+    return status not in CURRENT and rounded_percent(latest) != rounded_percent(verified)
+
+
 @dataclass(frozen=True)
 class Work:
     """What the status of a plan or an activity rests on. Without a cutoff, no further report is awaited."""
@@ -62,6 +82,7 @@ class Work:
     planned: Fraction
     expected: Fraction
     verified: Fraction
+    latest: Fraction
     reported_on: dt.date | None
     verified_on: dt.date | None
     finish: dt.date
@@ -78,7 +99,11 @@ class Work:
 
 
 def display_status(work: Work) -> DisplayStatus:
-    """The first rule that fits."""
+    return confirmed_status(verified_status(work), work.latest)
+
+
+def verified_status(work: Work) -> DisplayStatus:
+    """The first rule that fits, before the latest figure is asked to confirm it."""
     if work.is_stopped or work.verified == FULL:
         return Status.STOPPED if work.is_stopped else Status.DONE
     if work.reported_on and not work.verified_on:
@@ -94,7 +119,7 @@ def display_status(work: Work) -> DisplayStatus:
 
 def api_status(work: Work, last_expected: Fraction) -> Status:
     """``last_expected``: what was expected on the date of the newest verified report."""
-    shown = display_status(work)
+    shown = verified_status(work)
     if isinstance(shown, Status):
         return shown
     if shown == Unrated.IN_PROGRESS:
@@ -104,8 +129,13 @@ def api_status(work: Work, last_expected: Fraction) -> Status:
     return rating(last_expected, work.verified) if work.verified_on else Status.NOT_STARTED
 
 
+def is_delay_unsettled(work: Work) -> bool:
+    """Whether waiting reports decide how late a plan is: it has neither a current nor a final verified report."""
+    return verified_status(work) not in (*CURRENT, *CLOSING_VERDICTS)
+
+
 def shortfall(plan: PlanFigures) -> Fraction:
-    """Points short of expected. Unverified is not late: where verification is lacking, the newest reports decide."""
+    """Points short of expected. Unverified is not late: see ``is_delay_unsettled``."""
     return -(plan.as_reported or plan).gap
 
 
@@ -123,6 +153,10 @@ def fell_short(plan: PlanFigures) -> bool:
 
 
 def year_status(year: YearFigures) -> DisplayStatus:
+    return confirmed_status(verified_year_status(year), Fraction(year.latest or 0))
+
+
+def verified_year_status(year: YearFigures) -> DisplayStatus:
     verified = Fraction(year.verified or 0)
     if verified == FULL:
         return Status.DONE
@@ -151,18 +185,18 @@ def open_year_status(year: YearFigures) -> DisplayStatus:
 
 
 def is_year_overdue(year: YearFigures) -> bool:
-    """The API's flag. A year of unverified reports is overdue once none of its unfinished plans has a current one.
-
-    Here a plan without a current report counts as overdue even if it is reported as complete.
-    """
-    plans = (
-        replace(plan, display_status=Unrated.UPDATE_OVERDUE)
-        if plan.display_status == Unrated.AWAITING and not plan.has_current_report
-        else plan
-        for plan in year.plans
-    )
-    status = year_status(replace(year, plans=tuple(plans)))
+    """The API's flag. A year of unverified reports is overdue once none of its unfinished plans has a current one."""
+    plans = (replace(plan, display_status=status_for_overdue_flag(plan)) for plan in year.plans)
+    status = verified_year_status(replace(year, plans=tuple(plans)))
     if status != Unrated.UNVERIFIED:
         return status in UNKNOWN
     unfinished = [plan for plan in year.plans if plan.display_status == status and plan.reported != FULL]
     return bool(unfinished) and all(plan.update_overdue for plan in unfinished)
+
+
+def status_for_overdue_flag(plan: PlanFigures) -> DisplayStatus:
+    """A plan verified as complete is done. Any other without a current report is overdue, even if reported complete."""
+    if plan.status == Status.DONE:
+        return Status.DONE
+    is_silent = plan.display_status == Unrated.AWAITING and not plan.has_current_report
+    return Unrated.UPDATE_OVERDUE if is_silent else plan.display_status

@@ -19,6 +19,7 @@ from editions.documents.outputs.report.results import Block, verdict_table
 from editions.documents.outputs.report.summary import indicator_cell, indicators_in_force, result_heading, targets_met
 from editions.domain.closing import figures
 from editions.domain.closing.figures import Figure, year_of
+from editions.domain.closing.latest import with_latest
 from editions.domain.document.results import stored_results
 from editions.domain.handover_text import handover_sentence
 from editions.domain.headlines import full_text, has_headlines, plans_sentence, year_headline
@@ -42,6 +43,9 @@ class Content:
     """``documents``: of the annual reports, oldest first. ``stored``: see ``editions.domain.closing.document``."""
 
     def __init__(self, documents: list[Document], stored: Document, issued_on: dt.date | None = None) -> None:
+        self.has_latest = stored["format"] >= 5
+        if self.has_latest:
+            documents = [with_latest(document) for document in documents]
         self.documents, self.stored, self.issued_on = documents, stored, issued_on
         self.reader, self.results = Reader(documents[-1], get_language()), stored_results(stored["results"])
         self.words, self.prices = self.reader.words, figures.prices_of(self.results)
@@ -84,7 +88,8 @@ class Content:
         plans = [plan for document in self.documents for plan in document["plans"]]
         if text := self.plan_counts():
             so_far = any(map(self.is_running, self.documents))
-            finding = stacked(quiet(_("Action plans")), strong(text), targets_met(plans, self.reader, so_far=so_far))
+            targets = targets_met(plans, self.reader, so_far=so_far)
+            finding = stacked(quiet(_("Action plans")), strong(text), *self.years_with_latest(), targets)
             yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
         if self.funded:
             sums = {
@@ -96,6 +101,13 @@ class Content:
             )
             finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."), partial)
             yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
+
+    def years_with_latest(self) -> Iterator[str]:
+        """A line for each year that the chart of verified progress alone would misstate."""
+        for document in self.documents:
+            headline = year_headline(document)
+            if headline and headline.latest is not None:
+                yield f"{self.year(document)} – {headline.summary}."
 
     def missing_reports(self) -> str:
         """Name the years without an annual report. Before format 4, only those before the last report are known."""
@@ -230,8 +242,9 @@ class Content:
             (_("Price index"), lambda document: self.prices.levels.get(year_of(document)), self.words.figure)
         )
         columns.append((_("Verified (%)"), figures.verified, self.words.percent))
+        block = self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
         yield heading(_("Money and progress by year"))
-        yield self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
+        yield self.with_latest_column(block, len(columns) + 1, figures.year_latest, self.documents)
         yield (nothing if funded else empty)(self.unit_note(self.unit_name))
 
     def plans(self) -> Iterator[Block]:
@@ -243,7 +256,25 @@ class Content:
             yield words(strong(self.year(document)))
             if headline := year_headline(document):
                 yield words(full_text(headline)) | {"with_next": True}
-            yield table(head, [1, 0, 0, 0, 1.1], rows) | {"lists_rows": True} if rows else empty(_("No data"))
+            block = table(head, [1, 0, 0, 0, 1.1], rows) | {"lists_rows": True}
+            block = self.with_latest_column(block, 2, figures.plan_latest, document["plans"])
+            yield block if rows else empty(_("No data"))
+
+    def with_latest_column(self, block: Block, place: int, read: Figure, sources: list[Document]) -> Block:
+        """Insert the column that follows “Verified (%)”. ``sources``: what each row is about."""
+        if not self.has_latest:
+            return block
+
+        def widened(row: list[Any], cell: Any) -> list[Any]:
+            return [*row[:place], cell, *row[place:]]
+
+        cells = ["" if value is None else figure(self.words.percent(value)) for value in map(read, sources)]
+        return block | {
+            "head": widened(block["head"], _("Including unverified (%)")),
+            "widths": widened(block["widths"], block["widths"][place - 1] or 0.4),
+            "rows": [widened(row, cell) for row, cell in zip(block["rows"], cells, strict=True)],
+            "foot": block["foot"] and widened(block["foot"], ""),
+        }
 
     def plan_row(self, plan: dict[str, Any], budget: dict[str, int], document: Document) -> list[Cell]:
         results = [indicator_cell(row, plan, self.reader) for row in indicators_in_force(plan)]
@@ -333,6 +364,8 @@ class Content:
         )
         if self.results.surveyed and not self.is_format_1:
             yield _("Changes over several years chain the yearly changes in the firms that responded in both years.")
+        if self.has_latest and any(self.years_with_latest()):
+            yield _("“Including unverified” takes each newest report, at the verified figure if it has been checked.")
         if missing := self.missing_reports():
             yield missing
         yield _(

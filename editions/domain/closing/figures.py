@@ -5,8 +5,11 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
+from actionplans.domain.progress.headline import Headline, Percent
+from editions.domain.headlines import figure_with_unverified, plan_headline, year_headline
 from editions.domain.result_lines import Document
 from editions.domain.told import year_shares
+from persian.numbers import points_between
 from reports.domain.prices import Prices
 from reports.domain.results.figures import Results
 
@@ -34,6 +37,21 @@ def at_constant_prices(figure: Figure, prices: Prices) -> Figure:
 def verified(document: Document) -> Decimal | None:
     share = year_shares(document)["verified"]
     return None if share is None else Decimal(share)
+
+
+def year_latest(document: Document) -> Percent | None:
+    return _latest(document["progress"] | year_shares(document), year_headline(document))
+
+
+def plan_latest(plan: Document) -> Percent | None:
+    return _latest(plan, plan_headline(plan) if "headline" in plan else None)
+
+
+def _latest(row: Document, headline: Headline | None) -> Percent | None:
+    """The figure beside the verified one, of a row of ``with_latest``. Before schema 7, no headline decides."""
+    if headline:
+        return figure_with_unverified(headline)
+    return Decimal(row["latest"]) if points_between(row["latest"], row["verified"]) else None
 
 
 def handover(name: str) -> Figure:

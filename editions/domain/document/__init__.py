@@ -10,5 +10,6 @@ from editions.domain.document.building import (
     SCHEMA_7,
     SCHEMA_8,
     SCHEMA_9,
+    SCHEMA_10,
     edition_document,
 )

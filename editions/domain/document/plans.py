@@ -1,6 +1,6 @@
 """The plans of a year in the document: figures, what they are made of, and the decisions they rest on."""
 
-from actionplans.domain.indicators.indicator_results import with_verified
+from actionplans.domain.indicators.indicator_results import is_current, with_verified
 from actionplans.domain.progress.arithmetic import Status
 from actionplans.domain.progress.headline import headline_of
 from actionplans.domain.progress.status_rules import fell_short, is_far_behind, shortfall
@@ -67,10 +67,18 @@ def indicator_rows(row, indicators, targets, records):
             "target": amount(targets[indicator.pk][0]),
             "is_retired": targets[indicator.pk][1],
             "response": response_of(indicator),
-            **records.reading_of(indicator),
+            **reading_facts(indicator, row.figures.cutoff, records),
         }
         for indicator in indicators
     ]
+
+
+def reading_facts(indicator, cutoff, records):
+    found = records.reading_of(indicator)
+    return found | {
+        "is_waiting": found["reported_reading"] != found["verified_reading"],
+        "is_current": is_current(indicator.verified_as_of, cutoff),
+    }
 
 
 def baselines(plans):
@@ -98,6 +106,7 @@ def plan_row(row, plan, versions, records):
         "planned": share(figures.planned),
         "reported": share(figures.reported) if figures.has_report else None,
         "verified": share(figures.verified) if figures.has_verification else None,
+        "latest": share(figures.latest) if figures.has_report else None,
         "variance": difference(figures.verified, figures.planned),
         "status": figures.status.value,
         "display_status": stored_status(figures.display_status),
@@ -136,6 +145,7 @@ def activity_row(row, plan, records):
         "expected": share(row.expected),
         "reported": share(row.reported),
         "verified": share(row.verified),
+        "latest": share(row.latest) if row.reported_entry else None,
         "reported_entry": records.key_of(row.reported_entry),
         "verified_entry": records.key_of(row.verified_entry),
     }

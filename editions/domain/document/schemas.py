@@ -12,7 +12,7 @@ def schema_id(number: int) -> str:
 
 
 def schema_text(number: int) -> bytes:
-    if derive := {8: schema_8, 9: schema_9}.get(number):
+    if derive := {8: schema_8, 9: schema_9, 10: schema_10}.get(number):
         return json.dumps(derive(), ensure_ascii=False, indent=1).encode()
     return Path(__file__).with_name(f"schema-{number}.json").read_bytes()
 
@@ -54,6 +54,27 @@ def schema_9() -> Schema:
     on_paper = schema["$defs"]["decision"]["properties"]["votes"]["anyOf"][1]
     on_paper["description"] = "Taken outside the portal, and entered without attendance or votes."
     return schema
+
+
+def schema_10() -> Schema:
+    schema = schema_9()
+    parts = schema["$defs"]
+    schema["$id"] = schema["properties"]["schema"]["const"] = schema_id(10)
+    latest = share_or_null("Each newest report, at the verified figure if it was checked; null without a report.")
+    for record in (schema["properties"]["progress"], parts["plan"], parts["activity"]):
+        add_fields(record, latest=latest)
+    add_fields(parts["headline"], latest=share_or_null("The latest figure, where it follows the verified one."))
+    parts["headline"]["properties"]["reported"]["description"] = "Reported progress, where nothing is verified."
+    add_fields(
+        parts["indicator"],
+        is_waiting=flag("Whether the reported reading awaits verification."),
+        is_current=flag("Whether the verified reading is current. It never is in a closed year or a stopped plan."),
+    )
+    return schema
+
+
+def share_or_null(description: str) -> Schema:
+    return {"description": description, "anyOf": [{"$ref": "#/$defs/share"}, {"type": "null"}]}
 
 
 def flag(description: str) -> Schema:

@@ -1,10 +1,15 @@
-"""The method's terms as schemas 7 and 8 had them. Word copies of published reports are made on request."""
+"""The method's terms as schemas 7 to 9 had them. Word copies of published reports are made on request."""
 
 from django.utils.translation import pgettext
 
 from actionplans.domain.progress.facts import Timing
+from actionplans.domain.progress.status_legend import waiting_terms
 from core.governance import gettext as _
 from persian.numbers import number
+
+
+def before_schema_10(terms: list[tuple[str, str]]) -> list[tuple[str, str]]:
+    return [term for term in terms if term not in waiting_terms()]
 
 
 def before_schema_9(terms: list[tuple[str, str]]) -> list[tuple[str, str]]:

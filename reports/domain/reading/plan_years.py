@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import OuterRef, Sum
+from django.db.models import Sum
 
 from actionplans.domain.indicators.indicator_links import unconfirmed_unit_changes
-from actionplans.domain.indicators.indicator_results import Result, reported_value, with_verified
+from actionplans.domain.indicators.indicator_results import Result, reading_fields, with_readings
 from actionplans.domain.progress import arithmetic
 from actionplans.domain.progress.facts_kept import KEPT
 from actionplans.domain.progress.facts_read import put_together, read_baselines, read_entries
@@ -66,8 +66,7 @@ def read_other_years(plan: ActionPlan, until: dt.date) -> OtherYears:
     years = with_figures(list(others if until >= today() else others.filter(year__start__lte=until)), until)
     if not years:
         return OtherYears()
-    rows = Indicator.objects.filter(plan__in=ids).annotate(reported=reported_value(OuterRef("pk"), until))
-    indicators = with_verified(rows, until).order_by("-number").in_bulk()
+    indicators = with_readings(Indicator.objects.filter(plan__in=ids), until).order_by("-number").in_bulk()
     add_results(years, indicators.values())
     payments = Payment.objects.filter(funding__plan__in=list(years), reversal=None, paid_on__lte=until)
     for pk, paid in payments.order_by().values_list("funding__plan").annotate(Sum("amount")):
@@ -98,8 +97,5 @@ def add_results(years: dict[int, PlanYear], indicators: Iterable[Any]) -> None:
         year = years.get(indicator.plan_id)
         if year and year.figures and (version := year.figures.baseline.version) in targets[indicator.pk]:
             target = targets[indicator.pk][version]
-            year.results.append(
-                Result(
-                    indicator, indicator.verified, target, as_of=indicator.verified_as_of, reported=indicator.reported
-                )
-            )
+            readings = reading_fields(indicator, year.figures.cutoff)
+            year.results.append(Result(indicator, indicator.verified, target, **readings))

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from django.db.models import Exists, F, OuterRef, QuerySet
 from django.utils import timezone
 
-from actionplans.domain.indicators.indicator_results import Result, reported_value, with_verified
+from actionplans.domain.indicators.indicator_results import Result, reading_fields, with_readings
 from actionplans.domain.progress.figures import PlanProgress, YearProgress
 from actionplans.models import ActionPlan, Indicator, IndicatorReading
 
@@ -41,8 +41,7 @@ def read_plan_results(progress: Iterable[PlanProgress], day: dt.date) -> list[Ye
     plans = {row.plan.pk: row for row in progress}
     rows: QuerySet[Any] = Indicator.objects.filter(plan__in=list(plans)).order_by("plan__number", "number")
     readings = IndicatorReading.objects.filter(indicator=OuterRef("pk"), as_of__lte=day)
-    rows = with_verified(rows, day, "verified_at").annotate(has_readings=Exists(readings))
-    rows = rows.annotate(reported=reported_value(OuterRef("pk"), day))
+    rows = with_readings(rows, day, "verified_at").annotate(has_readings=Exists(readings))
     targets: defaultdict[Indicator, dict[int, Decimal]] = defaultdict(dict)
     for row in rows.annotate(version=F("baseline_rows__baseline__version"), approved=F("baseline_rows__target")):
         targets[row][row.version] = row.approved
@@ -63,8 +62,6 @@ def result(indicator: Any, plan: PlanProgress, targets: dict[int, Decimal]) -> Y
     return YearResult(
         indicator=indicator,
         value=indicator.verified,
-        reported=indicator.reported,
-        as_of=indicator.verified_as_of,
         target=targets.get(version, indicator.target),
         plan=plan.plan,
         weight=plan.figures.weight,
@@ -72,6 +69,7 @@ def result(indicator: Any, plan: PlanProgress, targets: dict[int, Decimal]) -> Y
         lacks_final_report=plan.figures.is_final and plan.figures.lacks_final_report,
         is_retired=not is_in_force,
         amendment=amendment(history),
+        **reading_fields(indicator, plan.figures.cutoff),
     )
 
 

@@ -28,6 +28,7 @@ def badge_context(glance):
         "room": room,
         "edge": EDGE,
         "headline": glance.headline,
+        "sentence": glance.headline and first_line(glance.headline),
         "bar": bar(glance.headline, is_rtl),
         "colour": colour(glance.headline),
         "footnote": glance.headline and footnote(glance.headline),
@@ -50,8 +51,15 @@ def colour(headline):
     return COLOURS.get(headline.look.tone if headline else "", "#4a5c63")
 
 
+def first_line(headline):
+    """The latest figure does not fit here, and goes into the footnote."""
+    return f"{headline.title} {headline.done_text}" if headline.has_latest_in_sentence else headline.sentence
+
+
 def footnote(headline):
     """The badge's last line has room for one remark: the one that qualifies the figure most."""
+    if headline.latest_text:
+        return f"{headline.latest_text}."
     return headline.first_approved_text or next(iter(headline.caveats + headline.amendment), "")
 
 

@@ -79,6 +79,7 @@ def groups(rows, words):
                 line(pgettext("progress", "Expected"), [percent(expected(row)) for row in rows]),
                 line(_("Reported"), [percent(row.reported) for row in rows]),
                 line(_("Verified"), [percent(row.verified) for row in rows]),
+                *latest_lines(rows, words),
             ],
         },
         {"title": _("Action plans"), "lines": plan_lines(rows, words)},
@@ -103,6 +104,14 @@ def groups(rows, words):
             ],
         },
     ]
+
+
+def latest_lines(rows, words):
+    """One line, if any year's headline has a second figure."""
+    figures = [row.headline.latest if row.headline else None for row in rows]
+    if all(figure is None for figure in figures):
+        return []
+    return [line(_("Including unverified reports"), [words.percent(figure) for figure in figures])]
 
 
 def prices_of(rows):
@@ -202,7 +211,9 @@ def panel(row, words):
         return found | {"text": no_curve(row)}
     found["svg"] = small_chart(row.year, row.series, words, has_schedule=row.has_schedule)
     if row.headline:
-        return found | {"heading": row.headline.sentence, "text": row.headline.date_line}
+        is_apart = row.headline.latest is not None and not row.headline.has_latest_in_sentence
+        text = row.headline.latest_note if is_apart else row.headline.date_line
+        return found | {"heading": row.headline.sentence, "text": text}
     done = pgettext("headline", "%(share)s done") % {"share": shown_percent(row.verified)}
     return found | {"heading": _("Not verified") if row.verified is None else done, "text": row.edition}
 

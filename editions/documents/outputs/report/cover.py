@@ -23,11 +23,12 @@ from editions.domain.labels import (
     is_before_schema_5,
     is_before_schema_8,
     is_before_schema_9,
+    is_before_schema_10,
     says_one_course,
 )
 from editions.domain.progress import expected, planned_by, status_counts, verified_up_to
 from editions.domain.released import words as released
-from editions.domain.released.legend import as_released, before_schema_9
+from editions.domain.released.legend import as_released, before_schema_9, before_schema_10
 from editions.domain.told import comparable_shares, not_recorded, year_shares
 from persian.jalali import titled_year
 from persian.numbers import largest_remainder, rial_in_words, rounded_percent
@@ -110,7 +111,7 @@ def headline_tiles(reader):
     headline, results = year_headline(reader.document), indicator_results(*reader.document["plans"])
     if headline:
         yield [_("Progress"), headline.title, headline.figures]
-    if any(row.value is not None for row in results):
+    if any(row.has_verdict for row in results):
         title = _("Targets met") if covers_whole_year(reader.document) else _("Targets met so far")
         total = _("of %(count)s") % {"count": reader.words.figure(len(results))}
         if not reader.has_old_indicator_wording and (reported := reported_count(results)):
@@ -214,6 +215,8 @@ def method(reader):
         return
     interval = reader.document["year"]["verification_interval"]
     terms = legend(interval, is_final=covers_whole_year(reader.document))
+    if is_before_schema_10(reader.document):
+        terms = before_schema_10(terms)
     if is_before_schema_9(reader.document):
         terms = before_schema_9(terms)
     has_undated = any(is_undated(plan, reader.document) for plan in reader.document["plans"])

@@ -1,9 +1,17 @@
 """The plans in the report: their table, then each with its activities and the reports that make its figures."""
 
+from actionplans.domain.progress.headline import shown_percent
 from editions.documents.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.documents.outputs.report.drawing import clipped
 from editions.documents.outputs.report.parts import empty, heading, table, words
-from editions.domain.headlines import full_text, indicator_note, is_undated, plan_headline, year_headline
+from editions.domain.headlines import (
+    figure_with_unverified,
+    full_text,
+    indicator_note,
+    is_undated,
+    plan_headline,
+    year_headline,
+)
 from editions.domain.progress import comparable, gap, note
 from editions.domain.told import comparable_shares, last_verdict, reading_day
 from persian.jalali import format_day
@@ -41,6 +49,8 @@ def planned_note(reader):
 def headline_table(reader, name_cell):
     """Each plan's and the year's headline, as on the public pages. ``name_cell(plan)`` includes the verdict."""
     year = year_headline(reader.document)
+    headlines = [year, *map(plan_headline, reader.document["plans"])]
+    has_latest = any(headline and headline.latest is not None for headline in headlines)
     return table(
         [
             "#",
@@ -48,26 +58,29 @@ def headline_table(reader, name_cell):
             _("Weight"),
             _("Progress bar"),
             pgettext("progress", "Done"),
+            *([_("Including unverified")] if has_latest else []),
             pgettext("progress", "Expected"),
         ],
-        [0, 1, 0, 0, 0, 0],
+        [0, 1, 0, 0, 0, *([0.3] if has_latest else []), 0],
         [
             [
                 figure(reader.words.digits(plan["number"])),
                 name_cell(plan),
                 figure(reader.words.figure(plan["weight"])),
-                *headline_cells(plan_headline(plan)),
+                *headline_cells(plan_headline(plan), has_latest=has_latest),
             ]
             for plan in reader.document["plans"]
         ],
-        ["", _("Year"), "", *headline_cells(year)] if year and year.done is not None else None,
+        ["", _("Year"), "", *headline_cells(year, has_latest=has_latest)] if year and year.done is not None else None,
     )
 
 
-def headline_cells(headline):
+def headline_cells(headline, *, has_latest=False):
     tick = -1 if headline.expected is None else clipped(headline.expected)
     bar = "" if headline.done is None else ["bar", tick, 0, clipped(headline.done)]
-    return [bar, figure(headline.done_percent), figure(headline.expected_percent)]
+    latest = figure_with_unverified(headline)
+    beside_done = [figure("" if latest is None else shown_percent(latest))] if has_latest else []
+    return [bar, figure(headline.done_percent), *beside_done, figure(headline.expected_percent)]
 
 
 def plan_cell(plan, reader):

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from django.utils.text import Truncator
 
-from actionplans.domain.indicators.indicator_results import headline_result, reported_count
+from actionplans.domain.indicators.indicator_results import Result, headline_result, reported_count
 from documents.cells import Cell, beside, figure, quiet, stacked
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import parts
@@ -18,7 +18,7 @@ from editions.domain.labels import is_before_schema_6, is_before_schema_9
 from editions.domain.result_lines import Document
 from editions.domain.told import is_late, late_plans
 from persian.wording import gettext as _
-from persian.wording import pgettext
+from persian.wording import ngettext, pgettext
 from reports.domain.results import survey_cards
 from reports.domain.wording.units import unit_for as unit_after
 from reports.views.pages.money import unit_for
@@ -48,7 +48,7 @@ def indicators_in_force(plan: Document) -> list[Document]:
 
 
 def targets_met(plans: list[Document], reader: Reader, *, so_far: bool = False) -> str:
-    """A sentence; empty without indicators."""
+    """One or two sentences; empty without indicators."""
     rows = indicator_results(*plans)
     if not rows:
         return ""
@@ -60,8 +60,24 @@ def targets_met(plans: list[Document], reader: Reader, *, so_far: bool = False) 
         return text
     if all(row.value is None for row in rows):
         return _("No indicator value was verified, so targets are not counted.")
-    reported = reported_count(rows)
-    return _("; ").join([text.removesuffix("."), f"{reported}."]) if reported else text
+    if not any(row.has_verdict for row in rows):
+        text = _("Targets are not counted until the latest values are verified.")
+    elif reported := reported_count(rows):
+        text = _("; ").join([text.removesuffix("."), f"{reported}."])
+    return f"{text} {_waiting_count(rows, reader)}".strip()
+
+
+def _waiting_count(rows: list[Result], reader: Reader) -> str:
+    """Counts every unverified last reading. Empty unless one follows a verified value, and before schema 10."""
+    waiting = [row for row in rows if row.is_waiting]
+    if all(row.is_reported_only for row in waiting):
+        return ""
+    text = ngettext(
+        "In all, the last reading of %(count)s indicator is not verified.",
+        "In all, the last reading of %(count)s indicators is not verified.",
+        len(waiting),
+    )
+    return text % {"count": reader.words.figure(len(waiting))}
 
 
 def indicator_cell(row: Document, plan: Document, reader: Reader) -> Cell:
@@ -118,6 +134,7 @@ def _headline_cells(plan: Document, reader: Reader) -> list[Cell]:
     status = stacked(
         reader.status_cell(plan),
         quiet(headline.row_figures),
+        quiet(headline.latest_note),
         quiet(headline.first_approved_text),
     )
     return [parts.plan_name(shortened(plan), reader), status]

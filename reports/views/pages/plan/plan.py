@@ -58,7 +58,7 @@ def plan_context(rows: PlanSummary) -> Block:
     return context | {
         "headline": headline_of(figures),
         "stopped": stopped_by(progress),
-        "finished": finished(figures.activities, words, is_final=figures.is_final),
+        "finished": finished(figures, words),
         "money": paid_of_budget(Sums.of(rows.money), words) if rows.money else None,
         "reason": rows.reason and not is_stopped and reason(rows.reason, words),
         "stop_decision": is_stopped and public_text(plan.stopped_by, words),
@@ -81,7 +81,8 @@ def results(rows: PlanSummary, addresses: Addresses, words: Words) -> list[Block
     for result in rows.results:
         row = card(result, addresses, words) | {"plan": "", "stopped_on": ""}
         row["url"] = addresses.history(result.plan.number, f"#indicator-{result.indicator.number}")
-        found.append(row if result.is_met or (figures and figures.is_final) else row | {"status": ""})
+        is_shown = result.is_met or result.not_reached_by or (figures and figures.is_final)
+        found.append(row if is_shown else row | {"status": ""})
     return found
 
 

@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.html import format_html
 from django.utils.translation import ngettext
 
-from actionplans.domain.progress.facts import ActivityFigures, Status, Unrated
+from actionplans.domain.progress.facts import PlanFigures, Status, Unrated, YearFigures
 from actionplans.domain.progress.figures import PlanProgress
 from actionplans.domain.progress.headline import LOOKS, count_text, headline_of, shown_day, status_counts
 from core.charts.bars import meter
@@ -92,14 +92,15 @@ def tally(rows: YearRows, words: Words) -> list[Block]:
     ]
 
 
-def finished(activities: Sequence[ActivityFigures], words: Words, *, is_final: bool) -> Block | None:
-    """The key figure “13 of 36 activities finished”; None while nothing is verified."""
-    if all(row.verified is None for row in activities):
+def finished(figures: PlanFigures | YearFigures, words: Words) -> Block | None:
+    """The key figure “13 of 36 activities finished”; None unless the headline has a verified figure, and no other."""
+    if not figures.has_verification or headline_of(figures).latest is not None:
         return None
-    done, total = sum(row.verified == 100 for row in activities), len(activities)
-    begun = [row for row in activities if row.verified and row.verified != 100]
+    total = len(figures.activities)
+    done = sum(row.display_status == Status.DONE for row in figures.activities)
+    begun = [row for row in figures.activities if row.verified and row.display_status != Status.DONE]
     note = ngettext("%(count)s more was begun", "%(count)s more were begun", len(begun))
-    if not is_final:
+    if not figures.is_final:
         begun = [row for row in begun if row.display_status != Status.STOPPED]
         note = _("%(count)s more under way") if done else _("%(count)s under way")
     return {

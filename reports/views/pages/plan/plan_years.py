@@ -38,7 +38,7 @@ def year_link(year: PlanYear, words: Words) -> Block:
 
 def year_card(year: PlanYear, figures: PlanFigures, words: Words) -> Block:
     final, facts = figures.is_final, []
-    if any(result.value is not None for result in year.results):
+    if any(result.has_verdict for result in year.results):
         text = ngettext("%(met)s of %(all)s target met", "%(met)s of %(all)s targets met", len(year.results))
         if not final:
             text = ngettext(
@@ -65,7 +65,11 @@ def trend(row: Block, rows: PlanRows, years: list[PlanYear], words: Words) -> Bl
     points = [(year, next((one for one in year.results if one.indicator.pk in ids), None)) for year in years]
     table = [
         year_link(year, words)
-        | {"value": result.text, "target": describe_target(words.figure(result.target), result.indicator.direction)}
+        | {
+            "value": result.text,
+            "note": result.latest_note,
+            "target": describe_target(words.figure(result.target), result.indicator.direction),
+        }
         for year, result in points
         if result
     ]

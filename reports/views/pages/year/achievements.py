@@ -9,7 +9,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext, pgettext
 
-from actionplans.domain.indicators.indicator_results import headline_result, reported_count
+from actionplans.domain.indicators.indicator_results import headline_result, reported_count, unverified_text
 from actionplans.models import Indicator
 from actionplans.registries.measures import note_of
 from core.charts.bars import meter, segments
@@ -51,9 +51,9 @@ def one_per_plan(results: Sequence[YearResult]) -> list[YearResult]:
 
 
 def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
-    """The count for the top of the page, once any is verified. An unverified one is neither met nor missed."""
+    """The count for the top of the page, once any has a verdict. The others are neither met nor missed."""
     counted = [row for row in results if not row.is_retired]
-    if all(row.value is None for row in counted):
+    if not any(row.has_verdict for row in counted):
         return None
     met, missed = sum(row.is_met for row in counted), sum(row.is_missed for row in counted)
     unknown = len(counted) - met - missed
@@ -100,6 +100,7 @@ def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
         "name": words.name(indicator.title, indicator.title_en),
         "url": addresses.plan(plan.number, "#indicators"),
         **figure_line(result, words),
+        **latest_lines(result, words),
         "note": note_of(indicator),
         "status": status,
         "word": word,
@@ -126,6 +127,16 @@ def figure_line(result: YearResult, words: Words) -> Block:
     }
 
 
+def latest_lines(result: YearResult, words: Words) -> Block:
+    """The waiting reading, after the verified value's date unless “Not reached by” gives that."""
+    if result.latest is None:
+        return {}
+    return {
+        "date_line": "" if result.not_reached_by else result.date_line,
+        "latest": unverified_text(figure(result.latest, result, words)),
+    }
+
+
 def figure(number: Decimal | None, result: YearResult, words: Words) -> str:
     """One of a result's numbers, shortened unless two of them would then look equal.
 
@@ -135,6 +146,8 @@ def figure(number: Decimal | None, result: YearResult, words: Words) -> str:
         return f"\N{LEFT-TO-RIGHT ISOLATE}{words.figure(number)}\N{POP DIRECTIONAL ISOLATE}"
     value = result.reported if result.is_reported_only else result.value
     numbers = {value, result.target, result.amendment.original if result.amendment else None}
+    if result.latest is not None:
+        numbers.add(result.latest)
     are_distinct = len({short(other, words) for other in numbers}) == len(numbers)
     return short(number, words) if are_distinct else str(words.figure(number))
 
@@ -147,7 +160,7 @@ def verdict(result: YearResult, words: Words) -> tuple[str, str]:
     """The ``status`` and ``word`` of ``includes/status.html``."""
     if result.is_retired:
         return "stopped", pgettext("indicator", "Retired")
-    if result.value is None:
+    if not result.has_verdict:
         return "", ""
     if result.is_met:
         return "done", pgettext("target", "Met")

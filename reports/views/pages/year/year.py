@@ -80,7 +80,7 @@ def reported_source(rows):
 def summary(figures):
     """The headline as plain text, for search engines and link previews."""
     headline = headline_of(figures, with_year=True)
-    return " ".join(f"{part}." for part in (headline.sentence, headline.date_line) if part)
+    return " ".join(f"{part}." for part in (headline.sentence, headline.date_line, headline.waiting_caveat) if part)
 
 
 def plans_title(amount, words):

@@ -54,7 +54,7 @@ def year_context(rows: YearRows, results: Sequence[YearResult] = (), purchases: 
         "known": known_note(progress, words),
         "tally": tally(rows, words),
         "targets": targets_met(results, words),
-        "finished": finished(progress.figures.activities, words, is_final=is_final),
+        "finished": finished(progress.figures, words),
         "achieved": achievements(results, addresses, words),
         "columns": columns(plans),
         "plans": plans[:first],

@@ -104,7 +104,7 @@ def slipped(rows: YearRows, addresses: Addresses, words: Words) -> list[dict[str
 
 def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: Words) -> dict[str, Any]:
     headline = headline_of(row.figures)
-    is_compared = headline.done is not None and not isinstance(headline.status, Unrated)
+    is_compared = headline.done is not None and not isinstance(headline.status, Unrated) and not row.figures.as_reported
     return reasons(row, told, addresses, words) | {
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
