@@ -215,7 +215,7 @@ def test_closed_plan(entries, shown, api):
     [
         ([report(60, 30)], "Last verified 18 May 2024."),
         ([report(60, 15)], "Last verified 18 May 2024. Last known status: At risk."),
-        ([report(60, 30), waiting(190, 80)], "Last verified 18 May 2024. 80.0% reported, not verified."),
+        ([report(60, 30), waiting(190, 80)], "Last verified 18 May 2024. 80.0% including unverified reports."),
         ([waiting(60, 30)], "Last report 18 May 2024. Update overdue."),
         ([report(180, 90), waiting(190, 95)], ""),
     ],
@@ -310,7 +310,7 @@ def test_closed_year_leads_with_its_figure(english):
 def test_partly_verified_year(english):
     headline = year_headline([(50, [report(180, 50)]), (25, UNVERIFIED), (25, UNVERIFIED)])
     assert headline.sentence == "Awaiting verification: 25.0% done"
-    assert headline.note == "70.0% reported, not verified. Covers 1 of 3 plans."
+    assert headline.note == "70.0% including unverified reports. Covers 1 of 3 plans."
 
 
 def test_closed_year_has_no_coverage():
