@@ -96,7 +96,7 @@ def test_two_screens_of_a_telephone_say_how_far_and_what_it_cost(visit, year):
     answers = {
         "#headline .answer-figures": "۷٫۲",
         "#headline .note": "آخرین تأیید",
-        "#plans .plan-why": "گزارش شده و تأیید نشده است",
+        "#plans .plan-why": "با احتساب گزارش‌های تأییدنشده",
         "#paid .note": "۵ ریال مصوب",
     }
     for place, words in answers.items():

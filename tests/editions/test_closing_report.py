@@ -18,6 +18,7 @@ from editions.documents.outputs.report.summary import summary
 from editions.documents.outputs.tables import tables_of
 from editions.domain.closing.document import closing_document
 from editions.domain.document import SCHEMA_10
+from editions.domain.document.schemas import schema_id
 from editions.domain.result_lines import figure_lines
 from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
@@ -108,7 +109,9 @@ def test_an_annual_report_holds_and_shows_the_results(client, edition):
         "is_sample": False,
     }
     page = client.get("/en/progress/1403/editions/1/").text
-    assert all(text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-10"))
+    assert all(
+        text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-10")
+    )
     assert client.get("/progress/editions/schema-10.json").json() == LATEST.schema
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
@@ -140,10 +143,10 @@ def test_the_tables_give_rounded_amounts_and_leave_out_empty_columns(edition):
     assert found["Members’ verdict"][0] == ["Membership is worth our time", "10", "7", "2", "1"]
 
 
-@pytest.mark.parametrize(("schema", "closing_format", "is_released"), [("5", 1, True), ("6", 2, False)])
+@pytest.mark.parametrize(("schema", "closing_format", "is_released"), [(5, 1, True), (6, 2, False)])
 def test_only_released_reports_compare_totals(edition, schema, closing_format, is_released):
     document, stored = json.loads(edition.document), closing_document(ClosingReport()) | {"format": closing_format}
-    document["schema"] = document["schema"][:-1] + schema
+    document["schema"] = schema_id(schema)
 
     for language, released in (("en", "Reported jobs rose"), ("fa", "های یکسان")):
         with translation.override(language):

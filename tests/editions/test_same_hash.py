@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "d7634ff80af7a8d8ecc2a6f1242f292d26cfdc487af342809294f1b66631e6b2"
+PINNED = "e350f7a6ee6e8ac80ee7425dad4dd167efde403ea32644928cc3998af6de812f"
 
 
 def full_year(*, backwards=False):

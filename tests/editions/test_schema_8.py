@@ -39,6 +39,7 @@ from tests.support.word_text import Word
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
 AUTUMN, WINTER, HASH = dt.date(2024, 10, 21), dt.date(2025, 3, 10), "0" * 64
 NEW_FIELDS = {"has_schedule", "shortfall", "fell_short", "missed_deadline", "withdrawn", "unverified_reports"}
+NEW_FIELDS |= {"latest", "is_waiting", "is_current"}  # of schema 10
 PAGE = "/en/progress/1403/editions/1/"
 
 

@@ -53,7 +53,7 @@ def test_both_files_say_the_same_and_that_it_is_not_final(client, year):
         for words in [
             "Cluster status report as of 21 September 2024", "Provisional",
             "Only the final annual report is definitive",
-            "Awaiting verification: 9.0% done. Last verified 25 May 2024. 24.0% reported, not verified.",
+            "Awaiting verification: 9.0% done. Last verified 25 May 2024. 24.0% including unverified reports.",
             "Of the 3 million rials approved by the council, 1 million rials has been paid.",
             "The council adopted two decisions during the year.", "Plan one", "Host Company",
             "دو نشست دیگر", "نماینده معرفی نشد",
@@ -171,7 +171,7 @@ def test_one_press_writes_the_state_into_the_item_that_reports(facilitator, clie
     assert said == "عامل گزارش داد."
     assert progress.startswith("وضعیت سال 1403. در انتظار تأیید: پیشرفت 9٫0٪. آخرین تأیید: 5 خرداد 1403.")
     reason = "دلیل: نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر."
-    known = "آخرین تأیید: 5 خرداد 1403. 40٫0٪ گزارش شده و تأیید نشده است."
+    known = "آخرین تأیید: 5 خرداد 1403. با احتساب گزارش‌های تأییدنشده: 40٫0٪."
     assert late == [f"برنامه 1، «برنامه یکم». در انتظار تأیید: پیشرفت 15٫0٪. {known} {reason}"]
     assert (money, decisions) == (
         "از 3 میلیون ریال که شورا تصویب کرده، 1 میلیون ریال پرداخت شده است.",

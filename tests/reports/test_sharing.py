@@ -50,7 +50,7 @@ def test_a_badge_shows_the_figures_of_its_page_in_both_languages(client, year):
         "Year 2024/25",
         "Update overdue: 9.0% done",
         "Last verified 25 May 2024",
-        "Covers 1 of 2 plans.",
+        "24.0% including unverified reports.",
     ]
     assert texts(client.get(BADGE))[0] == "پیشرفت سال ۱۴۰۳"
 

@@ -19,10 +19,10 @@ def test_headline(client):
     answer = section(client.get(SHAHRIVAR), "headline")
 
     assert texts(answer, "p") == [
-        "در انتظار تأیید", "پیشرفت ۹٫۰٪", "آخرین تأیید: ۵ خرداد ۱۴۰۳", "۲۴٫۰٪ گزارش شده و تأیید نشده است.",
+        "در انتظار تأیید", "پیشرفت ۹٫۰٪", "آخرین تأیید: ۵ خرداد ۱۴۰۳", "با احتساب گزارش‌های تأییدنشده: ۲۴٫۰٪.",
     ]  # fmt: skip
     assert answer.links() == [("آخرین تأیید", "#method")]
-    assert bar_of(answer.one(class_="meter")) == {"track": "100%", "fill": "9%"}
+    assert bar_of(answer.one(class_="meter")) == {"track": "100%", "pending": "24%", "fill": "9%"}
 
 
 def test_late_row_gives_its_reason(client):
@@ -243,7 +243,7 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
     names = [name.one("bdi") for name in page.one("section", id="plans").all("p", class_="plan-name")]
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("Plan one", None), ("برنامه دوم", "fa")]
     assert shown(client.get(f"/en{PLANS}")).one("p", class_="lead").text == (
-        "Awaiting verification: 9.0% done. Last verified 25 May 2024."
+        "Awaiting verification: 9.0% done. Last verified 25 May 2024. 24.0% including unverified reports."
     )
 
 

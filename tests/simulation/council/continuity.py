@@ -24,7 +24,7 @@ class ContinuityInvariants:
                 continue
             history = self.browser().open(f"{url}history/")
             rows = history.tree.xpath("//tr[th/a/@href=$url]", url=f"{earlier_url}#indicators")
-            shown = {tuple(words_of(cell) for cell in row.xpath("td")) for row in rows}
+            shown = {tuple(" ".join(cell.text.split()) for cell in row.xpath("td")) for row in rows}
             assert shown <= self.results_of(earlier), f"Plan {plan.key} misreports {earlier.key}"
             if shown:
                 self.reach("an indicator over two years")
@@ -39,6 +39,9 @@ class ContinuityInvariants:
                 value = value_on(indicator, min(self.today, plan.year.end))
                 assert words_of(tile.find_class("figure")[0]).startswith(f"{value} "), f"{indicator.key} is not {value}"
                 assert value[-1].isdigit() or not tile.find_class("st--done"), f"{indicator.key} is met unverified"
+                reading, verdict = counting(indicator.readings.all(), min(self.today, plan.year.end), verified=False)
+                if reading and not verdict and tile.find_class("st--done"):
+                    assert is_within_target(reading, self.today), f"{indicator.key} is met against a newer reading"
 
     def results_of(self, plan):
         baseline = baseline_on(plan, max(plan.year.start, min(self.today, plan.year.end)))
@@ -47,6 +50,13 @@ class ContinuityInvariants:
             limit = "at most " if row.indicator.direction == "down" else ""
             results.add((value_on(row.indicator, self.today), limit + figure(row.target)))
         return results
+
+
+def is_within_target(reading, today):
+    indicator = reading.indicator
+    year = indicator.plan.year
+    target = baseline_on(indicator.plan, max(year.start, min(today, year.end))).targets.get(indicator=indicator).target
+    return reading.value <= target if indicator.direction == "down" else reading.value >= target
 
 
 def value_on(indicator, day):

@@ -16,7 +16,14 @@ from council.models import Ballot, Decision, ProgramYear, Seat
 from filing import data_checks
 from tests.cluster_portal.test_dashboard_counts import ALARMS, LENGTHS, SINGLE_TASKS
 from tests.simulation.council.records import admin_url, are_close, baseline_on, counting, holds, progress_of, verdict_on
-from tests.simulation.council.status import RATINGS, allowed_statuses, cutoff_on, newest_date, undated_weight
+from tests.simulation.council.status import (
+    RATINGS,
+    allowed_statuses,
+    cutoff_on,
+    newest_date,
+    second_figure,
+    undated_weight,
+)
 from tests.simulation.machine import invariant
 
 
@@ -76,6 +83,10 @@ class FigureInvariants:
         assert (words, row["status"]) in allowed, f"Plan {plan.key} on {day} says “{words}”, not {allowed}: {row}"
         is_rated = words in ("Completed", "Stopped", *RATINGS.values()) or "Last known status" in line.text_content()
         assert bool(exported["Status"]) == is_rated, f"Plan {plan.key} on {day} says “{words}”, and {exported}"
+        latest = second_figure(plan, day, words)
+        shown = re.search(r"([\d.]+)% including unverified reports", line.text_content())
+        assert bool(shown) == (latest is not None), f"Plan {plan.key} on {day} says “{words}”; the latest is {latest}"
+        assert not shown or abs(float(shown[1]) - latest) < 0.1, f"Plan {plan.key} on {day} is not {shown[1]}"
 
     def compare_freshness(self, plan, day, row):
         year, last = plan.year, min(day, plan.stopped_on or day)

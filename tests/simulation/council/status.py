@@ -5,6 +5,7 @@ from fractions import Fraction
 from itertools import product
 
 from persian.jalali import to_jalali
+from persian.numbers import rounded_percent
 from tests.simulation.council.records import baseline_on, counting, progress_of
 
 RATINGS = {"not_started": "Not started", "on_track": "On track", "at_risk": "At risk", "behind": "Behind schedule"}
@@ -67,7 +68,7 @@ def allowed_statuses(plan, day, today, row):
     reported_on, verified_on = (newest_date(plan, day, verified=kind) for kind in (False, True))
     is_stopped = plan.stopped_on and plan.stopped_on <= day
     if is_stopped or verified == 100:
-        return {("Stopped", "stopped") if is_stopped else ("Completed", "done")}
+        return {("Stopped", "stopped") if is_stopped else (closing_words(verified, latest_of(plan, day)), "done")}
     if reported_on and not verified_on:
         return {("Not verified", "behind" if row["is_final"] else "not_started")}
     if row["is_final"]:
@@ -96,5 +97,31 @@ def final_status(plan, verified, verified_on):
     finish = max(row.finish for row in baseline_on(plan, plan.year.end).activities.all())
     if not verified_on or to_jalali(verified_on)[:2] < to_jalali(finish)[:2]:
         return "No verified final report", status
-    words = {"on_track": "Almost complete", "at_risk": "Mostly done", "behind": "Partly done"}
-    return words[status] if verified else "Not done", status
+    return closing_words(verified, latest_of(plan, plan.year.end)), status
+
+
+def closing_words(*figures):
+    steps = {100: "Completed", 90: "Almost complete", 80: "Mostly done", 0: "Partly done"}
+    words = {next(word for least, word in steps.items() if one >= least) if one else "Not done" for one in figures}
+    return words.pop() if len(words) == 1 else "Awaiting verification"
+
+
+def latest_of(plan, day):
+    """Each newest report, at the supervisor's figure if it has one."""
+    total = 0
+    for row in baseline_on(plan, day).activities.all():
+        entry, verdict = counting(row.activity.entries.all(), min(day, plan.stopped_on or day), verified=False)
+        if entry:
+            total += Fraction(row.weight) * Fraction((verdict or entry).percent) / 100
+    return total
+
+
+def second_figure(plan, day, words):
+    """The latest figure, if it must follow the verified one in a row that says ``words``."""
+    verified = progress_of(plan, day)[3]
+    latest = latest_of(plan, day)
+    if words in (*RATINGS.values(), "In progress") or not newest_date(plan, day, verified=True):
+        return None
+    if words == closing_words(verified):
+        return latest if abs(latest - verified) >= 5 else None
+    return latest if rounded_percent(latest) != rounded_percent(verified) else None
