@@ -75,7 +75,7 @@ def plain(cell):
 
 
 def column(blocks, title):
-    """By the heading before it, the cells of each table's column with this title."""
+    """The cells of each column with this title, by the titles of the column before it and of its table's first."""
     found = {}
     for block in blocks:
         if title in block.get("head", ()):
@@ -173,7 +173,7 @@ def test_closing_report_gives_both_figures():
         ("Verified (%)", "Year"): ["87.0"],
         ("Verified (%)", "Action plan"): ["81.5", "90.0", ""],
     }
-    assert "2024/25 – 61.2% of the work verified; 87.0% including unverified reports." in str(blocks)
+    assert "2024/25: 61.2% of the work verified; 87.0% including unverified reports." in str(blocks)
     assert COUNT in str(blocks)
 
 
@@ -216,10 +216,23 @@ def test_new_fields_are_no_differences():
     assert differences(old, with_latest(old)) == []
 
 
-def test_stop_is_named_before_waiting_reports():
+def stop_with_waiting_report():
     build_year("Old")
     ActionPlan.objects.update(state="stopped", stopped_by=build.adopted_decision(), stopped_on=END)
     build.entry(ActionPlan.objects.get().activities.get(), 60, END)
+
+
+def test_stopped_delay_gives_both_figures():
+    stop_with_waiting_report()
+
+    blocks = annual_output("blocks", state_document(ProgramYear.objects.get(), END), "en")
+
+    delays = next(block for block in blocks if block.get("head", [])[:2] == ["Action plan", "Done"])
+    assert plain(delays["rows"][0][0]).endswith("Last verified 21 July 2024. 60.0% including unverified reports.")
+
+
+def test_stop_is_named_before_waiting_reports():
+    stop_with_waiting_report()
 
     tasks = tasks_of(begin_edition(year=ProgramYear.objects.get(), by=build.user()))
 

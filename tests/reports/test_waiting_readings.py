@@ -184,6 +184,28 @@ def test_stopped_plan_dates_its_figure(client):
     assert texts(delays, "td", class_="n") == ["—"]
 
 
+def test_compare_gives_both_figures(client):
+    two_activities((20, 100), (20, 80))
+
+    page = client.get("/en/progress/compare/")
+
+    assert "20.0% of the work verified; 90.0% including unverified reports" in section(page, "curves").text
+    assert ["Including unverified reports", "90.0"] in section(page, "table").rows()
+
+
+def test_admin_pages_give_both_figures(client, facilitator):
+    two_activities((20, 100), (20, 80))
+    plan = ActionPlan.objects.get()
+    client.force_login(facilitator)
+
+    def text(name, key):
+        return shown(client.get(reverse(f"admin:{name}", args=[key]))).text
+
+    assert "80.0% including unverified reports" in text("actionplans_actionplan_change", plan.pk)
+    assert "90.0% including unverified reports" in text("actionplans_actionplan_progress", plan.pk)
+    assert text("actionplans_year", 1403).count("90.0% including unverified reports") == 2
+
+
 def test_activity_gives_both_figures(client):
     two_activities((72, 81.5), (100, 100))
 

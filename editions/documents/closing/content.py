@@ -107,7 +107,7 @@ class Content:
         for document in self.documents:
             headline = year_headline(document)
             if headline and headline.latest is not None:
-                yield f"{self.year(document)} – {headline.summary}."
+                yield f"{self.year(document)}{pgettext('after a name', ': ')}{headline.summary}."
 
     def missing_reports(self) -> str:
         """Name the years without an annual report. Before format 4, only those before the last report are known."""

@@ -65,8 +65,9 @@ def behind_row(plan, said, reader):
         "number": reader.isolated(plan["stopped_by"])
     }
     source = said.report and _("report dated %(day)s") % {"day": reader.day(said.report["as_of"])}
+    latest = plan_headline(plan).latest_note if stopped and reader.has_headlines else ""
     return [
-        stacked(plan_name(plan, reader), reader.status_cell(plan), quiet(stopped or note(plan))),
+        stacked(plan_name(plan, reader), reader.status_cell(plan), quiet(stopped or note(plan)), quiet(latest)),
         figure(plan_headline(plan).done_percent if reader.has_headlines else reader.words.percent(gap(plan))),
         stacked(reader.persian(said.reason) or no_reason(reader.document) or "—", quiet(source or "")),
         reader.persian(said.action) or "—",
