@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 
+from actionplans.domain.progress.figures import plan_progress
 from actionplans.models import ActionPlan, PlanProposal, ProgressEntry, Verification
 from council.domain.addresses import absolute
 from council.models import Decision, Section
@@ -125,7 +126,16 @@ def ends(plans: Mapping[str, ActionPlan], since: Moment, until: Moment) -> Itera
         key, plan = by_key[line.object_key]
         if line.new == plan.state and line.new in titles and line.old in titles:
             page = absolute("reports:plan_detail", plan.year.year, plan.number)
-            yield key, News(line.at, titles[State(line.new)], str(plan), page)
+            title = titles[State(line.new)]
+            if line.new != State.RUNNING and is_completion_unconfirmed(plan):
+                title = _("The year ended, and the plan’s latest reports await verification")
+            yield key, News(line.at, title, str(plan), page)
+
+
+def is_completion_unconfirmed(plan: ActionPlan) -> bool:
+    """Whether it is complete by only one of its verified and latest figures. Its state follows the verified one."""
+    figures = plan_progress(plan, day=plan.year.end).figures
+    return figures is not None and (figures.verified == 100) != (figures.latest == 100)
 
 
 PLANS = Subject(names=names_of_plans, news=news_of_plans, offered=list)

@@ -77,6 +77,24 @@ def test_the_end_of_a_plan_is_told(plan):
     assert [letter.subject for letter in next_morning()] == ["برنامه تکمیل شد"]
 
 
+@pytest.mark.parametrize(
+    ("state", "verified", "waiting", "subject"),
+    [
+        ("completed", 100, 70, "سال تمام شد و آخرین گزارش‌های برنامه در انتظار تأیید است"),
+        ("closed", 20, 100, "سال تمام شد و آخرین گزارش‌های برنامه در انتظار تأیید است"),
+        ("completed", 100, 100, "برنامه تکمیل شد"),
+    ],
+)
+def test_end_needs_both_figures(plan, state, verified, waiting, subject):
+    entry = build.entry(plan.activities.get(), verified)
+    build.verification(entry, percent=verified, at=timezone.now() - dt.timedelta(days=30))
+    build.entry(entry.activity, waiting)
+    type(plan).objects.update(state=state)
+    record_change(plan, by=None, old="running", new=state, at=an_hour_ago())
+
+    assert [letter.subject for letter in next_morning()] == [subject]
+
+
 def test_a_draft_cannot_be_followed(client):
     build.plan()
     assert client.get("/notices/follow/plan-1403-1/").status_code == 404

@@ -206,6 +206,16 @@ def test_admin_pages_give_both_figures(client, facilitator):
     assert text("actionplans_year", 1403).count("90.0% including unverified reports") == 2
 
 
+def test_admin_withholds_completed(client, facilitator):
+    two_activities((100, 70), (100, 70))
+    ActionPlan.objects.update(state="completed")
+    client.force_login(facilitator)
+
+    page = shown(client.get(reverse("admin:actionplans_actionplan_change", args=[ActionPlan.objects.get().pk])))
+
+    assert set(texts(page, "span", class_="status")) == {"Awaiting verification"}
+
+
 def test_activity_gives_both_figures(client):
     two_activities((72, 81.5), (100, 100))
 
