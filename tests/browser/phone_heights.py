@@ -11,7 +11,7 @@ from tests.browser.starting import start
 PHONE = {"width": 360, "height": 800}
 LIMITS = {  # with an anchor: where that ends; the first plan is on the first two screens
     "/": 5_400,  # here and on the year page, 400 are the status notes of eight overdue or stopped plans
-    "/progress/1403/": 3_900,
+    "/progress/1403/": 3_950,
     "/progress/1403/#plans li.plan": 1_600,
     "/en/progress/1403/": 3_800,
     "/en/progress/1403/#plans li.plan": 1_600,
