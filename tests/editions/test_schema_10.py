@@ -175,6 +175,7 @@ def test_closing_report_gives_both_figures():
     }
     assert "2024/25: 61.2% of the work verified; 87.0% including unverified reports." in str(blocks)
     assert COUNT in str(blocks)
+    assert "“Including unverified” takes each newest report" in str(blocks)
 
 
 def test_closing_report_rereads_schema_9():

@@ -364,7 +364,8 @@ class Content:
         )
         if self.results.surveyed and not self.is_format_1:
             yield _("Changes over several years chain the yearly changes in the firms that responded in both years.")
-        if self.has_latest and any(self.years_with_latest()):
+        plans = [plan for document in self.documents for plan in document["plans"]]
+        if self.has_latest and any(figures.plan_latest(plan) is not None for plan in plans):
             yield _("“Including unverified” takes each newest report, at the verified figure if it has been checked.")
         if missing := self.missing_reports():
             yield missing
