@@ -130,6 +130,19 @@ def test_cover_agrees_with_the_tables():
     ]
 
 
+@pytest.mark.parametrize(
+    ("day", "note"),
+    [(dt.date(2024, 10, 26), None), (dt.date(2024, 10, 27), "Not reached by 21 July 2024. 25 reported, not verified")],
+)
+def test_current_value_stands_alone(day, note):
+    build_year("Old", state="running")
+    build.reading(ActionPlan.objects.get().indicators.get(), 25, dt.date(2024, 8, 21))
+
+    _head, row = annual_output("xlsx", state_document(ProgramYear.objects.get(), day), "en")["Indicators"]
+
+    assert (row[-1] or None) == note
+
+
 def test_summary_gives_both_figures():
     blocks = annual_output("blocks", published(), "en")
 
