@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from council.models import Decision
+from editions.domain.closing.latest import with_latest
 from editions.domain.headlines import has_schedule, year_headline
 from editions.domain.progress import series, status_counts, totals
 from editions.models import YearEdition
@@ -27,7 +28,7 @@ def frozen_figures(years):
     rows = rows.annotate(correction_numbers=correction_numbers())
     withdrawn = {year.pk: {"staff": None} for year in years if JOBS in withdrawn_of(round_of(year))}
     return {
-        row.year_id: figures_of(row, json.loads(row.document), row.correction_numbers or ())
+        row.year_id: figures_of(row, with_latest(json.loads(row.document)), row.correction_numbers or ())
         | withdrawn.get(row.year_id, {})
         for row in rows
     }

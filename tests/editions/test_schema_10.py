@@ -5,6 +5,7 @@ import gzip
 import json
 from decimal import Decimal
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from jsonschema import validate
@@ -17,7 +18,9 @@ from editions.domain.closing.latest import with_latest
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_9, SCHEMA_10
 from editions.domain.document.schemas import schema_10
+from editions.domain.progress import status_counts
 from editions.domain.todo import tasks_of
+from editions.hooks import compared
 from editions.models import ClosingReport
 from editions.services import begin_edition, freeze_edition, write_note
 from tests.editions.build_editions import publish
@@ -212,6 +215,34 @@ def test_closing_report_rereads_schema_6():
     blocks = closing_output(document, released("c4d5b7cb", "closed")["closing"] | {"format": 5}, "en")
 
     assert column(blocks, "Including unverified (%)")["Verified (%)", "Action plan"] == ["75.0"]
+
+
+@pytest.mark.parametrize(
+    ("status", "verified", "waiting", "shown"),
+    [("done", 100, 70, "awaiting"), ("behind", 40, 100, "awaiting"), ("behind", 40, 75, "behind")],
+)
+def test_schema_6_keeps_no_contradicted_verdict(status, verified, waiting, shown):
+    document = released("0.5.0", "closed")["document"]
+    plan = document["plans"][0]
+    shares = {"weight": "100.00", "verified": f"{verified}.0000", "reported": f"{waiting}.0000"}
+    activity = plan["activities"][0] | shares | {"reported_entry": "newer"}
+    document["plans"] = [plan | shares | {"status": status, "display_status": status, "activities": [activity]}]
+
+    blocks = str(closing_output(document, released("c4d5b7cb", "closed")["closing"] | {"format": 5}, "en"))
+
+    assert status_counts(with_latest(document)) == {shown: 1}
+    assert ("Awaiting verification" in blocks) is (shown == "awaiting")
+    assert ("one awaits verification" in blocks) is (shown == "awaiting")
+
+
+def test_compare_rereads_schema_9(client, monkeypatch):
+    published()
+    stored = released("c4d5b7cb", "closed")["document"]
+    monkeypatch.setattr(compared, "json", SimpleNamespace(loads=lambda _text: stored))
+
+    page = client.get("/en/progress/compare/").text
+
+    assert "39.4% of the work verified; 79.8% including unverified reports" in page
 
 
 @pytest.mark.parametrize("day", [dt.date(2024, 8, 1), END])

@@ -1,16 +1,17 @@
-"""Apply the rule for waiting reports to annual reports that predate it, so that a closing report reads all alike."""
+"""Apply the rule for waiting reports to annual reports that predate it, for the closing report and Compare."""
 
 import datetime as dt
 from fractions import Fraction
 
 from actionplans.domain.indicators.indicator_results import is_current
 from actionplans.domain.progress.arithmetic import roll_up
-from actionplans.domain.progress.facts import Timing
+from actionplans.domain.progress.facts import Status, Timing, Unrated
 from actionplans.domain.progress.headline import Headline
-from actionplans.domain.progress.status_rules import confirmed_status, shows_latest
+from actionplans.domain.progress.status_rules import closing_verdict, confirmed_status, shows_latest
 from editions.domain.document.values import share
-from editions.domain.headlines import Row, plan_headline, stored_status, year_headline
+from editions.domain.headlines import Row, has_headlines, plan_headline, stored_status, year_headline
 from editions.domain.labels import covers_whole_year, is_before_schema_10
+from editions.domain.progress import display_status
 from editions.domain.told import date_of, reading_day
 
 
@@ -19,6 +20,8 @@ def with_latest(document: Row) -> Row:
     if not is_before_schema_10(document):
         return document
     plans = [plan_with_latest(plan, cutoff_of(document)) for plan in document["plans"]]
+    if not has_headlines(document):
+        plans = [plan | {"display_status": early_status(plan, is_final=covers_whole_year(document))} for plan in plans]
     latest = roll_up((Fraction(plan["weight"]), Fraction(plan["latest"] or 0)) for plan in plans)
     progress = document["progress"] | {"latest": None if document["progress"]["reported"] is None else share(latest)}
     if headline := year_headline(document):
@@ -41,6 +44,16 @@ def plan_with_latest(plan: Row, cutoff: dt.date | None) -> Row:
         return found
     headline = plan["headline"] | headline_fields(plan_headline(plan), latest)
     return found | {"headline": headline, "display_status": headline["status"]}
+
+
+def early_status(plan: Row, *, is_final: bool) -> str:
+    """Before schema 7, a whole year's ratings were worded as closing verdicts."""
+    status = display_status(plan)
+    is_verdict = status == Status.DONE or (is_final and status in (Status.ON_TRACK, Status.AT_RISK, Status.BEHIND))
+    if not is_verdict or plan["latest"] is None:
+        return status
+    agree = closing_verdict(Fraction(plan["verified"] or 0)) == closing_verdict(Fraction(plan["latest"]))
+    return status if agree else Unrated.AWAITING.value
 
 
 def activity_latest(row: Row) -> Fraction:

@@ -13,7 +13,7 @@ from persian.wording import gettext_lazy, ngettext
 from reports.domain.wording.words import Words
 
 ORDER = ["done", "on_track", "at_risk", "behind", "not_started", "stopped"]
-DISPLAY_ORDER = [*ORDER[:4], "update_overdue", "unverified", *ORDER[4:]]
+DISPLAY_ORDER = [*ORDER[:4], "update_overdue", "awaiting", "unverified", *ORDER[4:]]
 STATUS_WORDS = {
     "done": gettext_lazy("Completed"),
     "on_track": gettext_lazy("On track"),
@@ -22,6 +22,7 @@ STATUS_WORDS = {
     "not_started": gettext_lazy("Not started"),
     "stopped": gettext_lazy("Stopped"),
     "update_overdue": gettext_lazy("Update overdue"),
+    "awaiting": gettext_lazy("Awaiting verification"),  # only where a later closing report quotes the plan
     "unverified": gettext_lazy("No verified report yet"),
 }
 FINAL_WORDS = STATUS_WORDS | {
@@ -74,6 +75,7 @@ def plans_with(status: str, amount: int) -> str:
         "stopped": ngettext("%(count)s is stopped", "%(count)s are stopped", amount),
         "not_started": ngettext("%(count)s has not started", "%(count)s have not started", amount),
         "update_overdue": ngettext("%(count)s is overdue for an update", "%(count)s are overdue for an update", amount),
+        "awaiting": ngettext("%(count)s awaits verification", "%(count)s await verification", amount),
         "unverified": ngettext("%(count)s has no verified report yet", "%(count)s have no verified report yet", amount),
     }
     return phrases[status]
