@@ -21,7 +21,7 @@ def plan_with_blanks(plan: Row) -> Row:
     unplanned = {"planned": None, "expected": None}
     activities = [row if row["has_schedule"] else row | unplanned for row in plan["activities"]]
     shown = plan | {"activities": activities}
-    if not headline.is_rated:
+    if not headline.allows_status(plan["status"]):
         shown |= {"status": "", "variance": None}
     if not headline.allows_planned(has_schedule=plan["has_schedule"]):
         shown |= unplanned | {"variance": None}

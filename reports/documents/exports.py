@@ -64,13 +64,13 @@ def plan_lines(row, words):
         planned,
         plain(figures.reported if figures.has_report else None),
         plain(headline.done),
-        export_label(STATUS_WORDS[figures.status]) if headline.is_rated else "",
+        export_label(STATUS_WORDS[figures.status]) if headline.allows_status(figures.status) else "",
         day,
         expected,
         iso_day(figures.verified_up_to, words),
         yes_or_no(headline.is_stale or headline.status == Unrated.UPDATE_OVERDUE),
         figures.left_out,
-        headline.sentence,
+        headline.summary,
     ]
     for activity in figures.activities:
         facts = activity.facts

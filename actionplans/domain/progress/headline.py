@@ -105,8 +105,12 @@ class Headline:
 
     @property
     def is_rated(self) -> bool:
-        """Whether the API's status is one that the headline gives. Only then may a download give it."""
+        """Whether the API's status is one that the headline gives."""
         return isinstance(self.status, Status) or self.last_known is not None
+
+    def allows_status(self, status: str) -> bool:
+        """Whether a download gives the API's status. Its column keeps “Completed” for work verified as complete."""
+        return self.is_rated or status == Status.DONE
 
     def allows_planned(self, *, has_schedule: bool) -> bool:
         """Whether a download may give planned and expected figures."""
