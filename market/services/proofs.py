@@ -3,10 +3,10 @@
 from functools import cache
 from typing import NamedTuple
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils.translation import pgettext
 
-from actionplans.domain.indicators.indicator_results import target_is_met, with_verified
+from actionplans.domain.indicators.indicator_results import target_is_met, with_readings
 from actionplans.domain.supervision import unverified_label
 from actionplans.models import Evidence, Indicator, IndicatorReading, ProgressEntry, Verification
 from core.governance import gettext as _
@@ -67,7 +67,7 @@ def lacks(finding, report, *, unverified=unverified_label):
 def ready_to_close():
     """Addressed findings of which a plan shows a result: an activity verified as complete, or a target reached.
 
-    With evidence, about a day on or after the finding. What staff look at to close.
+    With evidence, about a day on or after the finding, and no newer report against it. What staff look at to close.
     """
     return _ready_to_close().all()
 
@@ -78,10 +78,11 @@ def _ready_to_close():
     linked = FindingPlan.objects.filter(finding=OuterRef(OuterRef("pk"))).values("plan")
     since = Q(as_of__gte=OuterRef("identified_on"), is_proved=True)
     done = with_evidence(ProgressEntry, "entry").verified().filter(since, activity__plan__in=linked)
-    indicators = with_verified(Indicator.objects.filter(plan__in=linked), None, "verified_reading")
+    indicators = with_readings(Indicator.objects.filter(plan__in=linked))
     proved = Evidence.objects.exclude(reading=None).values("reading")
-    reached = indicators.filter(
-        target_is_met(), verified_as_of__gte=OuterRef("identified_on"), verified_reading__in=proved
-    )
-    shown = Q(Exists(done.filter(verified_percent=FULL))) | Q(Exists(reached))
+    is_met = target_is_met() & (Q(reported_reading=F("verified_reading")) | target_is_met("reported"))
+    reached = indicators.filter(is_met, verified_as_of__gte=OuterRef("identified_on"), verified_reading__in=proved)
+    is_newer = Q(as_of__gt=OuterRef("as_of")) | Q(as_of=OuterRef("as_of"), pk__gt=OuterRef("pk"))
+    lowered = ProgressEntry.objects.counting().filter(is_newer, activity=OuterRef("activity"), percent__lt=FULL)
+    shown = Q(Exists(done.filter(~Exists(lowered), verified_percent=FULL))) | Q(Exists(reached))
     return Finding.objects.closable().filter(shown)

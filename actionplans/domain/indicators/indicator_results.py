@@ -100,10 +100,10 @@ def share_of_target(value: Decimal | None, indicator: Indicator) -> Decimal | No
     return max(100 * gained / needed, Decimal(0))
 
 
-def target_is_met() -> Q:
-    """``meets_target`` as a filter on the rows of ``with_verified``."""
+def target_is_met(column: str = "verified") -> Q:
+    """``meets_target`` as a filter on the rows of ``with_verified``, or by another annotated value."""
     is_down = Q(direction=Indicator.Direction.DOWN)
-    return (is_down & Q(verified__lte=F("target"))) | (~is_down & Q(verified__gte=F("target")))
+    return (is_down & Q((f"{column}__lte", F("target")))) | (~is_down & Q((f"{column}__gte", F("target"))))
 
 
 @dataclass(frozen=True)
