@@ -70,7 +70,7 @@ def plan_lines(row, words):
         iso_day(figures.verified_up_to, words),
         yes_or_no(headline.is_stale or headline.status == Unrated.UPDATE_OVERDUE),
         figures.left_out,
-        headline.summary,
+        headline.sentence,
     ]
     for activity in figures.activities:
         facts = activity.facts

@@ -132,6 +132,7 @@ VERDICTS = "[Oo]n track|[Aa]t risk|Behind plan|[Nn]ot started"
 CLOSING_VERDICTS = "Completed:|1 completed|[Aa]lmost complete|[Mm]ostly done|[Pp]artly done"
 WITH_ACTIVITIES = {"plans/1/", "admin"}  # an activity may have a verdict of its own
 WITHOUT_FIGURES = {"plans/1/history/", "feed.atom", "/en/progress/"}
+CSV_FILES = {"report.csv", "editions/1/report.csv"}  # their columns stay as released
 CSV_STATUS = {"stopped": "Stopped", "complete, then lowered": "Completed"}  # by the verified figure, like the API
 OVERDUE = r"Overdue by|days overdue|Update overdue|(is|are) overdue|past (its|their) deadline"
 DELAYS = "What fell behind|Delays, causes|Delays and their causes|Plan 1, “"
@@ -211,7 +212,7 @@ def test_no_output_says_more_than_the_headline(client, facilitator, time_machine
     assert saying(VERDICTS, texts) == []
     assert saying(CLOSING_VERDICTS, {path: texts[path] for path in texts.keys() - WITH_ACTIVITIES}) == []
     without_latest = texts.keys() - saying(state.latest + LATEST, texts)
-    assert without_latest == (WITHOUT_FIGURES if state.latest else texts.keys())
+    assert without_latest - CSV_FILES == (WITHOUT_FIGURES if state.latest else texts.keys() - CSV_FILES)
     assert name == "stopped" or saying("[Bb]ehind schedule", texts) == []  # a stopped plan's year is
     assert state.is_dated or saying(EVEN_PACE, texts) == []
     assert state.fell_short or saying(OVERDUE, texts) == []

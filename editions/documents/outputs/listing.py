@@ -57,8 +57,8 @@ def header():
 def headline_sentences(document):
     """The last column since schema 8, by the key of the year or the plan."""
     headline = year_headline(document)
-    plans = {plan["key"]: plan_headline(plan).summary for plan in document["plans"]}
-    return {document["year"]["year"]: headline.summary if headline else ""} | plans
+    plans = {plan["key"]: plan_headline(plan).sentence for plan in document["plans"]}
+    return {document["year"]["year"]: headline.sentence if headline else ""} | plans
 
 
 def year_line(reader):
