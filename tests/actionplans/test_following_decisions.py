@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from actionplans import services
 from actionplans.models import ActionPlan, Activity, Baseline, PlanProposal
-from council.models import Decision, Meeting, ProgramYear
+from council.models import Cluster, Decision, Meeting, ProgramYear
 from council.services import adopt_decision, revoke_decision
 from filing import data_checks
 from filing.corrections import correct, write
@@ -174,6 +174,7 @@ def test_the_migration_moves_what_stayed_behind(staff, plans, decide):
 @pytest.fixture
 def entries(staff, plans):
     """Of a closed year: one activity reported as complete and one at 80 percent, neither verified."""
+    Cluster.objects.update(years=4)  # so that a year follows
     rows = [
         build.entry(plan.activities.get(), Decimal(percent)) for plan, percent in zip(plans, (100, 80), strict=True)
     ]

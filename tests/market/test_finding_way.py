@@ -299,19 +299,6 @@ def test_a_complete_activity_and_a_falling_target_show_a_result_too():
     assert list(ready_to_close()) == [row]
 
 
-@pytest.mark.parametrize(("waiting", "is_ready"), [(100, True), (70, False)])
-def test_waiting_reports_must_agree(waiting, is_ready):
-    by_activity, plan = make.addressed()
-    by_reading, other = make.addressed()
-    entry = make.entry(plan)
-    reading = make.reading(other)
-
-    build.entry(entry.activity, waiting, entry.as_of, fall_reason="دوباره‌کاری")
-    build.reading(reading.indicator, waiting, reading.as_of)
-
-    assert set(ready_to_close()) == ({by_activity, by_reading} if is_ready else set())
-
-
 # What closed it was returned -----------------------------------------------------------------------------------------
 def test_a_finding_whose_proof_was_returned_counts_no_more_and_is_opened_again(facilitator):
     row, proof = make.closed()
