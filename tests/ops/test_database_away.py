@@ -25,7 +25,7 @@ def server():
     """With the one table that ``/readyz`` reads: to migrate them all takes longer than these tests."""
     with DebianPostgres() as running:
         with psycopg.connect(running.url) as line:
-            line.execute("CREATE TABLE post_signoflife (id bigint, name text, at timestamptz)")
+            line.execute("CREATE TABLE post_signoflife (id bigint, name text, at timestamptz, running_time interval)")
         yield running
 
 
