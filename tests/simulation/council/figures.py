@@ -82,7 +82,8 @@ class FigureInvariants:
         allowed = allowed_statuses(plan, day, self.today, row)
         assert (words, row["status"]) in allowed, f"Plan {plan.key} on {day} says “{words}”, not {allowed}: {row}"
         is_rated = words in ("Completed", "Stopped", *RATINGS.values()) or "Last known status" in line.text_content()
-        assert bool(exported["Status"]) == is_rated, f"Plan {plan.key} on {day} says “{words}”, and {exported}"
+        has_status = is_rated or exported["Verified percent"] == "100.00"  # like the API
+        assert bool(exported["Status"]) == has_status, f"Plan {plan.key} on {day} says “{words}”, and {exported}"
         latest = second_figure(plan, day, words)
         shown = re.search(r"([\d.]+)% including unverified reports", line.text_content())
         assert bool(shown) == (latest is not None), f"Plan {plan.key} on {day} says “{words}”; the latest is {latest}"
