@@ -22,7 +22,8 @@ class HttpUser:
         forms = self.page.xpath(f"//form{''.join(controls)}")
         assert forms, " ".join(self.page.text_content().split())
         body = encode_multipart(BOUNDARY, dict(forms[0].form_values()) | values)
-        self.load(Request(forms[0].action or self.page.base_url, body, {"Content-Type": MULTIPART_CONTENT}))  # noqa: S310
+        url = forms[0].action or self.page.base_url
+        self.load(Request(url, body, {"Content-Type": MULTIPART_CONTENT}))  # noqa: S310  (the test's own portal)
 
     def load(self, request):
         try:
