@@ -8,6 +8,7 @@ from reports.models import PriceIndex
 from tests.reports.build_results import BILLION, index, members, survey, visit
 from tests.reports.results_page import PAGE, headings
 from tests.support import build
+from tests.support.public_pages import open_public, read_public
 
 pytestmark = pytest.mark.django_db
 
@@ -59,16 +60,16 @@ def test_the_verdict_names_its_best_and_worst_answer_beside_the_year_before(clie
     assert [(row["firms"], row["earlier"]) for row in verdict["rows"]] == [("10 firms", "50%")] * 2
 
 
-def test_with_the_surveys_module_off_only_the_clusters_records_remain(client, equal_sales):
+def test_published_figures_outlast_the_surveys_module(client, equal_sales):
     build.cluster()
-    visit(1403, equal_sales[:5])
+    paths = ("/results/", "/progress/1403/", "/progress/compare/")
+    before = read_public(*paths)
+
     switch_modules(choices={"surveys": False}, by=None)
 
-    main = client.get(PAGE).text.partition("<main")[2]
-
-    assert list(headings(client)) == ["reach"]
-    assert "survey" not in main
-    assert "verdict" not in main
+    assert "jobs" in headings(client)
+    assert read_public(*paths) == before
+    assert PAGE in open_public("/en/council/").links
 
 
 def test_the_open_data_table_has_the_pages_figures(client, equal_sales):
