@@ -18,6 +18,7 @@ from council import services
 from council.admin.pages import find_meeting
 from council.documents.paper import invitations_pdf, unreached
 from council.domain.papers import changes_since_call, missing_papers, read_invitations
+from council.domain.proposal_links import asked_proposal
 from council.forms import CallAgainForm, CorrectionForm
 from council.models import Meeting, Minutes
 from council.services.invitations import require_callable
@@ -99,6 +100,7 @@ def meeting_paper_invitations(request, object_id):
 def meeting_correct(request, object_id):
     """Add a dated note to confirmed minutes; what was typed stays in the form when it is refused."""
     meeting = find_meeting(object_id)
+    decision = asked_proposal(request)
 
     def check():
         if meeting.state not in services.SETTLED:
@@ -117,6 +119,7 @@ def meeting_correct(request, object_id):
         ],
         check=check,
         form_class=CorrectionForm,
+        initial={"text": f"{decision.number}: "} if decision and decision.number else None,
         button=_("Add correction"),
         perform=partial(services.add_correction, meeting=meeting, by=request.user),
         done=_("The correction was added to the minutes with today’s date."),

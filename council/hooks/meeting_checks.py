@@ -4,10 +4,12 @@ from collections.abc import Iterator
 
 from django.db.models import Exists, F, OuterRef
 from django.urls import reverse
+from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy
 
 from core.governance import gettext as _
-from council.models import AgendaItem, Decision, Meeting
+from council.domain.minutes.contradictions import find_in_final
+from council.models import AgendaItem, Decision, Meeting, Minutes
 from council.services.moving import left_behind
 from filing.data_checks import DataCheck, Finding
 from persian.jalali import today
@@ -54,7 +56,24 @@ def published_while_confidential() -> Iterator[Finding]:
         yield Finding(str(item.pk), problem % {"item": item, "meeting": item.meeting}, url, _("Open the meeting"))
 
 
+def contradicted_decisions() -> Iterator[Finding]:
+    """Up to 0.9.0, minutes could be finalised although a decision had lost a voter, its quorum or its rule."""
+    for minutes in Minutes.objects.select_related("meeting").order_by("pk").iterator(chunk_size=20):
+        url = reverse("admin:council_meeting_correct", args=[minutes.meeting_id])
+        for one in find_in_final(minutes):
+            query = urlencode({"decision": one.decision.pk})
+            yield Finding(
+                str(one.decision.pk), str(one), f"{url}?{query}", _("Add a correction that names the decision")
+            )
+
+
 CHECKS = [
+    DataCheck(
+        "council.contradicted_decisions",
+        gettext_lazy("Minutes that contradict a decision"),
+        "council.add_correction",
+        contradicted_decisions,
+    ),
     DataCheck(
         "council.links_left_behind",
         gettext_lazy("Proposals that lost their linked items"),

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy
 from council.admin.editor.cells import Cell
 from council.admin.editor.kinds import Choice
 from council.domain.calling.proposals import review_of
-from council.domain.electorate import Quorum
+from council.domain.electorate import Quorum, RollCall
 from council.models import ActionItem, AgendaItem, CouncilRule, Decision, Meeting, Seat
 from council.registries import subjects
 from council.templatetags.council import approved_items
@@ -279,6 +279,7 @@ class Board:
     earlier: list
     owners: list
     quorum: Quorum
+    roll_call: RollCall
     new_item: dict
     cells: list
     closing: dict = field(default_factory=dict)  # who presided, the end, the next meeting

@@ -119,7 +119,7 @@ class MeetingActions:
         meeting = self.pick(Meeting.objects.filter(state="held").exclude(agenda__decisions__state="proposed"))
         self.note(meeting.key)
         self.record_attendance(meeting)
-        self.move(meeting, "confirmed")
+        self.finalise(meeting)
         self.remember_minutes(meeting)
 
     @action(weight=10)

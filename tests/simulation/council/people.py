@@ -79,7 +79,8 @@ class PeopleActions:
 
     @action(weight=1)
     def rename_seat(self):
-        self.edit_seat(self.pick(self.sitting()), person=self.unique("Person"))
+        seat = self.pick(self.sitting())
+        self.edit_seat(seat, person=f"Dr {seat.person}" if self.chance(0.7) else self.unique("Person"))
 
     @action(weight=1)
     def rename_institution(self):
