@@ -16,9 +16,10 @@ from actionplans.domain.defaults import share_weights
 from actionplans.models import ActionPlan, Activity, IndicatorReading, ProgressEntry
 from actionplans.models.undecided import undecided
 from actionplans.registries.beginnings import draft_links, give_back, give_back_activity
-from actionplans.services.amendments import withdraw_with_budget
+from actionplans.services.amendments import withdraw_with_weights
 from actionplans.services.funding import withdraw_funding
 from actionplans.services.year_rows import held_year
+from council.models import Decision
 from council.registries import subjects
 from filing.audit.dry_run import rehearse
 from filing.services import record_change
@@ -71,8 +72,8 @@ def removal_refusals(plan: ActionPlan, user: User) -> list[str]:
 def drop_draft(*, plan: ActionPlan, by: User, why: str = "") -> None:
     """Take a draft off the agenda, delete it and offer its source again. Raises ValidationError."""
     subjects.require_unlocked(Q(plan_proposals__plan=plan) | Q(fundings__plan=plan))
-    for proposal in plan.proposals.filter(undecided(), plan__approved_by=None):
-        withdraw_with_budget(proposal=proposal, by=by)
+    for proposal in plan.proposals.filter(decision__in=Decision.objects.undecided(), plan__approved_by=None):
+        withdraw_with_weights(proposal=proposal, by=by)
     for funding in plan.fundings.filter(undecided(), plan__approved_by=None):
         withdraw_funding(funding=funding, by=by)
     year = held_year(plan.year)

@@ -9,6 +9,7 @@ from actionplans.domain.budget.budget_lines import RAISED_FROM
 from actionplans.domain.defaults import fill_blanks
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.baselines import save_changed
+from actionplans.services.redrafting import redrafting
 from council.models import Decision
 from council.services import raise_version
 
@@ -54,7 +55,8 @@ def propose_line(plan: ActionPlan, decision: Decision, line: Row, by: User) -> F
     funding: Funding
     if "id" in line:
         funding = stored_row(plan, f"{BUDGET}:{line['id']}")
-        save_changed(funding, attributes(BUDGET, line))
+        with redrafting(decision):
+            save_changed(funding, attributes(BUDGET, line))
     else:
         funding = add_row(plan, BUDGET, line)
     if line.get(RAISED_FROM) is not None:

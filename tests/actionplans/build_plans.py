@@ -40,6 +40,7 @@ def adopt(decision):
         number=f"{meeting.year.year}/{meeting.number:02d}-01",
         adopted_on=meeting.held_on,
         source=build.source(),
+        drafted=None,
     )
     decision.refresh_from_db()
     return decision

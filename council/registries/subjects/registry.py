@@ -33,6 +33,7 @@ class Subject:
     was_linked: WasLinked | None = None
     repeats_changes: Callable[[Decision], bool] | None = None
     has_outdated_text: Callable[[Decision], bool] | None = None
+    refresh_text: Callable[[Decision], None] | None = None
 
 
 _subjects: dict[str, Subject] = {}
@@ -49,6 +50,7 @@ def register(
     was_linked: WasLinked | None = None,
     repeats_changes: Callable[[Decision], bool] | None = None,
     has_outdated_text: Callable[[Decision], bool] | None = None,
+    refresh_text: Callable[[Decision], None] | None = None,
 ) -> None:
     """Register the subject of the effect ``name``. Called in ``AppConfig.ready()``.
 
@@ -58,9 +60,12 @@ def register(
     locks the rows that ``describe`` reads, so that no edit gets in between comparing them and adopting.
     ``was_linked(keys)`` says whether any of these proposals ever had such an item. ``repeats_changes(decision)`` says
     whether its text is the drafted one, which only repeats the items' before-and-after tables.
-    ``has_outdated_text(decision)`` says whether its text was drafted for an item that is no longer linked.
+    ``has_outdated_text(decision)`` says whether its text was drafted for an item that has changed or is no longer
+    linked. ``refresh_text(decision)`` updates the drafted text of a proposal that was moved or proposed again.
     """
-    _subjects[name] = Subject(describe, move, move_item, hold, order, was_linked, repeats_changes, has_outdated_text)
+    _subjects[name] = Subject(
+        describe, move, move_item, hold, order, was_linked, repeats_changes, has_outdated_text, refresh_text
+    )
 
 
 def registered() -> dict[str, Subject]:
@@ -89,6 +94,12 @@ def repeats_changes(decision: Decision) -> bool:
 
 def has_outdated_text(decision: Decision) -> bool:
     return any(subject.has_outdated_text(decision) for subject in _subjects.values() if subject.has_outdated_text)
+
+
+def refresh_text(decision: Decision) -> None:
+    for subject in registered().values():
+        if subject.refresh_text:
+            subject.refresh_text(decision)
 
 
 def has_links() -> Q:
@@ -127,8 +138,8 @@ def require_links(decision: Decision) -> None:
         raise ValidationError(text, code="links lost")
     if has_outdated_text(decision):
         text = _(
-            "The text of this proposal describes an item that is no longer linked to it. Correct the Persian and "
-            "English texts, or withdraw the proposal."
+            "The text of this proposal describes an item that has changed or is no longer linked to it. Correct the "
+            "Persian and English texts, or withdraw the proposal."
         )
         raise ValidationError(text, code="text outdated")
 
@@ -201,6 +212,7 @@ def move(old: Decision, new: Decision, by: User) -> None:
     for subject in registered().values():
         if subject.move:
             subject.move(old, new, by)
+    refresh_text(new)
 
 
 def move_item(old: AgendaItem, new: AgendaItem, by: User) -> None:

@@ -7,9 +7,12 @@ import time_machine
 from django.utils import translation
 
 from actionplans.models import ActionPlan
-from council.models import Meeting
-from tests.actionplans.approved_plan import MEETING_DAY, NOW, running_plan
+from council.models import Cluster, Meeting
+from tests.actionplans import build_plans
+from tests.actionplans.approved_plan import MEETING_DAY, NOW, pending, running_plan
+from tests.actionplans.editing import amend
 from tests.support import build
+from tests.support.motions import named_draft
 
 
 @pytest.fixture(scope="module")
@@ -50,3 +53,28 @@ def editor(client, facilitator, clock):
     client.force_login(facilitator)
     with translation.override("en"):
         yield client
+
+
+@pytest.fixture
+def other(plan):
+    return ActionPlan.objects.get(number=2)
+
+
+@pytest.fixture
+def draft(plan):
+    return build_plans.draft(plan.year, "10", number=9)
+
+
+@pytest.fixture
+def line(editor, plan):
+    """A new budget line, proposed with a new target."""
+    budget = {"budget__0__institution": str(plan.lead_id), "budget__0__pledged": "700", "budget__0__propose": "on"}
+    amend(editor, plan, indicators__0__target="30", **budget)
+    assert "700" in pending().text_en
+    return pending().fundings.get()
+
+
+@pytest.fixture
+def next_years_draft(plan):
+    Cluster.objects.update(years=5)
+    return named_draft(build.year(1404, state="planning"), "Exports", weight=100)

@@ -14,6 +14,7 @@ from tests.actionplans.approved_plan import adopt, pending
 from tests.actionplans.editing import amend, answer, edit, groups, submit, text_of
 from tests.support import build
 from tests.support.forms import submit_form
+from tests.support.motions import PROPOSED
 from tests.support.page_forms import form_with
 
 pytestmark = pytest.mark.django_db
@@ -139,6 +140,7 @@ def test_voters_notice_a_changed_answer(editor, plan):
 def test_older_proposal_replaces_linked_indicator(editor, plan, copy, staff):
     amend(editor, plan, "same", **HOURS)
     PlanProposal.objects.filter(act="amend").update(payload={"indicators": [{"number": 1, "unit": "ساعت"}]})
+    PROPOSED.update(drafted=None)  # it was drafted for the payload that this test replaces
     adopt(staff)
 
     assert stored(plan, "number", "baseline_value", "measure") == (2, 0, "")

@@ -4,6 +4,7 @@ import pytest
 
 from actionplans import services
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.services import withdraw_with_budget
 from council.models import Decision
 from council.services import add_proposal
 from tests.actionplans.approved_plan import adopt, pending
@@ -76,11 +77,11 @@ def test_unlinking_withdraws_the_motion(editor, plan, meeting, reason):
     assert not meeting.agenda.exists()
 
 
-def test_reweighted_plan_leaves_last(editor, plan, meeting):
+def test_reweighted_plan_leaves_last(editor, plan, meeting, staff):
     other = ActionPlan.objects.get(number=2)
     stop(editor, plan, **{f"weight-{plan.pk}": "30", f"weight-{other.pk}": "70"})
 
-    withdraw(editor, plan)
+    withdraw_with_budget(proposal=plan.proposals.get(act="stop"), by=staff)
     assert meeting.agenda.exists()
 
     withdraw(editor, other)

@@ -124,6 +124,7 @@ def test_scaling_reports_no_success_when_approved_plans_fill_the_year(editor, ad
 
 
 def test_a_withdrawn_plan_takes_its_budget_along_and_the_weights_left_are_pointed_out(editor, added):
+    build_plans.draft(added.year, "5", number=10)
     send(editor, editor.get(year_url("propose"), {"all": 1}))
     assert findings("unbalanced_proposals") == []
 
