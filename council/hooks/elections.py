@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from council.models import Seat
 from council.registries import subjects
 from council.registries.effects import Kind
+from council.services.elections import first_days
 
 
 def election_kind():
@@ -42,10 +43,23 @@ def describe_elections(decision):
 def proposed_seats(decision, user):
     """Who is to come onto the council, and whose seat they take over. One query."""
     elections = list(decision.seat_elections.select_related("institution", "replaces").order_by("pk"))
-    return {"template": "council/elections.html", "context": {"elections": elections}} if elections else None
+    if not elections:
+        return None
+    removable = elections if user.has_perm("council.delete_seatelection") else []
+    label = _("Delete the appointment of %(person)s")
+    actions = [
+        (label % {"person": row.person}, reverse("admin:council_seatelection_delete", args=[row.pk]))
+        for row in removable
+    ]
+    return {"template": "council/elections.html", "context": {"elections": elections}, "actions": actions}
 
 
 def elected_seats(decision, user):
-    """The seats that an adopted decision opened. One query."""
+    """The seats that an adopted decision opened, with the start dates that it gave. At most two queries."""
     seats = list(decision.elected_seats.select_related("institution").order_by("pk"))
+    elections = {row.opened_seat_id: row for row in decision.seat_elections.all()} if seats else {}
+    for seat in seats:
+        election = elections.get(seat.pk)
+        is_moved = election and seat.valid_from not in first_days(election, decision.adopted_on)
+        seat.appointed_from = election.first_day(decision.adopted_on) if is_moved else seat.valid_from
     return {"template": "council/elected.html", "context": {"seats": seats}} if seats else None

@@ -72,7 +72,9 @@ def closing_words():
     if closing is None:
         return ""
     facts = {"day": format_day(closing.closed_on), "decision": closing.decision}
-    return _("Handed over on %(day)s by %(decision)s.") % facts
+    handed_over = _("Handed over on %(day)s by %(decision)s.") % facts
+    caveat = _("These are today’s figures, which may differ from those at the sign-off.")
+    return f"{handed_over} {caveat}"
 
 
 def criterion_row(row):

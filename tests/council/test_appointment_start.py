@@ -13,7 +13,7 @@ from tests.council import voting_by_mail
 from tests.council.build_council import appoint_as_released, proposal
 from tests.council.build_proposals import publish
 from tests.support import build
-from tests.support.close_vote import MINUTES, finalise, find_seat, hold_meeting, mark, seat_url
+from tests.support.close_vote import MINUTES, finalise, find_seat, hold_meeting, mark, meeting_url, seat_url
 from tests.support.forms import submit_form
 from tests.support.public_pages import open_public
 
@@ -70,6 +70,18 @@ def test_early_start_needs_an_absent_predecessor(staff_client, meeting, start):
     services.adopt_decision(decision=decision, by=None)
 
     assert changeover() == (start - DAY, start)
+
+
+def test_refused_appointment_can_be_deleted(staff_client, meeting):
+    decision = propose(meeting, valid_from=HELD)
+    page = submit_form(staff_client, meeting_url(), button="Record as adopted")
+    assert "cannot start before" in page.text
+    [url] = [link for link in page.links if "/seatelection/" in link and "/delete/" in link]
+
+    page = submit_form(staff_client, url, {"post": "yes"})
+
+    assert page.url == f"{meeting_url()}?item={decision.agenda_item_id}"
+    assert not SeatElection.objects.exists()
 
 
 def test_seat_is_taken_over_once(meeting, staff):

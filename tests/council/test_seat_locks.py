@@ -6,7 +6,8 @@ import pytest
 from django.utils import timezone
 
 from council import services
-from council.domain.seat_locks import find_locked, is_same_name
+from council.domain.name_spellings import is_same_name
+from council.domain.seat_locks import find_locked
 from council.importing.seats import UndoSeats
 from council.models import BallotPaper, Cluster, ProgramYear, Seat, SeatElection
 from filing.models import ImportBatch
@@ -145,6 +146,8 @@ def test_appointed_seat_is_locked(staff_client, meeting):
     before = read_public(DECISION)
 
     assert_refused(staff_client, find_seat("Bagheri"), SUCCESSOR)
+    submit_form(staff_client, seat_url(find_seat("Bagheri")), {"valid_from": HELD + 9 * DAY}).accepted()
+
     assert read_public(DECISION) == before
 
 
@@ -195,6 +198,9 @@ def test_spellings_are_the_same_name():
     assert is_same_name("محمد رضا کریمی", "محمدرضا كريمي")
     assert is_same_name("سرین صادقی", "نسرین صادقی")
     assert is_same_name("دکنر سارا احمدی", "دکتر سارا احمدی")
+    assert is_same_name("مهندس علی احمدی", "دکتر علی احمدی")
+    assert is_same_name("Sara Ahmdai", "Sara Ahmadi")
+    assert is_same_name("زهرا آقا محمدی", "خانم زهرا آقا محمدی")
     assert is_same_name("Dr. Sara Ahmadi", "Sara Ahmadi")
 
 
@@ -204,6 +210,8 @@ def test_other_people_are_not():
     assert not is_same_name("رضا کریمی", "محمد رضا کریمی")
     assert not is_same_name("Sara Ahmadi", "Ahmadi")
     assert not is_same_name("Mr Ahmadi", "Ms Ahmadi")
+    assert not is_same_name("حسن احمدی", "حسین محمدی")
+    assert not is_same_name("Reza Karimi", "Reza Rahimi")
     assert not is_same_name("Member 1", "Member 2")
 
 
@@ -217,5 +225,6 @@ def test_closed_year_locks_the_first_year(staff_client):
     form.submit({"name": Cluster.objects.get().name, "first_year": 1402})
 
     assert 'name="first_year"' not in staff_client.get(profile_url()).text
+    assert "The first year cannot be changed" in staff_client.get(profile_url()).text
     assert Cluster.objects.get().first_year == 1403
     assert read_public("/progress/", "/progress/1403/") == before

@@ -117,8 +117,9 @@ def test_nobody_has_to_say_that_the_chair_presided(facilitator):
 
 @pytest.mark.parametrize("fields", [{"status": "absent"}, {"by_alternate": "مریم صالحی"}])
 def test_a_chair_who_was_not_there_in_person_presided_over_nothing(desk, facilitator, fields):
-    meeting = rich_meeting(state=Meeting.State.HELD, presider=None)
-    meeting.attendances.filter(seat__role="chair").update(**fields)
+    meeting = build.meeting()
+    build.attendance(meeting, build.seat())
+    build.attendance(meeting, build.seat(role="chair"), **fields)
 
     page = desk.get(f"/admin/council/meeting/{meeting.pk}/board/")
     services.move_meeting(meeting=meeting, state="confirmed", by=facilitator)
@@ -222,7 +223,7 @@ def test_the_reason_goes_when_a_proposal_is_taken_up_again(facilitator, table):
 def test_what_was_said_before_a_confidential_decision_is_as_confidential(client, facilitator):
     meeting = rich_meeting(state=Meeting.State.HELD, by=facilitator)
     item = AgendaItem.objects.get(title="بودجه")
-    there = meeting.attendances.get(seat__person="سارا امینی")
+    there = build.attendance(meeting, build.seat(is_voting=False))
     Interest.objects.create(agenda_item=item, attendance=there)
     Remark.objects.create(agenda_item=item, seat=there.seat, text="زمین همسایه از من است.")
     publish(meeting)

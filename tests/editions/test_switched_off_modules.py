@@ -29,6 +29,7 @@ def test_closing_report_keeps_the_survey():
 
 def test_purchase_counts_outlast_the_market():
     build_editions.ready_year()
+    members(1)
     for number in range(5):
         build_cases.row(decided_on=build.APPROVAL_DAY, buyer_name=f"Buyer {number}")
     before = read_public("/results/", "/progress/1403/")

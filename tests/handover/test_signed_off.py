@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.urls import reverse
 
 from council.models import Cluster
 from council.services import adopt_decision, revoke_decision
@@ -11,6 +12,7 @@ from council.services.paper_decisions import Paper
 from editions.domain.document.handover import exception_counts
 from editions.domain.document.year import readiness_facts
 from handover import services
+from handover.documents.checklist import pdf_data
 from handover.models import Criterion
 from handover.services.earlier_handover import record_earlier_handover
 from tests.council.build_council import ready
@@ -147,3 +149,14 @@ def test_paper_handover_stays_live(staff):
     criterion(3, as_of=HELD)
 
     assert read_card().readiness.share == 75
+
+
+def test_working_figures_are_labelled(staff_client, staff):
+    criterion(2, as_of=HELD)
+    overview = reverse("admin:handover_overview")
+    assert "today’s figures" not in staff_client.get(overview).text
+
+    sign_off(staff)
+
+    assert "today’s figures" in staff_client.get(overview).text
+    assert "today’s figures" in pdf_data(HELD)["closing"]

@@ -1,0 +1,38 @@
+"""Tell another spelling of a name from another person's name."""
+
+import re
+
+from persian.text import search_key
+from persian.typos import distance
+
+TITLE_WORDS = """
+    آقا آقای خانم جناب سرکار بانو دکتر مهندس استاد پروفسور حاج حاجی حاجیه سید سیده شیخ حجت‌الاسلام والمسلمین آیت‌الله
+    سردار سرتیپ سرهنگ سرگرد سروان کاپیتان ناخدا شرکت مؤسسه تعاونی گروه سهامی‌خاص سهامی‌عام بامسئولیت‌محدود
+    mr mrs ms miss sir dr doctor prof professor eng engineer phd haj haji seyed seyyed sayyid seyedeh sheikh
+    hojatoleslam ayatollah col colonel capt captain co company ltd llc inc group
+"""
+# Longest first, and a compound title matches with or without its space.
+TITLES = sorted((search_key(title).replace(" ", " ?") for title in TITLE_WORDS.split()), key=len, reverse=True)
+TITLE = re.compile(rf"\b(?:{'|'.join(TITLES)})\b")
+MALE_TITLES = {search_key(title) for title in ("آقا", "آقای", "mr")}
+FEMALE_TITLES = {"خانم", "بانو", "mrs", "ms", "miss"}
+
+
+def is_same_name(old: str, new: str, *, max_letters: int = 1) -> bool:
+    """Whether only titles, spaces and ``max_letters`` letters differ.
+
+    Names lie closer together than words do: two letters turn Karimi into Rahimi.
+    """
+    old = search_key(old)
+    new = search_key(new)
+    changed_titles = set(TITLE.findall(old)) ^ set(TITLE.findall(new))
+    is_other_gender = changed_titles & MALE_TITLES and changed_titles & FEMALE_TITLES
+    if is_other_gender or re.findall(r"\d", old) != re.findall(r"\d", new):
+        return False
+    # A title may itself be misspelt, or joined to the name.
+    pairs = [(TITLE.sub("", old), TITLE.sub("", new)), (old, new)]
+    return any(distance(letters_only(one), letters_only(other)) <= max_letters for one, other in pairs)
+
+
+def letters_only(name: str) -> str:
+    return re.sub(r"\W", "", name)
