@@ -54,7 +54,7 @@ class LateEdits:
         seat = build.seat(self.unique("Person"), valid_from=meeting.held_on, valid_to=meeting.held_on)
         build.attendance(meeting, seat, status="absent")
 
-    @action(weight=1)
+    @action(weight=3)
     def edit_counted_seat(self):
         decision, meeting = self.awaiting_minutes()
         counted = [elector["seats"][0] for elector in decision.snapshot["electors"]]
