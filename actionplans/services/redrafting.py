@@ -24,9 +24,8 @@ from council.services import lock, raise_version
 @contextmanager
 def redrafting(decision: Decision) -> Iterator[None]:
     """Wrap every change to a motion's plans or budget lines. Locks the meeting, and raises its version."""
-    meeting, locked = lock(decision)
-    if not stored_wording(locked):  # an earlier release may have drafted the text
-        redraft(decision)
+    meeting = lock(decision)[0]
+    redraft(decision)  # an earlier release, or a correction by hand, may have written today's draft without storing it
     yield
     redraft(decision)
     raise_version(meeting)

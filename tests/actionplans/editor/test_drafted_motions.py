@@ -42,6 +42,45 @@ def test_amount_is_revised_after_renaming_its_funder(editor, plan, line, staff):
     assert "۷۰۰" not in decision.text
 
 
+def correct_funder_in_text():
+    decision = pending()
+    PROPOSED.update(
+        text=decision.text.replace("پارک", "بانک توسعه"), text_en=decision.text_en.replace("Science Park", "Bank")
+    )
+
+
+def test_name_corrected_by_hand_follows_a_revision(editor, plan, line, staff):
+    rename_funder(line)
+    correct_funder_in_text()
+
+    amend(editor, plan, budget__0__pledged="555")
+
+    decision = adopt(staff)
+    assert "555" in decision.text_en
+    assert "۵۵۵" in decision.text
+
+
+def test_name_corrected_by_hand_hides_no_old_amount(editor, plan, line, staff):
+    rename_funder(line)
+    correct_funder_in_text()
+    add_words()
+
+    amend(editor, plan, budget__0__pledged="555")
+
+    assert_refused(staff)
+
+
+def test_amount_corrected_by_hand_follows_a_revision(editor, plan, line, staff):
+    deferred = settle(staff)
+    amend(editor, plan, budget__0__pledged="555", budget__0__propose=None)
+    carry_over(deferred, staff)
+    PROPOSED.update(text=deferred.text.replace("۷۰۰", "۵۵۵"), text_en=deferred.text_en.replace("700", "555"))
+
+    amend(editor, plan, budget__0__pledged="444")
+
+    assert "444" in adopt(staff).text_en
+
+
 def test_renamed_funder_refuses_nothing(editor, other, line, draft, staff):
     """Each earlier wording is part of the last one."""
     amend(editor, other, query=joining(), objective="Exports")
