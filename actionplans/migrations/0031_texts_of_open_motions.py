@@ -38,10 +38,17 @@ def has_changed(apps: Any, decision: Any) -> bool:
     return any(amounts.get(line.get("id")) != line.get("pledged") for line in lines)
 
 
+def has_mixed_acts(decision: Any) -> bool:
+    """Whether, say, a new plan joined an amendment. Earlier releases named only the kind that came first."""
+    rows = decision.plan_proposals.all()
+    acts = {row.act for row in rows if row.act != "amend" or row.reason or set(row.payload) != {"weight"}}
+    return len(acts) > 1
+
+
 def store_open_texts(apps: Any, schema_editor: Any) -> None:
     decisions = apps.get_model("council", "Decision").objects.exclude(state="adopted")
     for decision in decisions.exclude(state="proposed", ballot__isnull=False).select_related("agenda_item"):
-        if has_changed(apps, decision):
+        if has_changed(apps, decision) or has_mixed_acts(decision):
             digest = UNKNOWN_ITEMS
         elif decision.plan_proposals.exists() or decision.fundings.exists():
             digest = items_digest(decision)

@@ -88,6 +88,25 @@ def test_changed_motion_needs_the_whole_draft(editor, plan, line, draft, staff):
     assert_refused(staff)
 
 
+def test_text_that_missed_a_joining_plan_is_refused(editor, line, draft, staff):
+    without_approval = pending().text_en
+    propose(editor, draft, query=joining())
+    PROPOSED.update(text_en=without_approval)
+
+    upgrade()
+
+    assert_refused(staff)
+
+
+def test_own_text_for_a_plan_with_weights_passes(editor, draft, staff):
+    propose(editor, draft)
+    PROPOSED.update(text_en="The council approves the new plan.")
+
+    upgrade()
+
+    assert adopt(staff).number
+
+
 @pytest.mark.parametrize("is_carried_over", [False, True])
 def test_text_that_missed_a_revision_is_refused(editor, plan, line, staff, is_carried_over):
     amend(editor, plan, indicators__0__target="45")
