@@ -38,7 +38,8 @@ class PlanActions:
         return year
 
     def new_plan(self, year, weight):
-        plan = build.plan(year=year, weight=weight, title=self.unique("Plan"), lead=self.pick(self.institutions))
+        number = max(year.plans.values_list("number", flat=True), default=0) + 1
+        plan = build.plan(number, weight, year=year, title=self.unique("Plan"), lead=self.pick(self.institutions))
         for share in split_weight(100, 2):
             finish = year.end - DAY * self.pick([0, 40, 150])
             build.activity(plan, weight=share, title=self.unique("Activity"), finish=finish)
