@@ -69,10 +69,11 @@ def test_added_activity_is_named_alone(plan, staff_client):
 @pytest.mark.parametrize(
     ("weights", "fields"), [(["33.34", "33.33"], [""]), (["40", "26.67"], ["", "weight", "weight"])]
 )
-def test_chosen_weights_follow_the_new_activity(weights, fields):
+def test_chosen_weights_follow_the_new_activity(db, weights, fields):
     before = {"plan": {}, "activities:1": {"weight": "50"}, "activities:2": {"weight": "50"}}
     rows = [{"number": number, "weight": weight} for number, weight in enumerate(weights, 1)]
     proposal = PlanProposal(before=before, payload={"activities": [*rows, {"title": "Fair", "weight": "33.33"}]})
+    proposal.decision = build.decision()
     assert [change.field for change in requested_changes(proposal)] == fields
 
 

@@ -225,6 +225,18 @@ def test_a_bad_amendment_is_refused_in_words(facilitator, payload, message):
     assert plan.baselines.count() == 1
 
 
+def test_malformed_amendment_can_be_withdrawn(case, facilitator):
+    plan = build_plans.running_plan(by=facilitator)
+    decision = build_plans.proposed_decision(plan.year, MEHR)
+    for payload in ({"weight": "x"}, {"targets": {"1": "x"}}, {"activities": 1}, {"activities": ["x"]}):
+        with case(payload=str(payload)):
+            [proposal] = services.propose_plans(
+                decision=decision, plans=[plan], act=AMEND, payload=payload, by=facilitator
+            )
+            services.withdraw_proposal(proposal=proposal, by=facilitator)
+            assert not decision.plan_proposals.exists()
+
+
 def test_a_stopped_plan_is_only_re_weighted(facilitator):
     plan = build_plans.running_plan(by=facilitator)
     build_plans.decide(plan.year, (plan, STOP, {}), day=MEHR, by=facilitator)
