@@ -59,7 +59,7 @@ def test_one_chair_is_elected_by_one_of_two_meetings(portal, facilitator, staff)
     for number in range(ROUNDS):
         old = Seat.objects.get(role="chair", valid_to=None)
         Seat.objects.filter(pk=old.pk).update(valid_from=build.APPROVAL_DAY.replace(year=2023, month=number + 1))
-        decisions = two_proposals(list(Seat.objects.filter(valid_to=None)))
+        decisions = two_proposals(list(Seat.objects.in_force(build.APPROVAL_DAY)))
         for place, decision in enumerate(decisions):
             SeatElection.objects.create(decision=decision, role="chair", person=f"رئیس {number}{place}", replaces=old)
 
