@@ -17,7 +17,10 @@ from persian.contacts import read_email, read_mobile, tidy
 from persian.digits import to_latin
 from persian.direction import contact
 from persian.fields import EmailField, MobileField, NormalisedCharField, SortKeyField
+from persian.names import is_same_name
 from persian.text import normalise
+
+MAX_FORMER_NAMES = 20
 
 check_form_of_mobile = RegexValidator(r"^\+989\d{9}\Z", _("Enter a mobile number such as 09123456789."))
 
@@ -63,6 +66,11 @@ def check_mobile(value):
 def pseudonym_address(pk):
     """What stands in the place of a removed person's address: nobody can receive or register it."""
     return f"removed-{pk}@removed.invalid"
+
+
+def placeholder_address(pk: int) -> str:
+    """The email of a closed account whose last address has passed to somebody else."""
+    return f"none-{pk}@removed.invalid"
 
 
 class UserManager(BaseUserManager):
@@ -111,6 +119,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     joined_at = models.DateTimeField(_("joined at"), default=timezone.now, editable=False)
 
     invited_at = models.DateTimeField(_("invited at"), null=True, blank=True, editable=False)
+    closed_at = models.DateTimeField(_("closed at"), null=True, blank=True, editable=False)
+    former_names = models.JSONField(_("former names"), default=list, db_default=[], blank=True, editable=False)
     sort_text = SortKeyField(source="full_name", db_default="")
 
     objects = UserManager()
@@ -146,6 +156,14 @@ class User(AbstractBaseUser, PermissionsMixin):
     def is_pseudonym(self):
         """Whether the person's data was replaced by a number."""
         return self.email == pseudonym_address(self.pk)
+
+    def is_named(self, name: str) -> bool:
+        return is_same_name(self.full_name, name, max_letters=0)
+
+    def add_former_name(self, name: str) -> None:
+        """Call after a change of name, and then save. Records without an account keep the name of their day."""
+        if name and not self.is_named(name) and name not in self.former_names:
+            self.former_names = [*self.former_names, name][:MAX_FORMER_NAMES]
 
     def clean(self):
         self.email = canonical_email(self.email)

@@ -15,6 +15,7 @@ PAGES = {
     "late": gettext_lazy("Entering earlier years"),
     "navigation": gettext_lazy("Finding your way around"),
     "roles": gettext_lazy("Who does what"),
+    "leaving": gettext_lazy("When someone leaves"),
     "year": gettext_lazy("The annual cycle"),
     "planning": gettext_lazy("Planning a year"),
     "figures": gettext_lazy("Planned, reported, verified"),

@@ -8,6 +8,8 @@ The version of any other row is a print of what the form shows of it; the save h
 import datetime as dt
 import hashlib
 import json
+from collections.abc import Iterator
+from contextlib import contextmanager
 from decimal import Decimal
 
 from django import forms
@@ -290,6 +292,15 @@ class VersionedAdmin(_VersionedFieldsets, idempotency.OnceAdmin):
             except RowChanged:
                 continue
         return super().changeform_view(request, *args, **kwargs)
+
+
+@contextmanager
+def revalidate_on_refusal() -> Iterator[None]:
+    """For ``save_model()``: a service that refuses what the form has just accepted met a concurrent change."""
+    try:
+        yield
+    except ValidationError as refusal:
+        raise RowChanged from refusal
 
 
 YES_NO = {True: gettext_lazy("yes"), False: gettext_lazy("no")}

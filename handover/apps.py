@@ -8,7 +8,7 @@ class HandoverConfig(AppConfig):
     verbose_name = _("Handover")
 
     def ready(self):
-        from accounts.registries import personal_data, waiting
+        from accounts.registries import affiliations, personal_data, waiting
         from accounts.registries.start import on_start
         from council.registries import effects, redating, subjects
         from council.registries.panels import decision_panels, proposal_panels
@@ -51,4 +51,5 @@ class HandoverConfig(AppConfig):
         on_start.register(50, duties_to_accept)
         waiting.register_own_pages(50, queues.own_pages)
         waiting.register_people(queues.officers)
+        affiliations.register("networks", queues.networks_of)
         personal_data.register("offices of networks", duties.end_offices)

@@ -8,13 +8,12 @@ class MembersConfig(AppConfig):
     verbose_name = _("Member firms")
 
     def ready(self):
-        from accounts.registries import address_changes, closures, personal_data, waiting
+        from accounts.registries import personal_data, waiting
         from accounts.registries.start import on_start
         from council.registries import section_changes
         from filing import data_checks
         from members.admin.staff.overview import register_parts
         from members.hooks import erasing
-        from members.hooks.addresses import follow_address
         from members.hooks.data_checks import CHECK, UNLISTED
         from members.hooks.merging import register_rules
         from members.hooks.queues import waiting_items
@@ -24,7 +23,7 @@ class MembersConfig(AppConfig):
         from members.notifications import returns
         from members.registries import lists, personal_records
         from members.registries.panels import desk_panels
-        from members.services import deletion, exports, paused_invitations, snapshots, survey_closing
+        from members.services import deletion, exports, snapshots, survey_closing
         from members.services.directory import republishing
         from members.services.drafts import forget_drafts
         from members.services.imports import forget_files, run_waiting
@@ -46,8 +45,7 @@ class MembersConfig(AppConfig):
         lists.register(firms.FIRMS, lists.Kind("members.export_firm", _("Firms"), firms.open_firms))
         personal_data.register("firms", erasing.erase_person)
         personal_data.register_addresses("firms", erasing.addresses_written_to)
-        address_changes.register("firms", follow_address)
-        closures.handlers["firms"] = paused_invitations.end_invitations_of_closed_account
+        self.register_account_hooks()
         section_changes.register("directory", lambda ids: republishing(sections__in=ids))
         waiting.register(15, waiting_items, is_cacheable=True)
         waiting.register(27, return_items, is_cacheable=True)
@@ -59,6 +57,17 @@ class MembersConfig(AppConfig):
         register_rules()
         deletion.register_deletion_rules()
         register_parts()
+
+    def register_account_hooks(self) -> None:
+        # Part of ready(): these modules need the models to be loaded.
+        from accounts.registries import address_changes, affiliations, closures
+        from members.hooks.addresses import follow_address
+        from members.hooks.affiliations import firms_of
+        from members.services import paused_invitations
+
+        address_changes.register("firms", follow_address)
+        affiliations.register("firms", firms_of)
+        closures.handlers["firms"] = paused_invitations.end_invitations_of_closed_account
 
     def register_files(self):
         # Part of ready(): these modules need the models to be loaded.

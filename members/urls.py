@@ -5,7 +5,7 @@ A tracking code names the firm of a desk. A firm's slug comes last: it matches w
 
 from django.urls import path
 
-from members.views.desk import colleagues, logo, people, returns, tabs, verdict
+from members.views.desk import colleagues, joining, logo, people, returns, tabs, verdict
 from members.views.desk import views as desk
 from members.views.directory import confirming, views, writing
 from members.views.directory.redirects import following_merges
@@ -23,7 +23,7 @@ urlpatterns = [
     path("register/<str:token>/contact/", registration.register_contact, name="register_contact"),
     path("register/<str:token>/<str:step>/", registration.register_step, name="register_step"),
     path("desk/", desk.desk_choose, name="desk"),
-    path("desk/join/<str:token>/", people.desk_join, name="desk_join"),
+    path("desk/join/<str:token>/", joining.desk_join, name="desk_join"),
     path("desk/opinion/<str:token>/", verdict.give_verdict, name="verdict"),
     path(DESK, desk.desk_firm, name="desk_firm"),
     path(f"{DESK}activity/", tabs.activity, name="account_activity"),

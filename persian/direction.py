@@ -27,6 +27,12 @@ def left_to_right(text: object, language: str | None = None) -> str:
     return f"{BEGIN}{shown}{END}"
 
 
+def isolate(text: object) -> str:
+    """Keep a name in the other script from reordering the sentence around it."""
+    other_script = _LATIN if get_language() == "fa" else _PERSIAN
+    return f"\u2068{text}{END}" if other_script.search(str(text)) else str(text)
+
+
 def reference(number: object, language: str | None = None) -> str:
     """Format a reference number such as «۱۴۰۳/۰۲-۰۴» with localised digits.
 

@@ -21,7 +21,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts import services
 from accounts.admin.erasure_page import confirm_erasure
-from accounts.admin.invitation_page import invitation_link, warn_if_locked_out
+from accounts.admin.invitation_page import invitation_link, report_invitation, warn_if_locked_out
 from accounts.domain import roles
 from accounts.domain.access import assignable_groups, may_control, role_labels
 from accounts.domain.verified_addresses import can_get_code, is_reachable, proved_addresses
@@ -151,7 +151,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     ordering = ["sort_text", "pk"]
     readonly_fields = ["shown_proof", "invited_at", "last_login", "joined_at"]
     fieldsets = [
-        (None, {"fields": ["full_name", "email", "mobile", "shown_proof", "language"]}),
+        (None, {"fields": ["full_name", "same_person", "email", "mobile", "shown_proof", "language"]}),
         (_("Role"), {"fields": ["groups", "is_active"]}),
         (_("Dates and times"), {"fields": ["invited_at", "last_login", "joined_at"]}),
     ]
@@ -201,9 +201,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     def response_add(self, request, obj, post_url_continue=None):
         """The form is complete, so it does not lead on to a second one as Django's does."""
-        if is_reachable(obj):
-            messages.success(request, _("An invitation is being sent to %(person)s.") % {"person": obj})
-        else:
+        if not is_reachable(obj):
             messages.success(request, _("Pass the invitation link on to %(person)s yourself.") % {"person": obj})
             if not {"_popup", "_addanother"} & set(request.POST):
                 return redirect("admin:accounts_user_invitation", obj.pk)
@@ -230,7 +228,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     def save_related(self, request, form, formsets, change):
         """Roles are written with the row's relations, so what changed is known only then."""
         super().save_related(request, form, formsets, change)
-        settle_edit(form.instance, form.facts_before, request.user)
+        report_invitation(request, settle_edit(form.instance, form.facts_before, request.user))
 
     @admin.display(description=_("verified contacts"))
     def shown_proof(self, user):

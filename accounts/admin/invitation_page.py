@@ -11,8 +11,11 @@ from accounts.domain.current_user import signed_in_user
 from accounts.domain.verified_addresses import can_get_code, is_reachable, proved_addresses
 from accounts.models import User
 from accounts.notifications.invitations import copy_invitation, copy_obstacle
+from accounts.notifications.message_kinds import INVITATION
 from accounts.services.proof import needs_invitation
 from core.admin.pages import REFUSED, for_who_may, framed
+from persian.direction import contact
+from post.models import Message
 from post.outcome import can_reach
 
 
@@ -30,6 +33,16 @@ def invitation_link(request: HttpRequest, object_id: int) -> HttpResponse:
             obstacle, status = refusal.messages[0], REFUSED
     context = framed(User)(request, title=_("Invitation link"), person=person, link=link, obstacle=obstacle)
     return render(request, "admin/accounts/invitation_link.html", context, status=status)
+
+
+def report_invitation(request: HttpRequest, message: Message | None) -> None:
+    """Show where a link that opens the account went, so that a mistyped address is noticed."""
+    if message and message.kind_name == INVITATION.name:
+        text = _(
+            "An invitation is being sent to %(person)s at %(address)s. Its link opens the account, so correct any "
+            "mistake at once."
+        )
+        messages.success(request, text % {"person": message.owner, "address": contact(message.to)})
 
 
 def warn_if_locked_out(request: HttpRequest, person: User) -> None:

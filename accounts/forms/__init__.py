@@ -1,19 +1,26 @@
 """The user forms of administrators. The pages of the account itself have theirs in ``sign_in_forms``."""
 
+from typing import Any
+
 from django import forms
 from django.contrib.auth.forms import AdminPasswordChangeForm
 from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.text import capfirst
 from django.utils.translation import gettext
 
 from accounts.domain import roles
 from accounts.domain.access import is_last_administrator
-from accounts.domain.verified_addresses import can_get_code
-from accounts.models import User
+from accounts.domain.identity import require_same_person
+from accounts.domain.verified_addresses import can_get_code, proved_addresses
+from accounts.forms.same_person import SamePersonForm
+from accounts.models import User, placeholder_address
 from accounts.notifications.letters import notify
 from accounts.services.sessions import end_sessions
 from core.governance import gettext_lazy as _
+from persian.direction import contact
 from persian.forms import NormalisedCharField
 from persian.text import search_key
 
@@ -31,7 +38,14 @@ class RoleField(forms.ModelMultipleChoiceField):
         return f"{name}: {about}" if about else name
 
 
-class UserForm(forms.ModelForm):
+class PlaceholderEmailInput(forms.EmailInput):
+    """Shows an account's placeholder address as an empty box."""
+
+    def format_value(self, value: Any) -> str | None:
+        return None if str(value).endswith(".invalid") else super().format_value(value)
+
+
+class UserForm(SamePersonForm, forms.ModelForm):
     """Name, contact and roles. Only the roles in the field's queryset can be given or removed."""
 
     class Meta:
@@ -47,6 +61,11 @@ class UserForm(forms.ModelForm):
                 "held a seat, it lasts until you remove it."
             ),
         }
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if "email" in self.fields and self.instance.email == placeholder_address(self.instance.pk):
+            self.fields["email"].widget = PlaceholderEmailInput(self.fields["email"].widget.attrs)
 
     def clean_groups(self):
         offered = self.fields["groups"].queryset
@@ -66,7 +85,34 @@ class UserForm(forms.ModelForm):
                 _("This is the only administrator. Add another one, and let them sign in first."),
                 code="last_administrator",
             )
+        self.check_addresses()
+        if user.pk and not self.errors:
+            self.check_person()
         return cleaned
+
+    def check_addresses(self) -> None:
+        """Only a closed account may be left without an address."""
+        data = self.cleaned_data
+        if data.get("is_active") is False and not (self.errors or data["email"] or data["mobile"]):
+            data["email"] = self.instance.email if self.instance.is_pseudonym else placeholder_address(self.instance.pk)
+        for name in ("email", "mobile"):
+            holder = User.objects.find(data.get(name))
+            if holder and holder != self.instance:
+                text = gettext(
+                    '{address} is already on <a href="{url}">the account of {name}</a>. For the same person, edit that '
+                    "account. For a successor, first delete it there, and close that account if it has no other."
+                )
+                url = reverse("admin:accounts_user_change", args=[holder.pk])
+                self.add_error(None, format_html(text, address=contact(getattr(holder, name)), url=url, name=holder))
+
+    def check_person(self) -> None:
+        """A used account keeps its password and sessions, so a new name or role must be for the same person."""
+        user = self.instance
+        name = self.cleaned_data["full_name"]
+        new_roles = set(self.cleaned_data.get("groups", ())) - set(user.groups.all())
+        is_used = user.last_login or proved_addresses(user)
+        if is_used and (new_roles or not user.is_named(name)):
+            require_same_person(user, name, self.cleaned_data["same_person"])
 
 
 class UserAddForm(UserForm):

@@ -1,5 +1,6 @@
 """A verified change of email address or mobile number reaches every app, and the messages still in the outbox."""
 
+import dataclasses
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
@@ -10,6 +11,7 @@ from django.db.models import Q, QuerySet
 from accounts.domain.link_tokens import readdress
 from accounts.models import EarlierAddress, User
 from accounts.notifications.message_kinds import NOTICE
+from persian.names import is_compatible_name
 from post.models import Message
 
 
@@ -19,15 +21,36 @@ class AddressChange:
 
     ``new`` is empty if staff removed the address or typed one that is not verified yet. The change is then reported
     a second time once there is a new one.
+
+    An office's address may already be a successor's. Handlers pick the user's rows with ``select()`` or ``named()``,
+    which collect the others in ``left_behind``. If there are any, messages and subscriptions that name nobody stay too.
     """
 
     user: User
     old: str
     new: str
+    left_behind: list[Any] = dataclasses.field(default_factory=list, compare=False)
 
     @property
     def is_email(self) -> bool:
         return "@" in self.old
+
+    @property
+    def names(self) -> list[str]:
+        return [self.user.full_name, *self.user.former_names]
+
+    def is_own_name(self, name: str) -> bool:
+        return any(is_compatible_name(own, name) for own in self.names)
+
+    def select(self, rows: QuerySet[Any], is_own: Callable[[Any], bool]) -> QuerySet[Any]:
+        """The user's own among ``rows``, which are at the old address."""
+        others = [row for row in rows if not is_own(row)]
+        self.left_behind.extend(others)
+        return rows.exclude(pk__in=[row.pk for row in others])
+
+    def named(self, rows: QuerySet[Any], name_field: str, field: str = "contact") -> QuerySet[Any]:
+        """The rows with the old address in ``field`` that are in no other person's name."""
+        return self.select(rows.filter(**{field: self.old}), lambda row: self.is_own_name(getattr(row, name_field)))
 
     def move(self, rows: QuerySet[Any], field: str) -> int:
         """Replace the old address in this column, once there is a new one. Returns the number of rows."""
@@ -35,15 +58,17 @@ class AddressChange:
 
 
 _handlers: dict[str, Callable[[AddressChange], object]] = {}
+_order: dict[str, int] = {}
 
 
-def register(name: str, handler: Callable[[AddressChange], object]) -> None:
+def register(name: str, handler: Callable[[AddressChange], object], order: int = 0) -> None:
     """Called in ``AppConfig.ready()``. ``handler(change)`` runs in the transaction of the change and never refuses."""
     _handlers[name] = handler
+    _order[name] = order
 
 
 def handlers() -> dict[str, Callable[[AddressChange], object]]:
-    return dict(_handlers)
+    return dict(sorted(_handlers.items(), key=lambda item: _order.get(item[0], 0)))
 
 
 @transaction.atomic
@@ -51,27 +76,30 @@ def follow(user: User, verified: set[str]) -> None:
     """Report each of the user's former addresses that has not been replaced yet. ``verified``: those of today."""
     for earlier in user.earlier_addresses.filter(is_replaced=False).order_by("until"):
         new = next((one for one in verified if ("@" in one) == ("@" in earlier.address)), "")
-        is_taken = User.objects.exclude(pk=user.pk).filter(Q(email=earlier.address) | Q(mobile=earlier.address))
+        holders = User.objects.exclude(pk=user.pk).filter(Q(email=earlier.address) | Q(mobile=earlier.address))
         if earlier.address not in verified:
-            move_messages(earlier, new)
-            if not is_taken.exists():
-                for handler in _handlers.values():
-                    handler(AddressChange(user, earlier.address, new))
+            change = AddressChange(user, earlier.address, new, left_behind=list(holders))
+            if not holders:
+                for handler in handlers().values():
+                    handler(change)
+            move_messages(earlier, new, is_shared=bool(change.left_behind))
         if new:
             earlier.is_replaced = True
             earlier.save(update_fields=["is_replaced"])
 
 
-def move_messages(earlier: EarlierAddress, new: str) -> None:
+def move_messages(earlier: EarlierAddress, new: str, *, is_shared: bool = False) -> None:
     """Unsent messages go to the new address, with their links. Without one, delivery drops them.
 
-    Security notices stay with the old address, and a code that was to verify it is dropped.
+    Security notices stay with the old address, and a code that was to verify it is dropped. ``is_shared``:
+    somebody else uses the old address, so a message that names no account may be theirs.
     """
     old, then = earlier.address, Q(created_at__lte=earlier.until)
     written = Message.objects.filter(then, author_address=old)
-    written.update(author=earlier.user, author_address="")
     to_old = Message.objects.filter(to=old).exclude(kind_name=NOTICE.name)
-    to_old.filter(then, owner=None).update(owner=earlier.user)
+    if not is_shared:
+        written.update(author=earlier.user, author_address="")
+        to_old.filter(then, owner=None).update(owner=earlier.user)
     to_old.filter(owner=earlier.user).codes().drop(Message.DropReason.ADDRESS_CHANGED)
     if not new:
         return

@@ -112,6 +112,7 @@ def forget_earlier(user):
     for earlier in user.earlier_addresses.all():
         letters = Message.objects.filter(to=earlier.address, created_at__lte=earlier.until, owner=None)
         blank_letters(letters, to=pseudonym_address(user.pk))
+        blank_letters(Message.objects.filter(author_address=earlier.address, created_at__lte=earlier.until))
     user.earlier_addresses.all().delete()
 
 
@@ -136,6 +137,7 @@ def become_a_number(user):
     with translation.override(settings.LANGUAGE_CODE):
         user.full_name = _("Removed user %(number)s") % {"number": localised(user.pk)}
     user.email, user.mobile, user.is_mobile_verified = pseudonym_address(user.pk), None, False
+    user.former_names = []
     user.is_active = user.is_staff = user.is_superuser = False
     user.set_unusable_password()
     user.save()

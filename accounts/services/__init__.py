@@ -60,9 +60,11 @@ def describe_oneself(*, user, full_name, language):
 
     Nothing goes into the book: it names people by number, so that a name can be taken out again.
     """
+    former_name = user.full_name
     user.full_name, user.language = full_name, language
+    user.add_former_name(former_name)
     user.full_clean(exclude=["password"])
-    user.save(update_fields=["full_name", "sort_text", "language"])
+    user.save(update_fields=["full_name", "former_names", "sort_text", "language"])
 
 
 FACTORS_GONE = gettext_lazy(

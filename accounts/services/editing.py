@@ -6,20 +6,22 @@ from typing import Any
 
 from django.contrib.auth.models import Group
 from django.db import transaction
-from django.utils import translation
+from django.utils import timezone, translation
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.domain.access import follow_roles
 from accounts.domain.verified_addresses import is_reachable, message_address, proved_addresses
-from accounts.models import User
+from accounts.models import User, placeholder_address
 from accounts.notifications import letters
 from accounts.notifications.invitations import tell_appointed
 from accounts.registries import closures
 from accounts.services import ROLE_TAKEN
 from accounts.services.proof import note_new_addresses, settle_addresses
+from accounts.services.sessions import end_sessions
 from filing.services import record_change
+from post.models import Message
 
 FLAGS = {
     "is_staff": ("desk opened", "desk closed"),
@@ -32,7 +34,7 @@ def facts_of(user: User | None) -> dict[str, Any]:
     """A snapshot of the user for comparison; defaults for a new user."""
     if user is None:
         return {"groups": set(), "is_active": True}
-    fields = ["email", "mobile", *FLAGS]
+    fields = ["full_name", "email", "mobile", *FLAGS]
     return {name: getattr(user, name) for name in fields} | {
         "groups": set(user.groups.values_list("name", flat=True)),
         "proved": proved_addresses(user),
@@ -40,8 +42,15 @@ def facts_of(user: User | None) -> dict[str, Any]:
 
 
 @transaction.atomic
-def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
-    """Audit changed roles and rights, mark new addresses as unverified, and notify the user."""
+def settle_edit(user: User, before: dict[str, Any], by: User) -> Message | None:
+    """Audit changed roles and rights, mark new addresses as unverified, and notify the user.
+
+    Returns the invitation or appointment that was queued, if any.
+    """
+    user.add_former_name(before.get("full_name", ""))
+    if user.is_active != before["is_active"]:
+        user.closed_at = None if user.is_active else timezone.now()
+    user.save(update_fields=["former_names", "closed_at"])
     follow_roles(user)
     after = facts_of(user)
     given, taken = sorted(after["groups"] - before["groups"]), sorted(before["groups"] - after["groups"])
@@ -57,11 +66,15 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> None:
             handler(user)
     new = note_new_addresses(user, before)
     settle_addresses(user, before.get("proved", ()))
-    if before.get("proved") and not proved_addresses(user) and not is_reachable(user):
+    is_replaced = before.get("proved") and not proved_addresses(user)
+    if is_replaced and user != by:
+        end_sessions(user)
+    if is_replaced and not is_reachable(user):
         user.invited_at = None  # no invitation reaches the new address: see ``proof.needs_password``
         user.save(update_fields=["invited_at"])
-    tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
+    message = tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
     tell_of_reversals(user, taken, is_reopened=not before["is_active"])
+    return message
 
 
 @contextmanager
@@ -74,9 +87,11 @@ def following_roles(groups: Iterable[Group], by: User) -> Iterator[None]:
             settle_edit(user, before, by)
 
 
-def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *, is_opened: bool) -> None:
+def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *, is_opened: bool) -> Message | None:
     proved = proved_addresses(user)
     lost = [address for address in before.get("proved", ()) if address not in (user.email, user.mobile)]
+    if not user.is_active and set(new) <= {placeholder_address(user.pk)}:
+        lost = []  # cleared for a successor, who would take the notice to be about her own account
     with translation.override(user.language):
         for address in lost:
             letters.write(
@@ -91,9 +106,10 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
     is_readdressed, is_added = bool(new or lost), "proved" not in before
     if given or is_opened:
         page = "admin:index" if user.is_staff else "accounts:home"
-        tell_appointed(user, lambda: role_words(given), page, is_address_checked=is_readdressed)
-    elif is_readdressed and not proved and (is_added or is_reachable(user)):
-        tell_appointed(user, account_words, is_address_checked=True)
+        return tell_appointed(user, lambda: role_words(given), page, is_address_checked=is_readdressed)
+    if is_readdressed and not proved and (is_added or is_reachable(user)):
+        return tell_appointed(user, account_words, is_address_checked=True)
+    return None
 
 
 def tell_of_reversals(user: User, taken: list[str], *, is_reopened: bool) -> None:

@@ -88,8 +88,10 @@ def confirm_by_password(user: User, contact: str) -> None:
 def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
     """Mark ``contact`` as verified. If it was not, reset the credentials and return True.
 
-    A stranger may have created the password, second factors and sessions. Raises ValidationError if the address was
-    removed, or another verified, after the code was sent.
+    A stranger may have created the password, second factors and sessions. Only the account's first verification
+    removes its second factors: later they are the owner's, and protect against a mistyped address.
+
+    Raises ValidationError if the address was removed, or another verified, after the code was sent.
     """
     get_user_model().objects.select_for_update().get(pk=user.pk)
     user.refresh_from_db(fields=["email", "mobile", "is_mobile_verified", "invited_at"])
@@ -104,7 +106,7 @@ def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
     if needs_password(user) or (not by_link and needs_invitation(user, contact)):
         raise ValidationError(_("Sign in with your password first, or ask the secretariat for an invitation."))
     factors = Authenticator.objects.filter(user=user)
-    if factors.exists():
+    if factors.exists() and not user.earlier_addresses.exists():
         factors.delete()
         record_change(user, by=None, old="second factor", new="no second factor", why="the address was proved anew")
     end_sessions(user)

@@ -8,15 +8,18 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts.admin.invitation_page import warn_if_locked_out
+from accounts.domain.identity import find_account
+from accounts.forms.same_person import SamePersonForm
 from accounts.models import canonical_address
 from core.admin.tabs import period_tabs
 from council.admin.base import CouncilAdmin
 from council.models import InstitutionAgent
 from council.services.agents import appoint_agent, dismiss_agent
+from filing.versions import revalidate_on_refusal
 from persian.forms import NormalisedCharField
 
 
-class AgentForm(forms.ModelForm):
+class AgentForm(SamePersonForm, forms.ModelForm):
     """The person is named by an address: few may search all users. An address without an account opens one."""
 
     contact = NormalisedCharField(
@@ -34,10 +37,9 @@ class AgentForm(forms.ModelForm):
     def clean(self):
         data = super().clean()
         institution, contact = data.get("institution"), data.get("contact")
-        if institution and contact:
-            agents = InstitutionAgent.objects.current().filter(institution=institution)
-            column = "user__email" if "@" in contact else "user__mobile"
-            if agents.filter(**{column: contact}).exists():
+        if not self.errors:
+            user = find_account(contact, data["full_name"], data["same_person"], for_staff=True)
+            if user and institution.agents.current().filter(user=user).exists():
                 raise ValidationError(_("This person already represents the institution."), code="acts")
         return data
 
@@ -52,7 +54,7 @@ class InstitutionAgentAdmin(CouncilAdmin, admin.ModelAdmin):
     list_select_related = ["user", "institution"]
     search_fields = ["user__full_name", "institution__name"]
     autocomplete_fields = ["institution"]
-    fields = ["institution", "contact", "full_name", "position"]
+    fields = ["institution", "contact", "full_name", "same_person", "position"]
     actions = ["dismiss"]
     never = ("delete",)
 
@@ -66,13 +68,15 @@ class InstitutionAgentAdmin(CouncilAdmin, admin.ModelAdmin):
     def save_model(self, request, obj, form, change):
         """The form asked the same questions before."""
         data = form.cleaned_data
-        made = appoint_agent(
-            institution=data["institution"],
-            contact=data["contact"],
-            full_name=data["full_name"],
-            position=data["position"],
-            by=request.user,
-        )
+        with revalidate_on_refusal():
+            made = appoint_agent(
+                institution=data["institution"],
+                contact=data["contact"],
+                full_name=data["full_name"],
+                position=data["position"],
+                by=request.user,
+                same_person=data["same_person"],
+            )
         obj.pk, obj.user_id = made.pk, made.user_id
         warn_if_locked_out(request, made.user)
 

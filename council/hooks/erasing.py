@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from accounts.registries.personal_data import addresses_of, blank_letters
 from council.models import EditorDraft, InstitutionAgent, Seat
+from persian.names import is_same_name
 from persian.text import search_key
 from post.models import Message
 
@@ -44,5 +45,14 @@ def contacts_of(seats):
 
 
 def follow_address(change):
-    """A seat that was invited at the person's old email address or number is invited at the new one."""
-    change.move(Seat.objects.filter(Q(user=change.user) | Q(user=None)), "email" if change.is_email else "mobile")
+    """The person's own seats are invited at the new address. A successor's seat stays at the old one."""
+
+    def is_own(seat: Seat) -> bool:
+        if seat.user_id:
+            return seat.user_id == change.user.pk
+        # Every name that the account has had must fit, or renaming it would divert another member's ballots.
+        spellings = [seat.person, seat.person_en or seat.person]
+        return all(any(is_same_name(name, one, max_letters=0) for one in spellings) for name in change.names)
+
+    field = "email" if change.is_email else "mobile"
+    change.move(change.select(Seat.objects.filter(**{field: change.old}), is_own), field)

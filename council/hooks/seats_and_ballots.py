@@ -1,11 +1,14 @@
 """What elections and ballots register with the rest of the portal."""
 
+from collections.abc import Iterator
+
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.models import User
-from accounts.registries import address_changes, role_terms, waiting
+from accounts.registries import address_changes, affiliations, role_terms, waiting
+from accounts.registries.affiliations import Affiliation
 from council.domain.vacancies import vacant_seats
 from council.domain.voters import open_papers
 from council.hooks import data_checks, erasing
@@ -38,12 +41,20 @@ def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
     return [waiting.WaitingItem(len(seats), title, url, names, kind=waiting.Kind.LATE)]
 
 
+def seats_and_institutions(user: User) -> Iterator[Affiliation]:
+    for seat in user.seats.all():
+        yield Affiliation(_("the seat of %(person)s") % {"person": seat.shown_person}, seat.has_ended(today()))
+    for agent in user.agencies.select_related("institution"):
+        yield Affiliation(str(agent.institution), agent.left_at is not None)
+
+
 def register() -> None:
     """Called in ``AppConfig.ready()``."""
     subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
     waiting.register(11, ballots_to_vote_in, is_cacheable=True)
     waiting.register(12, seats_to_fill, is_cacheable=True)
     address_changes.register("seats", erasing.follow_address)
+    affiliations.register("council", seats_and_institutions)
     access.register_withheld_readers("seats", lambda user: Seat.objects.in_force(today()).filter(user=user))
     role_terms.register(roles.COUNCIL_MEMBER, lambda: Seat.objects.former_holders(today()))
     redating.register("seats", follow_date)

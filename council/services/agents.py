@@ -1,6 +1,5 @@
 """Who may act for an institution in the market: appointed by staff, dismissed by staff."""
 
-from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -8,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import canonical_address
 from accounts.notifications.invitations import tell_appointed
-from accounts.services import open_account
+from accounts.services.identity import account_for
 from council.models import Institution, InstitutionAgent
 from filing.services import record_change
 
@@ -16,16 +15,15 @@ APPOINTED, DISMISSED = "agent appointed", "agent dismissed"
 
 
 @transaction.atomic
-def appoint_agent(*, institution, contact, full_name, by, position=""):
-    """Whoever has this address acts for the institution from now on; without an account one is opened.
+def appoint_agent(*, institution, contact, full_name, by, position="", same_person=None):
+    """The named person acts for the institution from now on; without an account one is opened.
 
     The person is told; nobody vouches for the address, which its owner proves by the letter or by a code.
     Raises ValidationError for what is no address, or when the person acts for the institution already.
+    ``same_person``: see ``account_for()``.
     """
+    user = account_for(address=canonical_address(contact), full_name=full_name, same_person=same_person, by=by)
     institution = Institution.objects.select_for_update().get(pk=institution.pk)
-    contact = canonical_address(contact)
-    user = get_user_model().objects.find(contact)
-    user = user or open_account(identifier=contact, full_name=full_name, is_proved=False)
     if institution.agents.current().filter(user=user).exists():
         raise ValidationError(_("This person already represents the institution."), code="acts")
     agent = InstitutionAgent(institution=institution, user=user, position=position)

@@ -9,7 +9,9 @@ from django.template.loader import render_to_string
 from django.urls import path, reverse
 from django.utils.translation import gettext_lazy
 
+from accounts.admin.invitation_page import warn_if_locked_out
 from accounts.notifications.invitations import tell_appointed
+from accounts.services.identity import account_for
 from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, column
 from core.admin.confirmation import confirm_step
@@ -18,6 +20,7 @@ from core.admin.replaced_pages import ReplacedListAdmin, replaced_by
 from core.admin.tabs import period_tabs
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from filing.services import record_change
+from filing.versions import revalidate_on_refusal
 from handover import services
 from handover.admin.forms import OfficerForm
 from handover.models import Duty, NetworkOfficer
@@ -100,7 +103,8 @@ class NetworkOfficerAdmin(CouncilAdmin, admin.ModelAdmin):
     never = ("delete",)
 
     def get_fields(self, request, obj=None):
-        return ["network", "user" if obj else "person", "role", ("valid_from", "valid_to")]
+        person = ["user"] if obj else ["person", "full_name", "same_person"]
+        return ["network", *person, "role", ("valid_from", "valid_to")]
 
     def get_form(self, request, obj=None, **kwargs):
         form = super().get_form(request, obj, **kwargs)
@@ -109,7 +113,16 @@ class NetworkOfficerAdmin(CouncilAdmin, admin.ModelAdmin):
 
     def save_model(self, request, obj, form, change):
         if not change:
-            services.appoint_officer(officer=obj, by=request.user)
+            data = form.cleaned_data
+            with revalidate_on_refusal():
+                obj.user = account_for(
+                    address=data["person"],
+                    full_name=data["full_name"],
+                    same_person=data["same_person"],
+                    by=request.user,
+                )
+                services.appoint_officer(officer=obj, by=request.user)
+            warn_if_locked_out(request, obj.user)
             return
         super().save_model(request, obj, form, change)
         record_change(obj, by=request.user, old=form.initial["role"], new="ended" if obj.valid_to else obj.role)

@@ -3,6 +3,9 @@
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from accounts.domain.identity import find_account
+from accounts.forms.same_person import SamePersonForm
+from accounts.forms.sign_in_fields import AnyAddressField
 from accounts.models import User
 from actionplans.forms.desks.forms import Refusable
 from core.admin.autocomplete import NewestOrFound
@@ -128,14 +131,15 @@ class PersonField(forms.CharField):
         return person
 
 
-class OfficerForm(forms.ModelForm):
+class OfficerForm(SamePersonForm, forms.ModelForm):
     """Who acts for a network; the person is named by an address, because staff see no list of users."""
 
-    person = PersonField(
-        label=_("user (email or mobile number)"),
-        max_length=254,
-        help_text=_("They need an account, but no role. An administrator can add one under “Users”."),
+    person = AnyAddressField(
+        help_text=_("An account is opened for them if they have none. They need no role."),
+        widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}),
     )
+    full_name = NormalisedCharField(label=_("Full name"), max_length=120)
+    account = None  # the named person's existing account
 
     class Meta:
         model = NetworkOfficer
@@ -145,12 +149,15 @@ class OfficerForm(forms.ModelForm):
         """Whose office it is does not change, and is not asked again: an office is ended without its address."""
         super().__init__(*args, **kwargs)
         if self.instance.pk:
-            del self.fields["person"]
+            for name in ("person", "full_name", "same_person"):
+                del self.fields[name]
 
     def clean(self):
         """Who hands duties over receives none: refused when somebody is named, and when an office is prolonged."""
         data = super().clean()
-        person = data.get("person") or (self.instance.user if self.instance.pk else None)
+        if not (self.instance.pk or self.errors):
+            self.account = find_account(data["person"], data["full_name"], data["same_person"], for_staff=True)
+        person = self.account or (self.instance.user if self.instance.pk else None)
         if person and not self.ends():
             try:
                 require_networks_own(person, self.by)
@@ -164,14 +171,14 @@ class OfficerForm(forms.ModelForm):
         return bool(self.instance.pk) and ("valid_to" not in self.changed_data or bool(last and last <= today()))
 
     def _post_clean(self):
-        if "person" in self.cleaned_data:
-            self.instance.user = self.cleaned_data["person"]
+        if self.account:
+            self.instance.user = self.account
         super()._post_clean()
 
     def _get_validation_exclusions(self):
         """The user is no box of this form, but of the rule that one acts for a network once at a time."""
         left_out = super()._get_validation_exclusions()
-        return left_out - {"user"} if "person" in self.cleaned_data else left_out
+        return left_out - {"user"} if self.account else left_out
 
 
 class PeopleForm(forms.Form):
@@ -181,7 +188,7 @@ class PeopleForm(forms.Form):
     arriving = PersonField(label=_("Transfer to (email or mobile number)"), max_length=254)
 
 
-class RolesForm(PeopleForm):
+class RolesForm(SamePersonForm, PeopleForm):
     """The same with the roles, after they were looked at."""
 
     groups = forms.MultipleChoiceField(label=_("Roles to transfer"), widget=forms.CheckboxSelectMultiple)

@@ -16,6 +16,7 @@ from django.views.decorators.http import require_safe
 
 from accounts.domain import roles
 from accounts.domain.access import role_labels
+from accounts.domain.identity import require_same_person
 from accounts.registries import waiting
 from core.admin.admin import column
 from core.admin.confirmation import confirm_step
@@ -104,6 +105,10 @@ def transfer_roles(request):
     who = people.cleaned_data
     facts = {"leaving": person_facts(who["leaving"]), "arriving": person_facts(who["arriving"], with_tasks=False)}
 
+    def save(form: RolesForm) -> list[str]:
+        require_same_person(who["arriving"], who["arriving"].full_name, form.cleaned_data["same_person"])
+        return move_roles(**who, groups=form.cleaned_data["groups"], by=request.user)
+
     def done(names: list[str]) -> str:
         shown = _(", ").join(str(roles.word(name)) for name in names)
         return _("%(roles)s transferred from %(leaving)s to %(arriving)s.") % {"roles": shown, **who}
@@ -114,7 +119,7 @@ def transfer_roles(request):
         title=_("Transfer roles"),
         form_class=partial(RolesForm, choices=choices_of(who["leaving"])),
         initial=people.data.dict(),
-        save=lambda form: move_roles(**who, groups=form.cleaned_data["groups"], by=request.user),
+        save=save,
         done=done,
         back=to_last_steps().url,
         context=facts | {"step": 2, "successor_hint": successor_hint()},

@@ -3,8 +3,11 @@
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.models import User
+from accounts.registries.affiliations import Affiliation
 from accounts.registries.waiting import Desk, Kind, WaitingItem
 from core import governance
+from core.db.periods import has_ended
 from handover.admin.criteria import stale_criteria
 from handover.admin.duties import overdue_duties, returned_duties
 from handover.models import Duty, NetworkOfficer
@@ -67,6 +70,11 @@ def receiver_items(user):
     hint = _("Handed over to your network.")
     title, url = _("Handover tasks awaiting your acceptance"), reverse("handover:desk")
     return [WaitingItem(count, title, url, hint, urgent=True, kind=Kind.PERSON)]
+
+
+def networks_of(user: User) -> list[Affiliation]:
+    offices = user.network_offices.select_related("network")
+    return [Affiliation(str(office.network), has_ended(today(), office.valid_to)) for office in offices]
 
 
 def own_pages(user):

@@ -61,7 +61,7 @@ def token_for(idea: Any, person: Holder) -> str:
 
 
 def follow_address(change: AddressChange) -> None:
-    """Ideas sent from the old address now belong to the account, so a code in the old mailbox no longer opens them."""
-    Idea.objects.filter(contact=change.old, user=None, firm=None).update(user=change.user)
+    """The person's ideas now belong to the account, so a code in the old mailbox no longer opens them."""
+    change.named(Idea.objects.filter(user=None, firm=None), "name").update(user=change.user)
     change.move(Idea.objects.filter(user=change.user), "contact")
     change.move(IdeaDraft.objects.filter(user=change.user), "contact")

@@ -12,14 +12,18 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.admin.invitation_page import warn_if_locked_out
+from accounts.domain.identity import FIELD, Answer
+from accounts.forms.same_person import SamePersonForm
 from accounts.models import User
 from accounts.registries.waiting import Kind, WaitingItem
+from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may, framed
 from core.forms.errors import refusal_told
 from council.models import Institution
 from market.models import BuyerApplication, Need
 from market.models.buyer_application import APPOINT
 from market.services import buyer_applications as services
+from persian.direction import contact
 from post.outcome import can_reach
 
 PAGE = "admin:market_buyer_applications"
@@ -32,11 +36,18 @@ class DecisionForm(forms.Form):
     institution = forms.ModelChoiceField(Institution.objects.all(), required=False)
 
 
+class ApprovalForm(SamePersonForm):
+    """Repeats the choices of a valid ``DecisionForm``."""
+
+    application = forms.CharField(widget=forms.HiddenInput)
+    institution = forms.CharField(widget=forms.HiddenInput)
+
+
 @for_who_may(APPOINT)
 def buyer_applications(request: Any) -> HttpResponse:
     if request.method == "POST":
         with refusal_told(request):
-            messages.success(request, decide(request))
+            return decide(request)
         return redirect(PAGE)
     context = framed(Need)(
         request,
@@ -47,28 +58,54 @@ def buyer_applications(request: Any) -> HttpResponse:
     return render(request, "admin/market/buyer_applications.html", context)
 
 
-def decide(request: Any) -> str:
-    """Returns the confirmation to show."""
-    form, action = DecisionForm(request.POST), request.POST.get("act")
+def decide(request: Any) -> HttpResponse:
+    form = DecisionForm(request.POST)
+    action = request.POST.get("act")
     if "application" in form.errors:
         raise ValidationError(_("This application has already been dealt with."))
-    application, institution = form.cleaned_data["application"], form.cleaned_data.get("institution")
+    application = form.cleaned_data["application"]
     if action == "decline":
         services.decline_application(application=application, by=request.user)
         if can_reach(application.contact):
-            return _("The application was declined. The applicant will be notified.")
-        return _("The application was declined.")
-    if action == "remove":
+            messages.success(request, _("The application was declined. The applicant will be notified."))
+        else:
+            messages.success(request, _("The application was declined."))
+    elif action == "remove":
         services.remove_application(application=application)
-        return _("The application was removed.")
-    if institution is None:
+        messages.success(request, _("The application was removed."))
+    elif institution := form.cleaned_data.get("institution"):
+        return approve(request, application, institution)
+    else:
         raise ValidationError(_("Choose the institution that the applicant represents."))
-    services.approve_application(application=application, institution=institution, by=request.user)
-    warn_if_locked_out(request, User.objects.find(application.contact))
-    return _("%(person)s can now post requests for %(institution)s.") % {
-        "person": application.name,
-        "institution": institution,
-    }
+    return redirect(PAGE)
+
+
+def approve(request: Any, application: BuyerApplication, institution: Institution) -> HttpResponse:
+    """Approves at once, unless there is a question about the account with the applicant's address."""
+    if request.POST.get(FIELD, "").startswith(Answer.WRONG_ADDRESS):
+        text = _("Nothing was changed. To discard the application, open it and choose “Remove without a reply”.")
+        messages.warning(request, text)
+        return redirect(PAGE)
+
+    def save(form: ApprovalForm) -> None:
+        services.approve_application(
+            application=application, institution=institution, by=request.user, same_person=form.cleaned_data[FIELD]
+        )
+        warn_if_locked_out(request, User.objects.find(application.contact))
+
+    names = {"person": application.name, "institution": institution, "address": contact(application.contact)}
+    return confirm_step(
+        request,
+        model=Need,
+        title=_("Buyer applications"),
+        subject=f"{application.name} · {institution}",
+        consequences=[_("%(address)s is not verified: anyone can type it into an application.") % names],
+        form_class=ApprovalForm,
+        save=save,
+        button=_("Continue"),
+        done=_("%(person)s can now post requests for %(institution)s.") % names,
+        back=reverse(PAGE),
+    )
 
 
 def waiting_items(user: User) -> list[WaitingItem]:

@@ -4,6 +4,7 @@ import re
 
 from django.db.models import Q
 
+from accounts.domain.access import can_open_admin
 from accounts.registries.personal_data import addresses_of
 from council.models import InstitutionAgent
 from market.models import Need
@@ -31,11 +32,15 @@ def erase_person(user):
 
 
 def follow_address(change):
-    """Firms that read the contact line reach the person at the new address."""
+    """Firms that read the contact line reach the person at the new address, while the request is the person's."""
     if not change.new:
         return
     longest = Need._meta.get_field("contact").max_length
-    for pk, contact in list(Need.objects.exclude(contact="").values_list("pk", "contact")):
+    agencies = InstitutionAgent.objects.filter(user=change.user)
+    own = Q(institution__in=agencies.current().values("institution"))
+    if can_open_admin(change.user):
+        own |= Q(posted_by=change.user) & ~Q(institution__in=agencies.values("institution"))
+    for pk, contact in list(Need.objects.filter(own).exclude(contact="").values_list("pk", "contact")):
         new = ADDRESS.sub(lambda found: change.new if canonical(found[0]) == change.old else found[0], contact)
         if new != contact and len(new) <= longest:
             Need.objects.filter(pk=pk).update(contact=new)

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from accounts.registries.personal_data import addresses_of
-from accounts.services import open_account
+from accounts.services.identity import account_for
 from council.domain.addresses import absolute, absolute_lazy
 from council.models import Institution
 from council.notifications.letters import tell_office
@@ -54,20 +54,27 @@ def remove_application(*, application: BuyerApplication) -> None:
 
 
 @transaction.atomic
-def approve_application(*, application: BuyerApplication, institution: Institution, by: User) -> None:
-    """Appoints the applicant, unless somebody has already done so under “Representatives”."""
+def approve_application(
+    *, application: BuyerApplication, institution: Institution, by: User, same_person: str | None = None
+) -> None:
+    """Appoints the applicant, unless somebody has already done so under “Representatives”.
+
+    ``same_person``: see ``account_for()``.
+    """
     remove_application(application=application)
+    user = account_for(
+        address=application.contact,
+        full_name=application.name,
+        same_person=same_person,
+        by=by,
+        language=application.language,
+    )
     if application.declined_at:
         drop_unsent(Message.objects.about(application), BUYER_DECLINED)
         record_change(application, by=by, old="rejected", new="approved")
-    user = User.objects.find(application.contact)
-    if user is None:
-        user = open_account(identifier=application.contact, full_name=application.name, is_proved=False)
-        user.language = application.language
-        user.save(update_fields=["language"])
     if not institution.agents.current().filter(user=user).exists():
         person = {"contact": application.contact, "full_name": application.name, "position": application.position}
-        appoint_agent(institution=institution, by=by, **person)
+        appoint_agent(institution=institution, by=by, **person)  # the address is now that of ``user``
 
 
 @transaction.atomic

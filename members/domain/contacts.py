@@ -48,9 +48,9 @@ def paused_addresses(
 
 
 def _left_at(row: Representative) -> dt.datetime:
-    """A closed account left at its last sign-in. One that is being erased is leaving now."""
-    last_seen = timezone.now() if row.user.is_active else row.user.last_login
-    return row.left_at or max(row.joined_at, last_seen or row.joined_at)
+    """A closed account left when it was closed. One that is being erased is leaving now."""
+    closed_at = None if row.user.is_active else row.user.closed_at
+    return row.left_at or closed_at or timezone.now()
 
 
 def _invited_addresses(firm: Firm, user: User, rows: list[Representative]) -> set[str]:

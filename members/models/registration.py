@@ -26,6 +26,11 @@ class RegistrationDraft(ContactDraft):
         verbose_name = _("registration draft")
         verbose_name_plural = _("registration drafts")
 
+    @property
+    def contact_name(self) -> str:
+        """The contact person as typed so far."""
+        return "".join(self.payload.get("contacts", {}).get("contact_person", [])[-1:])
+
     def has_sample_details(self, values) -> bool:
         """Whether the firm of these ``values`` is still identified by something that the demo made up."""
         kinds = {Firm.LegalKind.COMPANY: "national_id", Firm.LegalKind.PRODUCER: "contact_phone"}

@@ -10,7 +10,8 @@ from django.utils.translation import gettext as _
 
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.services import give_role, open_account
+from accounts.services import give_role
+from accounts.services.identity import account_for
 from filing.services import record_change
 from members.domain.contacts import current_contact
 from members.domain.matching import match_key
@@ -43,21 +44,28 @@ def require_no_messages(firm: Firm | None = None, contact: str = "") -> None:
 
 
 @transaction.atomic
-def create_member_account(*, firm: Firm, full_name: str, contact: str, by: User) -> User:
-    """Make a person the firm's only representative, with a new account unless they have one. Raises ValidationError."""
+def create_member_account(
+    *, firm: Firm, full_name: str, contact: str, by: User, same_person: str | None = None
+) -> User:
+    """Make a person the firm's only representative, with a new account unless they have one. Raises ValidationError.
+
+    ``same_person``: see ``account_for()``. Without it, an account under another name is refused.
+    """
     firm = lock_firm(firm)
     require_no_messages(firm, contact)
     if not unrepresented(Firm.objects.filter(pk=firm.pk)).exists():
         raise ValidationError(_("This is not possible for this member now."))
-    user: User | None = User.objects.find(contact)
-    if user is None:
-        user = open_account(identifier=contact, full_name=full_name, is_proved=False)
-        user.language = firm.language
-        user.invited_at = timezone.now()
-        user.save(update_fields=["language", "invited_at"])
-    elif not user.is_active:
+    user = account_for(
+        address=contact,
+        full_name=full_name,
+        same_person=same_person,
+        by=by,
+        language=firm.language,
+        invited_at=timezone.now(),
+    )
+    if not user.is_active:
         raise ValidationError({"contact": _("This account is closed.")})
-    elif match_key(user.full_name) != match_key(full_name):  # a mistyped number must not let a stranger in
+    if same_person is None and match_key(user.full_name) != match_key(full_name):
         text = _("This belongs to the account of “%(name)s”. To use that account, enter the same name.")
         raise ValidationError({"contact": text % {"name": user.full_name}})
     Representative.objects.create(firm=firm, user=user)

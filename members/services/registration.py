@@ -10,8 +10,8 @@ from django.utils.translation import gettext_lazy
 
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.domain.sample_addresses import DOMAIN
-from accounts.services import open_account
 from accounts.services.drafts import AlreadySent
+from accounts.services.identity import account_for
 from accounts.services.proof import give_up_claim, take_over
 from council.domain.addresses import absolute_lazy
 from members.domain import unverified
@@ -31,27 +31,30 @@ RESERVED_SLUGS = {"register", "desk", "networks", "confirm", "firms.csv"}  # see
 FIELDS = Firm.TOLD
 
 
-def send_draft(*, draft, values, message=""):
+def send_draft(*, draft, values, message="", same_person=None):
     """What sending means for this draft: a first application, an answer, or an application once more.
 
     ``values``: the clean values of all steps, checked by the caller as they stood at ``draft.row_version``. Gives the
     firm. Raises AlreadySent, StepChanged when something was changed since, ValidationError.
+    ``same_person``: see ``account_for()``.
     """
     if draft.firm_id is None:
-        return submit_registration(draft=draft, values=values)
+        return submit_registration(draft=draft, values=values, same_person=same_person)
     if draft.firm.state == State.MORE_INFORMATION:
         return answer_request(draft=draft, values=values, message=message)
     return apply_again(draft=draft, values=values, message=message)
 
 
 @transaction.atomic
-def submit_registration(*, draft, values):
+def submit_registration(*, draft, values, same_person=None):
     """The first application. The contact's account, there or new, represents the firm. Raises as ``send_draft()``."""
     is_sample = draft.has_sample_details(values)
     claim_draft(draft)
     if draft.confirmed_at is None:
         return submit_unverified(draft, values)
-    user = account_of(draft.contact, full_name=values["contact_person"], language=draft.language)
+    user = account_of(
+        draft.contact, full_name=values["contact_person"], language=draft.language, same_person=same_person
+    )
     if is_sample and draft.contact.endswith(f"@{DOMAIN}"):
         user.is_sample = True
         user.save(update_fields=["is_sample"])
@@ -215,18 +218,11 @@ def take_documents(draft, firm, *, by):
     FirmDocument.objects.filter(draft=draft, firm=None).update(firm=firm, added_by=by)
 
 
-def account_of(contact, *, full_name, language):
+def account_of(contact, *, full_name, language, same_person=None):
     """The account of a contact that was just proved, else a new one. Of two at once both get the same one."""
     give_up_claim(contact)
-    try:
-        with transaction.atomic():
-            user = open_account(identifier=contact, full_name=full_name)
-            user.language = language
-            user.save(update_fields=["language"])
-            return user
-    except (ValidationError, IntegrityError):
-        user = get_user_model().objects.find(contact)
-        if user is None:
-            raise
+    user = account_for(
+        address=contact, full_name=full_name, same_person=same_person, by=None, is_proved=True, language=language
+    )
     take_over(user, contact)
     return user

@@ -9,6 +9,7 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
+from accounts.domain.identity import refuse_closed
 from accounts.models import User
 from filing.services import record_change
 from filing.versions import RowChanged
@@ -155,6 +156,12 @@ def invite_contact(*, firm: Firm, by: User) -> RepresentativeInvitation:
         raise ValidationError(_("This member cannot be reached by email or SMS."), code="unreachable")
     invitation: RepresentativeInvitation = invite_representative(firm=firm, contact=contact, by=by, is_takeover=True)
     return invitation
+
+
+def invite_usable_contact(*, firm: Firm, by: User) -> RepresentativeInvitation:
+    """``invite_contact()``, but a closed account's address is refused at once. Only for staff, who may know that."""
+    refuse_closed(User.objects.find(takeover_address(firm)), for_staff=True)
+    return invite_contact(firm=firm, by=by)
 
 
 def _values(firm: Firm) -> dict[str, Any]:

@@ -74,7 +74,7 @@ def move_follower(change: AddressChange) -> None:
     """What the old address followed goes to the new one, joining whatever that follows already."""
     rows = Follower.objects.select_for_update(of=("self",))
     follower = rows.filter(contact=change.old, confirmed_at__isnull=False).first()
-    if follower is None or not change.new:
+    if follower is None or not change.new or change.left_behind:
         return
     if other := rows.filter(contact=change.new).first():
         follower.follows.exclude(topic__in=other.follows.values("topic")).update(follower=other)

@@ -230,7 +230,7 @@ def test_copied_link_verifies_a_replacement(office, off):
 
 def test_staff_are_told_to_set_a_password(office, on, off):
     user = account(*BOTH, password=None)
-    assert "can set their password" not in edit(office, user, {"full_name": "Sara K."}).text
+    assert "can set their password" not in edit(office, user, {"language": "en"}).text
     assert "can set their password" in edit(office, user, {on: ""}).text
 
 

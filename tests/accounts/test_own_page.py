@@ -28,7 +28,12 @@ def test_a_person_sets_name_and_language_and_nothing_else(client, firm_a):
     response = client.post(PATH, typed)
 
     assert (response.status_code, response.headers["Location"]) == (302, reverse("accounts:home"))
-    assert state(firm_a) == before | {"full_name": "مریم کارون", "sort_text": sort_key("مریم کارون"), "language": "en"}
+    assert state(firm_a) == before | {
+        "full_name": "مریم کارون",
+        "sort_text": sort_key("مریم کارون"),
+        "former_names": [before["full_name"]],
+        "language": "en",
+    }
     assert StateChange.objects.count() == 0  # the book names people by number only
     page = client.get(reverse("accounts:home")).content.decode()
     assert all(words in page for words in ("مریم کارون", "انگلیسی", "ذخیره شد."))
@@ -42,7 +47,11 @@ def test_what_moved_meanwhile_stays(client, firm_a):
 
     describe_oneself(user=firm_a, full_name="مریم", language="fa")
 
-    assert state(firm_a) == before | {"full_name": "مریم", "sort_text": sort_key("مریم")}
+    assert state(firm_a) == before | {
+        "full_name": "مریم",
+        "sort_text": sort_key("مریم"),
+        "former_names": [before["full_name"]],
+    }
 
 
 @pytest.mark.django_db

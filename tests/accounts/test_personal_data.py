@@ -174,7 +174,7 @@ def test_an_address_that_an_administrator_types_waits_for_its_owner(client, admi
     client.force_login(administrator)
     client.post(
         reverse("admin:accounts_user_change", args=[leaver.pk]),
-        {"full_name": "ن", "email": "New@example.org", "mobile": "", "language": "fa", "is_active": "on"},
+        {"full_name": leaver.full_name, "email": "New@example.org", "mobile": "", "language": "fa", "is_active": "on"},
     )
     leaver.refresh_from_db()
 

@@ -109,7 +109,6 @@ def test_a_code_that_was_under_way_to_an_earlier_address_opens_nothing(ask, admi
     asked = stranger.post(reverse(ask), {"login": earlier, "email": earlier})
     code = code_sent_to(earlier)
     take_over_by_letter(administrator, firm_a, "new@example.org")
-    Authenticator.objects.create(user=firm_a, type=Authenticator.Type.TOTP, data={"secret": "x"})
 
     refused = stranger.post(asked.url, {"code": code}, follow=True)
 
@@ -161,7 +160,7 @@ def as_staff(user, administrator):
     desk = Client()
     desk.force_login(administrator)
     group = User.groups.rel.model.objects.get(name=STAFF)
-    typed = {"full_name": "ن", "email": user.email, "language": "fa", "is_active": "on"}
+    typed = {"full_name": user.full_name, "email": user.email, "language": "fa", "is_active": "on"}
     desk.post(reverse("admin:accounts_user_change", args=[user.pk]), typed | {"groups": [group.pk]})
 
 
@@ -234,7 +233,7 @@ def test_a_number_typed_beside_a_proved_address_is_a_claim_and_shuts_nobody_out(
     assert opens(firm_a.email, "a long test password")
     stranger = Client()
     stranger.post(reverse("account_request_login_code"), {"login": "09120000004"})
-    assert "وجود ندارد" in letters_to("+989120000004").get().body
+    assert "تأیید نشده" in letters_to("+989120000004").get().body
     stranger = Client()
     asked = stranger.post(
         reverse("account_signup"), {"full_name": "صاحب شماره", "login": "09120000004", "password1": NEW}
@@ -245,7 +244,7 @@ def test_a_number_typed_beside_a_proved_address_is_a_claim_and_shuts_nobody_out(
 
 
 def test_saving_a_user_without_a_change_keeps_what_was_proved(administrator, firm_a):
-    edit(administrator, firm_a, full_name="نام تازه")
+    edit(administrator, firm_a, language="en")
 
     assert proved_addresses(firm_a) == {firm_a.email}
     assert Message.objects.count() == 0

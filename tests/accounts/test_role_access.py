@@ -125,7 +125,10 @@ def test_a_user_manager_cannot_take_over_an_account_with_more_permissions(superv
     password = reverse("admin:auth_user_password_change", args=[administrator.pk])
     reset = {"action": "remove_second_factors", "_selected_action": [administrator.pk]}
 
-    saved = client.post(change_page(administrator), {"full_name": "نو", "email": "mine@example.org", "language": "fa"})
+    saved = client.post(
+        change_page(administrator),
+        {"full_name": administrator.full_name, "email": "mine@example.org", "language": "fa"},
+    )
     client.post(reverse("admin:accounts_user_changelist"), reset)
 
     administrator.refresh_from_db()

@@ -179,9 +179,11 @@ def test_nobody_deletes_a_user(client, administrator, facilitator):
 def test_an_administrator_does_not_make_superusers(client, administrator, facilitator):
     client.force_login(administrator)
     page = reverse("admin:accounts_user_change", args=[facilitator.pk])
-    client.post(page, {"full_name": "ن", "email": facilitator.email, "language": "fa", "is_superuser": "on"})
+    client.post(
+        page, {"full_name": facilitator.full_name, "email": facilitator.email, "language": "en", "is_superuser": "on"}
+    )
     facilitator.refresh_from_db()
-    assert (facilitator.full_name, facilitator.is_superuser) == ("ن", False)
+    assert (facilitator.language, facilitator.is_superuser) == ("en", False)
 
 
 def test_roles_are_shown_in_words_and_can_be_filtered_by(client, administrator, facilitator, supervisor):

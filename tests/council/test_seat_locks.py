@@ -6,12 +6,12 @@ import pytest
 from django.utils import timezone
 
 from council import services
-from council.domain.name_spellings import is_same_name
 from council.domain.seat_locks import find_locked
 from council.importing.seats import UndoSeats
 from council.models import BallotPaper, Cluster, ProgramYear, Seat, SeatElection
 from filing.models import ImportBatch
 from persian.jalali import today
+from persian.names import is_same_name
 from tests.council import voting_by_mail
 from tests.council.build_council import proposal
 from tests.council.build_proposals import publish

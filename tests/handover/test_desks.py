@@ -309,6 +309,7 @@ def test_staff_list_a_duty_and_name_an_officer_by_an_address(client, staff):
     officer = {
         "network": network.pk,
         "person": "Secretary@example.org",
+        "full_name": person.full_name,
         "role": "secretary",
         "valid_from": "۱۴۰۳/۰۱/۰۱",
         "valid_to": "",

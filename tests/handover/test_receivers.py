@@ -44,7 +44,13 @@ def test_the_form_refuses_both_at_the_box(client, staff, facilitator):
     client.force_login(staff)
     network = build_here.network()
     for person in (staff, facilitator):
-        data = {"network": network.pk, "person": person.email, "role": "chair", "valid_from": "۱۴۰۳/۰۱/۰۱"}
+        data = {
+            "network": network.pk,
+            "person": person.email,
+            "full_name": person.full_name,
+            "role": "chair",
+            "valid_from": "۱۴۰۳/۰۱/۰۱",
+        }
         answer = client.post(reverse(ADD), data)
         assert (answer.status_code, list(answer.context["adminform"].form.errors)) == (200, ["person"])
     assert NetworkOfficer.objects.count() == 0

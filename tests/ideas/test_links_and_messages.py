@@ -83,7 +83,7 @@ def test_a_question_that_was_answered_meanwhile_is_not_sent(of_firm, mailoutbox)
 
 def test_an_idea_follows_a_change_of_address_and_the_old_mailbox_loses_it(client):
     person = build.user(email="old@example.org")
-    idea = build_ideas.idea(state="asked", question=QUESTION, contact="old@example.org")
+    idea = build_ideas.idea(state="asked", question=QUESTION, name=person.full_name, contact="old@example.org")
     url = f"/ideas/track/{idea.code}/"
     assert Client().get(url).status_code == 200
     sign_in(client, person)

@@ -102,7 +102,7 @@ def test_existing_account_gets_no_link(client, firm):
     assert firm.representatives.get().user == user
 
 
-@pytest.mark.parametrize(("name", "is_active", "error"), [("Mina", True, "“Mina”"), ("Reza", False, "is closed")])
+@pytest.mark.parametrize(("name", "is_active", "error"), [("Mina", True, "“Mina”"), ("Reza", False, "closed account")])
 def test_wrong_account_is_refused(client, firm, name, is_active, error):
     User.objects.create_user("reza@example.org", full_name=name, is_active=is_active)
     assert error in create(client, firm).text

@@ -90,7 +90,7 @@ def test_a_form_that_changed_between_check_and_send_is_not_sent_unseen(client, m
 
 
 def test_somebody_who_has_an_account_represents_the_firm_with_it(client, firm_a):
-    firm = registering.applied(client, firm_a.email)
+    firm = registering.applied(client, firm_a.email, contacts={"contact_person": firm_a.full_name})
 
     person = firm.representatives.get().user
     assert (person, person.full_name) == (firm_a, "کاربر آزمایشی")
@@ -98,7 +98,7 @@ def test_somebody_who_has_an_account_represents_the_firm_with_it(client, firm_a)
 
 
 def test_a_password_set_by_somebody_who_never_proved_the_address_opens_nothing(client):
-    squatter = build.user(email=EMAIL)
+    squatter = build.user("مریم کارون", email=EMAIL)
     squatter.emailaddress_set.update(verified=False)
 
     firm = registering.applied(client)
@@ -109,7 +109,7 @@ def test_a_password_set_by_somebody_who_never_proved_the_address_opens_nothing(c
 
 
 def test_the_same_for_a_mobile_number(client):
-    squatter = build.user(email=None, mobile="+989161234567")
+    squatter = build.user("مریم کارون", email=None, mobile="+989161234567")
     squatter.is_mobile_verified = False
     squatter.save()
 

@@ -137,7 +137,7 @@ def test_closing_an_account_ends_the_links_to_its_address_but_not_unsubscribing(
 
 def test_a_new_mobile_number_reaches_the_learner(client):
     user = build.user(email=None, mobile="+989121110000")
-    make.learner(mobile=user.mobile)
+    make.learner(user.full_name, mobile=user.mobile)
     sign_in(client, user)
 
     change_mobile(client, "+989121110001")

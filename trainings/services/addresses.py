@@ -60,8 +60,11 @@ def follow_address(change: AddressChange) -> None:
     """A verified change of an account's address reaches its learner row and its invitations to courses."""
     move_learner(change)
     requests = EnrolmentRequest.objects.filter(Q(invited_by__isnull=False) | Q(enrolment__isnull=False))
+    enrolled = requests.filter(contact=change.old, enrolment__learner__user=change.user)
+    at_old = change.select(
+        requests.filter(contact=change.old), lambda row: row in enrolled or change.is_own_name(row.full_name)
+    )
     if change.new:
-        at_old = requests.filter(contact=change.old)
         at_old.filter(invited_as="").update(invited_as=F("contact"))
         at_old.update(contact=change.new, code_hash="")
 
@@ -70,7 +73,8 @@ def move_learner(change: AddressChange) -> None:
     """If the new address is not verified yet, or is that of a second row, the row falls back on the account's."""
     field, rows = "email" if change.is_email else "mobile", Learner.objects.select_for_update(of=("self",))
     tied = rows.filter(user=change.user).first()
-    learner = rows.filter(Q(user=None) | Q(user=change.user), **{field: change.old}).first()
+    learner = rows.filter(user=change.user, **{field: change.old}).first()
+    learner = learner or change.named(rows.filter(user=None), "full_name", field).first()
     if learner is None and tied and not getattr(tied, field):
         learner = tied  # it lost the old address when the new one was not verified yet
     if learner is None:

@@ -127,14 +127,15 @@ def reply_to_application(*, application: Application, text: str, by: User) -> Ou
 
 def move_applications(change: AddressChange) -> None:
     """To the new address. If that has applied for the same vacancy, the two become one application."""
+    own = change.named(Application.objects.sent(), "full_name")
     if not change.new:
         return
-    for moved in Application.objects.originals().filter(contact=change.old):
+    for moved in Application.objects.originals().filter(pk__in=own):
         if other := Application.objects.originals().filter(vacancy=moved.vacancy_id, contact=change.new).first():
             Application.objects.filter(Q(pk=moved.pk) | Q(addition_to=moved)).update(addition_to=other)
             moved.replies.update(application=other)
             Application.objects.filter(pk=other.pk).update(is_taken_on=other.is_taken_on or moved.is_taken_on)
-    change.move(Application.objects.sent(), "contact")
+    change.move(own, "contact")
 
 
 def delete_applications(applications: QuerySet[Any]) -> None:

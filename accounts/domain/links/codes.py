@@ -39,9 +39,9 @@ def verify(request: HttpRequest, code: str) -> bool:
     return True
 
 
-def is_verified_here(request: HttpRequest, address: str) -> bool:
+def is_verified_here(request: HttpRequest, address: str, *, within: dt.timedelta = VERIFIED_FOR) -> bool:
     verified, until = request.session.get(VERIFIED, ("", 0))
-    return verified == address and until > timezone.now().timestamp()
+    return verified == address and until > (timezone.now() + VERIFIED_FOR - within).timestamp()
 
 
 def code_hash(address: str, code: str) -> str:

@@ -60,7 +60,8 @@ class PersonalLink:
 
     ``find(key)`` returns the subject, or None. ``holders(subject)`` returns who may use such a link today: users,
     addresses, or objects with ``user`` and ``address``. ``refusal`` tells everybody else why they may not.
-    ``legacy(token)`` reads a token of release 0.2.0.
+    ``legacy(token)`` reads a token of release 0.2.0. With ``sent_at(subject)``, a link opens although its address is
+    on an account that was closed before then; its page must refuse that address.
     """
 
     purpose: str
@@ -69,6 +70,7 @@ class PersonalLink:
     holders: Callable[[Any], Iterable[Any]]
     refusal: Any = ""
     legacy: Callable[[str], Claim | None] | None = None
+    sent_at: Callable[[Any], dt.datetime | None] = lambda _subject: None
 
     def token(
         self, key: object, *, user: User | None = None, address: str = "", expires: dt.datetime | None = None
@@ -93,7 +95,7 @@ class PersonalLink:
         if holder is None:
             reason = reason_for(claim, holders)
             raise LinkRefusedError(reason, self.refusal if reason == Refusal.NOT_ENTITLED else "", holders)
-        if holder.user is None and is_of_closed_account(holder.address):
+        if holder.user is None and is_of_closed_account(holder.address, since=self.sent_at(subject)):
             raise LinkRefusedError(Refusal.CLOSED)
         return OpenedLink(subject, holder.user, holder.address, claim.key, token)
 
@@ -131,9 +133,10 @@ def as_holders(people: Iterable[Any]) -> list[Holder]:
     return found
 
 
-def is_of_closed_account(address: str) -> bool:
+def is_of_closed_account(address: str, since: dt.datetime | None = None) -> bool:
     """Learners, followers and others who are known by an address lose their links with the account that verified it."""
-    return any(not user.is_active for user in accounts_at({address}).values())
+    closed = [user for user in accounts_at({address}).values() if not user.is_active]
+    return any(since is None or user.closed_at is None or user.closed_at >= since for user in closed)
 
 
 def visitor_among(holders: list[Holder], request: HttpRequest) -> Holder | None:

@@ -2,6 +2,7 @@
 
 import re
 
+from allauth.account.utils import perform_login
 from allauth.mfa.models import Authenticator
 from django.conf import settings
 from django.contrib import messages
@@ -68,9 +69,12 @@ def account_invitation(request, token):
     """The page behind the link of an invitation. Only the button opens the account: mail programs look at links too."""
     user = invitations.accept(token) if request.method == "POST" else None
     if user is not None:
-        begin_session(request, user)
         home = reverse("admin:index" if can_open_admin(user) else "accounts:home")
-        response = redirect(home if can_get_code(user) else reverse("account_set_password", query={"next": home}))
+        target = home if can_get_code(user) else reverse("account_set_password", query={"next": home})
+        if second_factors(user):
+            return perform_login(request, user, redirect_url=target)  # asks for the second factor
+        begin_session(request, user)
+        response = redirect(target)
         known_browsers.remember(request, response, user)
         return response
     person, address = invitations.find_invited(token) or (None, "")

@@ -46,6 +46,7 @@ def refusal_page(request: HttpRequest, refused: LinkRefusedError) -> HttpRespons
     """Says why, offers sign-in, and shows what was typed. A link that names nobody also offers a code."""
     context: dict[str, Any] = {"reason": refused.text, "is_identifying": STEP in request.POST}
     context["leads_back"] = refused.reason not in (Refusal.INVALID, Refusal.GONE)
+    context["is_closed"] = refused.reason == Refusal.CLOSED
     if refused.reason == Refusal.UNNAMED and can_send_messages():
         step = request.POST.get(STEP)
         address_form = StartForm(request.POST if step == "address" else None, prefix=PREFIX)
@@ -65,10 +66,20 @@ def identify(
     """Handle whichever of the two forms was submitted; None if the page is to be shown."""
     if address_form.is_valid():
         address = address_form.cleaned_data["contact"]
-        if not throttle.may(request, "begin", key=address):
-            return too_many(request)
-        codes.send_code(request, address, is_entitled=any(holder.address == address for holder in refused.holders))
-        return redirect(request.get_full_path())
+        return request_code(request, address, is_entitled=any(holder.address == address for holder in refused.holders))
+    return check_code(request, code_form)
+
+
+def request_code(request: HttpRequest, address: str, *, is_entitled: bool) -> HttpResponse:
+    """Send a code, within the rate limit, and reload the page."""
+    if not throttle.may(request, "begin", key=address):
+        return too_many(request)
+    codes.send_code(request, address, is_entitled=is_entitled)
+    return redirect(request.get_full_path())
+
+
+def check_code(request: HttpRequest, code_form: CodeForm) -> HttpResponse | None:
+    """Reload the page after the right code; None if the form is to be shown."""
     if code_form.is_valid():
         if not (address := codes.pending_address(request)):
             code_form.add_error("code", _("This code is no longer valid. Request a new one."))

@@ -28,7 +28,7 @@ from members.services.imports import (
     confirm_import,
     drop_import,
 )
-from members.services.staff_entry import invite_contact
+from members.services.staff_entry import invite_usable_contact
 from persian.digits import localised
 from post.outcome import Outcome
 from post.tasks.leases import page_of
@@ -138,7 +138,7 @@ def invite(request, job, end):
     invited, refused = 0, [str(firm) for firm in uninvited(job).exclude(pk__in=firms)]
     for firm in firms:
         try:
-            invite_contact(firm=firm, by=request.user)
+            invite_usable_contact(firm=firm, by=request.user)
             invited += 1
         except ValidationError:
             refused.append(str(firm))

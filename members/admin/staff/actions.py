@@ -15,7 +15,7 @@ from members.notifications.staff import write_to_member
 from members.services.confirmation import confirm_firm
 from members.services.erasure import erase_producer, is_erasable
 from members.services.logos import set_logo
-from members.services.staff_entry import invite_contact, takeover_address, without_access
+from members.services.staff_entry import invite_usable_contact, takeover_address, without_access
 from members.views.desk.logo import LogoForm
 from persian.direction import contact
 
@@ -65,7 +65,7 @@ ACTIONS = {
         invitation_text,
         EDIT,
         may_invite,
-        invite_contact,
+        invite_usable_contact,
         gettext_lazy("The invitation was queued."),
     ),
     "confirm": MemberAction(

@@ -1,6 +1,5 @@
 """The page on which an administrator creates a member's first account."""
 
-from functools import partial
 from typing import Any
 
 from django import forms
@@ -8,6 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.forms.same_person import SamePersonForm
 from accounts.forms.sign_in_fields import AnyAddressField
 from accounts.models import User
 from accounts.notifications.invitations import copy_obstacle
@@ -19,7 +19,7 @@ from members.services.first_account import ADMINISTER, create_member_account, re
 from persian.forms import NormalisedCharField
 
 
-class AccountForm(forms.Form):
+class AccountForm(SamePersonForm):
     firm: "forms.ModelChoiceField[Firm]" = forms.ModelChoiceField(
         None,
         label=_("Member"),
@@ -29,6 +29,7 @@ class AccountForm(forms.Form):
     )
     full_name = NormalisedCharField(label=_("Full name"), max_length=120)
     contact = AnyAddressField(widget=forms.TextInput({"dir": "ltr", "autocomplete": "off"}))
+    field_order = ["firm", "full_name", "contact"]
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -58,7 +59,7 @@ def account_page(request: Any) -> HttpResponse:
         form_class=AccountForm,
         initial=initial,
         check=require_no_messages,
-        perform=partial(create_member_account, by=request.user),
+        perform=lambda same_person, **person: create_member_account(by=request.user, same_person=same_person, **person),
         done=lambda user: _("%(person)s now represents the member.") % {"person": user},
         success_url=lambda user: (
             back if copy_obstacle(user) else reverse("admin:accounts_user_invitation", args=[user.pk])

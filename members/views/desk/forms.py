@@ -6,6 +6,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.forms.same_person import SamePersonForm
 from accounts.forms.sign_in_fields import EITHER, MAIL_ONLY, by_gateway
 from core.forms.layouts import Drawn, English, Group, laid_out
 from core.forms.reasons import reason_field, reason_form
@@ -203,7 +204,7 @@ class InviteForm(forms.Form):
     )
 
 
-class JoinForm(forms.Form):
+class JoinForm(SamePersonForm):
     """``is_new``: the person has no account yet and gives a name."""
 
     full_name = NormalisedCharField(
@@ -211,10 +212,12 @@ class JoinForm(forms.Form):
     )
     position = NormalisedCharField(label=gettext_lazy("Your position in the firm"), max_length=80, required=False)
 
-    def __init__(self, *args, is_new, **kwargs):
+    def __init__(self, *args, is_new, question=None, **kwargs):
         super().__init__(*args, **kwargs)
         if not is_new:
             del self.fields["full_name"]
+        if question:
+            self.ask(question)
 
 
 class LeaveForm(forms.Form):

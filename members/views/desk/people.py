@@ -4,28 +4,20 @@ import uuid
 from functools import partial
 
 from django.contrib import messages
-from django.contrib.auth import get_user_model
 from django.db import transaction
 from django.http import StreamingHttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from accounts.services.proof import opens
-from accounts.services.sessions import begin_session
-from accounts.views.guards.link_pages import link_view
-from core.admin.confirmation import confirm_step
 from core.admin.pages import read_or_write
 from core.forms.errors import refusal_told
 from filing.idempotency import claim
 from members.models import Firm, FirmDocument
 from members.registries.export import stream_export
 from members.services import documents, people
-from members.views.desk.forms import DocumentForm, InviteForm, JoinForm
+from members.views.desk.forms import DocumentForm, InviteForm
 from members.views.desk.views import form_step, own_firm
-
-GONE = 410
 
 
 @read_or_write
@@ -61,48 +53,6 @@ def desk_people_leave(request, firm):
         messages.success(request, _("You no longer represent %(firm)s.") % {"firm": firm})
         return redirect("members:desk")
     return redirect("members:desk_people", firm.tracking_code)
-
-
-@read_or_write
-@link_view(people.INVITATION_LINK)
-def desk_join(request, link):
-    """The invited person's page: accept with the account one is signed in to, or with a new one.
-
-    A link that came to the address of an account signs nobody in: its owner signs in first.
-    """
-    invitation = link.subject
-    context = {"room": "members", "invitation": invitation, "firm": invitation.firm}
-    if not people.is_open(invitation):
-        return render(request, "members/desk/join_closed.html", context, status=GONE)
-    is_new = not request.user.is_authenticated
-    holder = get_user_model().objects.find(invitation.contact) if is_new else None
-    if holder and opens(invitation.contact, holder):
-        return render(request, "members/desk/join.html", context | {"must_sign_in": True})
-    return confirm_step(
-        request,
-        template="members/desk/join.html",
-        context=context,
-        form_class=partial(JoinForm, is_new=is_new, initial={"full_name": invited_name(invitation)}),
-        perform=partial(join, request, invitation),
-        done=_("You now represent %(firm)s.") % {"firm": invitation.firm},
-        back=reverse("accounts:home"),
-    )
-
-
-def invited_name(invitation):
-    """The name of the firm's contact, if that is who was invited."""
-    firm = invitation.firm
-    if invitation.contact not in (firm.contact_mobile, firm.contact_email):
-        return ""
-    return firm.contact_person or (firm.name if firm.is_producer else "")
-
-
-def join(request, invitation, **typed):
-    """A new person is signed in at once."""
-    if request.user.is_authenticated:
-        people.accept_invitation(invitation=invitation, user=request.user, **typed)
-    else:
-        begin_session(request, people.accept_as_new(invitation=invitation, **typed))
 
 
 def papers_of(firm):

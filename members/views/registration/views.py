@@ -14,10 +14,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from accounts.forms.same_person import SamePersonForm
+from accounts.services.contact_codes import may_guess
 from accounts.services.drafts import KEPT_FOR, AlreadySent, draft_token
 from accounts.views.guards import door
 from accounts.views.guards.closed_forms import closed_form
 from core.admin.pages import REFUSED, read_or_write
+from core.forms.errors import add_refusal
 from council.registries.panels import fee_panels
 from members.domain.recipients import represents
 from members.models import Firm, FirmDocument, RegistrationDraft
@@ -33,7 +36,7 @@ from members.services.drafts import (
 )
 from members.services.registration import send_draft
 from members.views.registration import sample, throttle
-from members.views.registration.contact import contact_form, lacks_code
+from members.views.registration.contact import contact_form, lacks_code, needs_fresh_code
 from members.views.registration.forms import DocumentForm
 from members.views.registration.steps import (
     BY_KEY,
@@ -311,7 +314,7 @@ def check_step(request, token, step):
     if request.method != "POST":
         return check_page(request, token, step)
     go = request.POST.get("go", "send")
-    if go == "resend":
+    if go == "resend" or (go == "send" and is_proof_stale(request) and not may_guess(request.draft)):
         address = step_address(token, step) + "#code"
         return door.send_again(request, request.draft, throttle.may, lambda: send_code(draft=request.draft), address)
     typed = typed_in(step, request.POST) if request.draft.firm_id else {}
@@ -334,24 +337,36 @@ def try_to_send(request, token, step):
     if problems_of([*forms, (step, message)], token):
         typed = code if request.POST.get("code") else None
         return check_page(request, token, step, forms=forms, code=typed, status=REFUSED)
-    if can_send_messages() and not is_proved(request, code):
+    if (can_send_messages() or is_proof_stale(request)) and not is_proved(request, code):
         return check_page(request, token, step, forms=forms, code=code, status=REFUSED)
+    question = SamePersonForm(request.POST)
     try:
-        firm = send_draft(draft=request.draft, values=values_of(forms), message=message.cleaned_data["message"])
+        firm = send_draft(
+            draft=request.draft,
+            values=values_of(forms),
+            message=message.cleaned_data["message"],
+            same_person=request.POST.get("same_person", ""),
+        )
     except AlreadySent:
         raise
     except StepChanged as change:
         request.draft.refresh_from_db()
         return check_page(request, token, step, refusals=change.messages, status=CONFLICT)
     except ValidationError as refusal:
-        return check_page(request, token, step, forms=forms, refusals=refusal.messages, status=REFUSED)
+        request.draft.refresh_from_db()  # the attempt emptied this instance
+        add_refusal(question, refusal)
+        return check_page(request, token, step, forms=forms, question=question, status=REFUSED)
     return redirect(reverse("members:register_track", args=[firm.tracking_code]) + "?sent=1")
+
+
+def is_proof_stale(request):
+    return not request.is_proved and needs_fresh_code(request.draft, request.draft.contact_name)
 
 
 def is_proved(request, code):
     """The contact was proved before, or is now by the code; else the code's error says what to do."""
     draft = request.draft
-    if draft.confirmed_at or door.prove(request, draft, code, throttle.may):
+    if (draft.confirmed_at and not is_proof_stale(request)) or door.prove(request, draft, code, throttle.may):
         return True
     if draft.sent_at:  # by the same button, pressed twice
         raise AlreadySent(draft)
@@ -376,7 +391,7 @@ def check_page(request, token, step, *, forms=None, code=None, typed=None, store
         lacks_capabilities=lacks_capabilities(draft),
         documents=draft.documents.select_related("file"),
         code=code or door.CodeForm(),
-        needs_code=not (draft.confirmed_at or request.is_proved),
+        needs_code=not (draft.confirmed_at or request.is_proved) or (is_proof_stale(request) and may_guess(draft)),
         sent=request.GET.get("sent", "") if can_send_messages() else "",
         message=message,
         **context,

@@ -131,6 +131,7 @@ def is_deleted(users):
 def empty(user):
     user.email, user.mobile = f"removed-{user.pk}@sample.invalid", None
     user.full_name = _("Removed sample account")
+    user.former_names = []
     user.is_active = user.is_staff = user.is_superuser = False
     user.set_unusable_password()
     user.save()

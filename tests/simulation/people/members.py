@@ -3,15 +3,19 @@
 import datetime as dt
 
 from accounts.domain.roles import FIRM_REPRESENTATIVE
-from accounts.models import User
+from accounts.models import User, canonical
+from accounts.registries import affiliations
 from members.domain.checklist import CHECKS, RIGHT
 from members.domain.topics import OPTIONAL_TOPICS
-from members.models import Firm, FirmReturn, ReturnRound
+from members.models import Firm, FirmReturn, RepresentativeInvitation, ReturnRound
 from members.services import changes, returns, review
+from members.services.people import token_of
 from tests.accounts.codes import code_sent_to
 from tests.simulation.machine import action
 from tests.simulation.people.base import url
 from tests.support import build
+from tests.support.account_steps import is_signed_in, sign_in
+from tests.support.succession import answer, choices, has_session
 
 STANDINGS = {
     "active": ("suspend", "leave"),
@@ -65,9 +69,37 @@ class MemberActions:
         person, firm = link.person, link.firm
         self.require(person not in firm.people)
         self.note(f"{person} joins {firm}")
-        self.send(self.as_person(person).open(link.url).form("position"), {"full_name": person.name})
+        form = self.as_person(person).open(link.url).form("position")
+        page = form.submit({"full_name": person.name}, twice=self.chance(0.2))
+        if person in firm.removed or choices(page):
+            page = answer(page, "yes")
+        page.accepted()
+        self.add_to_firm(person, firm, link.address)
+
+    @action(weight=0.7)
+    def invite_successor(self):
+        """Her address is still on the account of somebody who has left the firm."""
+        firm = self.pick_firm()
+        person = self.new_person()
+        self.note(f"{person} to {firm}")
+        page = self.as_person(self.pick(firm.staff)).open(url("members:desk_people", firm.code))
+        page.form("contact").submit({"contact": person.address}).accepted()
+        leaver = build.user(self.unique("Leaver"), **{"email": None} | canonical(person.address))
+        firm.row.representatives.create(user=leaver, left_at=self.now)
+        his_session = sign_in(person.address).client
+
+        page = self.as_visitor(person).open(url("members:desk_join", token_of(firm.row.invitations.latest("pk"))))
+        page = page.form("step").submit().form("code").submit({"code": code_sent_to(person.address)})
+        answer(page, "no", full_name=person.name).accepted()
+
+        assert not has_session(his_session), "The leaver's session is still open."
+        assert not is_signed_in(sign_in(person.address)), "The leaver's password still works."
+        self.add_to_firm(person, firm, person.address)
+
+    def add_to_firm(self, person, firm, address):
         if person.user is None:
-            person.user, person.addresses = User.objects.find(link.address), [link.address]
+            person.user = User.objects.find(address)
+            person.addresses = [address]
             person.user.set_password(build.PASSWORD)
             person.user.save(update_fields=["password"])
         firm.people.append(person)
@@ -162,6 +194,9 @@ class MemberActions:
     def change_address(self):
         person = self.pick_person(lambda one: one.can_sign_in)
         old = self.pick(person.addresses)
+        # A leaver's invitation stays at the old address, where this model has nobody: see test_shared_address.py.
+        pending = RepresentativeInvitation.objects.filter(contact=old, used_at=None, expires_at__gt=self.now)
+        self.require(not (pending and affiliations.ended(person.user)))
         new, browser = self.new_address(is_email="@" in old), self.as_visitor(person)
         self.note(f"{person} from {old} to {new}")
         browser.post(url("account_login"), {"login": person.address, "password": build.PASSWORD}).accepted()

@@ -34,5 +34,11 @@ def is_same_name(old: str, new: str, *, max_letters: int = 1) -> bool:
     return any(distance(letters_only(one), letters_only(other)) <= max_letters for one, other in pairs)
 
 
+def is_compatible_name(one: str, other: str) -> bool:
+    """Whether the names are the same, or one is a shorter form of the other, such as the surname alone."""
+    first, second = (set(re.findall(r"\w+", TITLE.sub("", search_key(name)))) for name in (one, other))
+    return first < second or second < first or is_same_name(one, other, max_letters=0)
+
+
 def letters_only(name: str) -> str:
     return re.sub(r"\W", "", name)

@@ -1,0 +1,158 @@
+"""When Reza moves his account from the office's address to his own, only what is still his follows."""
+
+import uuid
+
+import pytest
+from django.utils import timezone
+
+from accounts.registries import address_changes
+from accounts.registries.personal_data import pseudonymise_user
+from accounts.services import describe_oneself
+from members.models import RegistrationDraft
+from notices.models import Follower
+from persian.names import is_compatible_name
+from post.services import send_later
+from tests.accounts.addresses import change_email
+from tests.ideas import build_ideas
+from tests.market import build_needs
+from tests.members import build_firms
+from tests.support import build
+from tests.support.succession import EMAIL, Office, answer
+from tests.trainings import build_jobs, build_trainings
+from trainings.models import EnrolmentRequest
+
+pytestmark = pytest.mark.usefixtures("english", "cluster")
+HOME = "reza@home.example"
+
+
+@pytest.fixture
+def office():
+    return Office()
+
+
+def address_after_change(office, row, field):
+    change_email(office.his_session, HOME)
+    assert office.holder is None
+    row.refresh_from_db()
+    return getattr(row, field)
+
+
+def seat(office, name):
+    return build.seat(name, email=EMAIL), "email"
+
+
+def enquiry(office, name):
+    return office.firm.enquiries.create(name=name, contact=EMAIL, text="A question"), "contact"
+
+
+def draft(office, name):
+    payload = {"contacts": {"contact_person": [name]}}
+    return RegistrationDraft.objects.create(contact=EMAIL, confirmed_at=timezone.now(), payload=payload), "contact"
+
+
+def firm_contact(office, name):
+    firm = build_firms.firm(contact_person=name, contact_email=EMAIL)
+    build_firms.representative(firm, office.reza)
+    return firm, "contact_email"
+
+
+def idea(office, name):
+    return build_ideas.idea(name=name, contact=EMAIL), "contact"
+
+
+def learner(office, name):
+    return build_trainings.learner(name, email=EMAIL), "email"
+
+
+def course_invitation(office, name):
+    fields = {"course": build_trainings.course(), "firm": office.firm, "invited_by": office.clerk}
+    return EnrolmentRequest.objects.create(full_name=name, contact=EMAIL, **fields), "contact"
+
+
+def job_application(office, name):
+    return build_jobs.application(build_jobs.vacancy(office.firm), EMAIL, full_name=name), "contact"
+
+
+def test_this_file_covers_every_handler():
+    assert set(address_changes.handlers()) == {
+        "seats",
+        "firms",
+        "ideas",
+        "learners",
+        "applications",
+        "needs",
+        "followers",
+    }
+
+
+@pytest.mark.parametrize(("name", "expected"), [("Mr Reza", HOME), ("Mina", EMAIL)])
+@pytest.mark.parametrize(
+    "make", [seat, enquiry, draft, firm_contact, idea, learner, course_invitation, job_application]
+)
+def test_a_record_follows_its_own_person_only(office, make, name, expected):
+    message = send_later(channel="mail", to=EMAIL, subject="For you", body="Text", key="waiting")
+    Follower.objects.create(id=uuid.uuid4(), contact=EMAIL, confirmed_at=timezone.now())
+
+    assert address_after_change(office, *make(office, name)) == expected
+
+    message.refresh_from_db()
+    assert message.to == expected
+    assert (message.owner == office.reza) == (expected == HOME)
+    assert Follower.objects.get().contact == expected
+
+
+@pytest.mark.parametrize(("make", "name", "expected"), [(seat, "Mina", EMAIL), (enquiry, "Reza", HOME)])
+def test_a_new_name_neither_takes_a_seat_nor_loses_a_record(office, make, name, expected):
+    describe_oneself(user=office.reza, full_name="Mina", language="en")
+
+    assert address_after_change(office, *make(office, name)) == expected
+
+
+def test_a_namesakes_seat_stays_with_its_account(office):
+    assert address_after_change(office, build.seat("Reza", email=EMAIL, user=build.user()), "email") == EMAIL
+
+
+def test_the_firm_that_he_left_keeps_its_contact_and_its_invitation(office):
+    office.remove_reza()
+    office.invite()
+
+    assert address_after_change(office, office.firm, "contact_email") == EMAIL
+    assert office.firm.invitations.get().contact == EMAIL
+
+
+@pytest.mark.parametrize(("has_left", "expected"), [(False, HOME), (True, EMAIL)])
+def test_a_requests_contact_follows_a_current_representative(office, has_left, expected):
+    office.buyer.agents.create(user=office.reza, left_at=timezone.now() if has_left else None)
+    need = build_needs.need(institution=office.buyer, posted_by=office.reza, contact=EMAIL)
+
+    assert address_after_change(office, need, "contact") == expected
+
+
+@pytest.mark.parametrize("make", [idea, learner])
+@pytest.mark.parametrize("name", ["Reza", "Mina"])
+def test_passing_the_address_on_leaves_each_their_own_records(office, make, name):
+    row, _field = make(office, name)
+
+    answer(office.institution("Mina"), "no").accepted()
+
+    row.refresh_from_db()
+    assert (row.user == office.reza) == (name == "Reza")
+
+
+def test_erasure_finds_what_he_wrote_from_a_shared_address(office):
+    seat(office, "Mina")
+    message = send_later(channel="mail", to="firm@example.org", subject="Hi", body="Text", key="his", author=EMAIL)
+    answer(office.institution("Mina"), "no").accepted()
+
+    pseudonymise_user(user=office.reza, by=office.clerk)
+
+    message.refresh_from_db()
+    assert message.body == ""
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [("مهندس كريمي", True), ("حسن کریمی اصل", True), ("", True), ("حسین کریمی", False), ("مینا کریمی", False)],
+)
+def test_compatible_names(name, expected):
+    assert is_compatible_name("حسن کریمی", name) == expected
