@@ -318,7 +318,9 @@ def test_staff_list_a_duty_and_name_an_officer_by_an_address(client, staff):
     assert NetworkOfficer.objects.get().user == person
     twice = client.post(reverse("admin:handover_networkofficer_add"), officer)
     unknown = client.post(reverse("admin:handover_networkofficer_add"), officer | {"person": "who@example.org"})
-    assert [bool(answer.context["adminform"].form.errors) for answer in (twice, unknown)] == [True, True]
+    assert twice.context["adminform"].form.errors
+    assert unknown.status_code == 302
+    assert NetworkOfficer.objects.latest("pk").user.email == "who@example.org"
 
 
 def test_evidence_is_released_by_staff_and_not_by_the_supervisor(client, staff, supervisor):

@@ -164,7 +164,12 @@ def accept_task_as_new_officer(clerk):
     clerk.press("Save", {"full_name": "Officer", "email": "officer@example.org"})
     invitation = copy_invitation(clerk)
     clerk.follow("Handover", "Officers", "Add network officer")
-    office = {"network": Network.objects.get().pk, "person": "officer@example.org", "valid_from": today().isoformat()}
+    office = {
+        "network": Network.objects.get().pk,
+        "person": "officer@example.org",
+        "full_name": "Officer",
+        "valid_from": today().isoformat(),
+    }
     clerk.press("Save", office)
 
     page = Person().open(invitation).forms[-1].submit().accepted()

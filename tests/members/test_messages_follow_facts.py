@@ -45,8 +45,8 @@ def survey():
     return build_firms.return_round(due_on=today() + dt.timedelta(days=10))
 
 
-def enquire(firm, contact="narges@example.org"):
-    return write_to_firm(firm=firm, name="نرگس", contact=contact, text="قیمت ده رایانه؟")
+def enquire(firm, contact="narges@example.org", name="نرگس"):
+    return write_to_firm(firm=firm, name=name, contact=contact, text="قیمت ده رایانه؟")
 
 
 def reply(client, enquiry, text):
@@ -134,7 +134,7 @@ def test_erasure_takes_the_writers_enquiry_replies_and_messages_and_nobody_elses
 def test_a_change_of_email_reaches_the_firms_rows_and_voids_the_old_links(client, firm, person):
     Firm.objects.filter(pk=firm.pk).update(contact_email="mina@example.org")
     other = build_firms.representative()
-    enquiry = enquire(other.firm, "mina@example.org")
+    enquiry = enquire(other.firm, "mina@example.org", person.full_name)
     invitation = people.invite_representative(firm=other.firm, contact="mina@example.org", by=other.user)
     draft = RegistrationDraft.objects.create(contact="mina@example.org", confirmed_at=invitation.invited_at)
     links = [

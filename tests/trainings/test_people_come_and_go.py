@@ -69,7 +69,7 @@ def firm(boss):
 
 
 def place(course, name):
-    return enrol(course=course, learner=make.learner(email=f"{name}@example.org", language="en"), door="public")
+    return enrol(course=course, learner=make.learner("Sara", email=f"{name}@example.org", language="en"), door="public")
 
 
 def invite(course, firm, boss, contact):
@@ -87,7 +87,7 @@ def status(name, token):
 
 def move():
     client = Client()
-    sign_in(client, build.user(email=OLD))
+    sign_in(client, build.user("Sara", email=OLD))
     change_email(client, NEW)
     return client
 
@@ -213,7 +213,7 @@ def test_a_feedback_link_of_the_last_release_opens_after_a_code():
 def test_an_applicants_new_address_reaches_the_employer_and_joins_a_second_application(firm):
     first, second = build_jobs.vacancy(firm), build_jobs.vacancy(firm)
     for vacancy, contact in ((first, OLD), (second, OLD), (second, NEW)):
-        build_jobs.application(vacancy, contact)
+        build_jobs.application(vacancy, contact, full_name="Sara")
 
     move()
 
