@@ -59,6 +59,6 @@ def test_the_first_answer_wins_and_the_second_is_refused(monkeypatch, answers):
         wait_for_a_blocked_request()
 
     first.result().accepted()
-    assert second.result().errors
+    assert second.result().tree.xpath("//*[@id='errors']")
     assert office.holder.full_name == answers[0][1]
     assert [user for user in User.objects.all() if has_access(user)] == [office.holder]
