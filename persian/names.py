@@ -25,9 +25,7 @@ def is_same_name(old: str, new: str, *, max_letters: int = 1) -> bool:
     """
     old = search_key(old)
     new = search_key(new)
-    changed_titles = set(TITLE.findall(old)) ^ set(TITLE.findall(new))
-    is_other_gender = changed_titles & MALE_TITLES and changed_titles & FEMALE_TITLES
-    if is_other_gender or re.findall(r"\d", old) != re.findall(r"\d", new):
+    if is_other_gender(old, new) or re.findall(r"\d", old) != re.findall(r"\d", new):
         return False
     # A title may itself be misspelt, or joined to the name.
     pairs = [(TITLE.sub("", old), TITLE.sub("", new)), (old, new)]
@@ -37,7 +35,13 @@ def is_same_name(old: str, new: str, *, max_letters: int = 1) -> bool:
 def is_compatible_name(one: str, other: str) -> bool:
     """Whether the names are the same, or one is a shorter form of the other, such as the surname alone."""
     first, second = (set(re.findall(r"\w+", TITLE.sub("", search_key(name)))) for name in (one, other))
-    return first < second or second < first or is_same_name(one, other, max_letters=0)
+    is_shorter = (first < second or second < first) and not is_other_gender(one, other)
+    return is_shorter or is_same_name(one, other, max_letters=0)
+
+
+def is_other_gender(one: str, other: str) -> bool:
+    changed_titles = set(TITLE.findall(search_key(one))) ^ set(TITLE.findall(search_key(other)))
+    return bool(changed_titles & MALE_TITLES and changed_titles & FEMALE_TITLES)
 
 
 def letters_only(name: str) -> str:

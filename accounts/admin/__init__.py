@@ -30,6 +30,7 @@ from accounts.models import User
 from accounts.notifications.invitations import copy_obstacle, tell_appointed
 from accounts.registries.personal_data import pseudonymise_user
 from accounts.services.editing import account_words, facts_of, following_roles, settle_edit
+from accounts.services.mistyped_address import discard_credentials
 from core.admin.admin import column
 from core.admin.pages import for_who_may
 from core.admin.tabs import tab_filter
@@ -151,7 +152,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     ordering = ["sort_text", "pk"]
     readonly_fields = ["shown_proof", "invited_at", "last_login", "joined_at"]
     fieldsets = [
-        (None, {"fields": ["full_name", "same_person", "email", "mobile", "shown_proof", "language"]}),
+        (None, {"fields": ["full_name", "same_person", "email", "mobile", "activated_by", "shown_proof", "language"]}),
         (_("Role"), {"fields": ["groups", "is_active"]}),
         (_("Dates and times"), {"fields": ["invited_at", "last_login", "joined_at"]}),
     ]
@@ -169,6 +170,9 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("groups")
+
+    def get_hidden_fields(self, request, obj=None):
+        return () if self.has_change_permission(request, obj) else ("same_person", "activated_by")
 
     def get_readonly_fields(self, request, obj=None):
         locked = [] if obj is None or may_control(request.user, obj) else ["email", "mobile", "is_active"]
@@ -195,6 +199,7 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
 
     def get_form(self, request, obj=None, **kwargs):
         form = super().get_form(request, obj, **kwargs)
+        form.by = request.user
         if "groups" in form.base_fields:
             form.base_fields["groups"].widget.can_add_related = False
         return form
@@ -228,6 +233,8 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
     def save_related(self, request, form, formsets, change):
         """Roles are written with the row's relations, so what changed is known only then."""
         super().save_related(request, form, formsets, change)
+        if change and form.cleaned_data["activated_by"] == "stranger":
+            discard_credentials(user=form.instance, by=request.user)
         report_invitation(request, settle_edit(form.instance, form.facts_before, request.user))
 
     @admin.display(description=_("verified contacts"))

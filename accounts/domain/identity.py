@@ -47,11 +47,20 @@ class Question:
             text = _("This is the account of “%(name)s”, which has previously left: %(left)s.")
         else:
             text = _("This is the account of “%(name)s”.")
-        return text % {"name": isolate(self.user), "left": join_names(left)}
+        sentences = [text % {"name": isolate(self.user), "left": join_names(left)}]
+        if self.user.former_names:
+            sentences.append(_("Its former names: %(names)s.") % {"names": join_names(self.user.former_names)})
+        sentences.append(_("Is this the same person?") if self.for_staff else _("Is this your own account?"))
+        return " ".join(sentences)
 
     @property
     def choices(self) -> list[tuple[str, str]]:
-        labels = {Answer.YES: _("Yes. This account has always been this person’s."), Answer.NO: self.describe_no()}
+        yes = (
+            _("Yes. This account has always been this person’s.")
+            if self.for_staff
+            else _("Yes. It has always been mine.")
+        )
+        labels = {Answer.YES: yes, Answer.NO: self.describe_no()}
         if self.for_staff and self.address:
             labels[Answer.WRONG_ADDRESS] = _("The address is wrong. Change nothing.")
         return [(self.value(answer), label) for answer, label in labels.items()]
@@ -69,10 +78,10 @@ class Question:
         return ValidationError({FIELD: QuestionError(self, message, code)})
 
     def resolve(self, full_name: str, value: str) -> Answer:
-        """Raises the question if it is unanswered, and the account has another name or has left something."""
+        """Raises the question if it is unanswered, and the account has or had another name, or has left something."""
         if answer := self.read(value):
             return answer
-        if self.user.is_named(full_name) and not affiliations.ended(self.user):
+        if self.user.is_named(full_name) and not self.user.former_names and not affiliations.ended(self.user):
             return Answer.YES
         raise self.error(_("Choose an answer to continue."), "unanswered")
 
@@ -106,12 +115,12 @@ def check_holder(user: User | None, address: str, full_name: str, same_person: s
 
 
 def require_same_person(user: User, full_name: str, same_person: str) -> None:
-    """For staff who rename a particular account or give it a role. Raises ValidationError."""
+    """For staff who rename a particular account or give it access. Raises ValidationError."""
     question = Question(user, for_staff=True)
     if question.resolve(full_name, same_person) != Answer.YES:
         text = _(
-            "Each person needs their own account. Under “Users”, delete the email or number that has passed on from "
-            "this account, and close the account if it has no other. Then add the new person as a user."
+            "Each person needs their own account. End this one’s access. Under “Users”, delete the email or number "
+            "that has passed on, and close the account if it has no other. Then add the new person."
         )
         raise question.error(text, "other_person")
 

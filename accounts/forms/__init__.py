@@ -15,13 +15,15 @@ from accounts.domain import roles
 from accounts.domain.access import is_last_administrator
 from accounts.domain.identity import require_same_person
 from accounts.domain.verified_addresses import can_get_code, proved_addresses
-from accounts.forms.same_person import SamePersonForm
+from accounts.forms.same_person import SamePersonForm, UnaskedInput
 from accounts.models import User, placeholder_address
 from accounts.notifications.letters import notify
+from accounts.services.mistyped_address import has_lasting_credentials
 from accounts.services.sessions import end_sessions
 from core.governance import gettext_lazy as _
 from persian.direction import contact
 from persian.forms import NormalisedCharField
+from persian.jalali import format_moment
 from persian.text import search_key
 
 VERBS = {"add": _("add"), "change": _("change"), "delete": _("delete"), "view": _("view")}
@@ -47,6 +49,9 @@ class PlaceholderEmailInput(forms.EmailInput):
 
 class UserForm(SamePersonForm, forms.ModelForm):
     """Name, contact and roles. Only the roles in the field's queryset can be given or removed."""
+
+    activated_by = forms.CharField(required=False, widget=UnaskedInput)
+    by: User | None = None
 
     class Meta:
         model = User
@@ -87,6 +92,7 @@ class UserForm(SamePersonForm, forms.ModelForm):
             )
         self.check_addresses()
         if user.pk and not self.errors:
+            self.check_activation()
             self.check_person()
         return cleaned
 
@@ -105,12 +111,32 @@ class UserForm(SamePersonForm, forms.ModelForm):
                 url = reverse("admin:accounts_user_change", args=[holder.pk])
                 self.add_error(None, format_html(text, address=contact(getattr(holder, name)), url=url, name=holder))
 
+    def check_activation(self) -> None:
+        """Only the administrator knows whether the replaced address was right or mistyped."""
+        user = self.instance
+        addresses = {self.cleaned_data.get(name, getattr(user, name)) for name in ("email", "mobile")}
+        is_cleared = placeholder_address(user.pk) in addresses
+        if user == self.by or is_cleared or not has_lasting_credentials(user, addresses):
+            self.cleaned_data["activated_by"] = ""
+            return
+        choices = {
+            "owner": gettext("Yes. Keep their second factors."),
+            "stranger": gettext("No, the address was wrong. Remove the password and second factors set since then."),
+        }
+        question = gettext("This account was activated on %(when)s, and uses %(address)s. Was that the right person?")
+        field = self["activated_by"]
+        field.label = question % {"when": format_moment(user.activated_at), "address": contact(user.get_username())}
+        field.field.widget = forms.RadioSelect(choices=list(choices.items()))
+        field.field.required = True
+        if self.cleaned_data["activated_by"] not in choices:
+            self.add_error("activated_by", gettext("Choose an answer to continue."))
+
     def check_person(self) -> None:
-        """A used account keeps its password and sessions, so a new name or role must be for the same person."""
+        """A used account keeps its password, sessions and link, so a new name or role must be for the same person."""
         user = self.instance
         name = self.cleaned_data["full_name"]
         new_roles = set(self.cleaned_data.get("groups", ())) - set(user.groups.all())
-        is_used = user.last_login or proved_addresses(user)
+        is_used = user.last_login or user.invited_at or proved_addresses(user)
         if is_used and (new_roles or not user.is_named(name)):
             require_same_person(user, name, self.cleaned_data["same_person"])
 

@@ -75,6 +75,8 @@ class AnyAddressField(IdentifierField):
 
     def to_python(self, value):
         value = super().to_python(value)
+        if value.endswith("@removed.invalid"):  # reserved for accounts and records without an address
+            raise forms.ValidationError(_("Enter an email address, or a mobile number such as 09123456789."))
         return canonical_address(value) if value else value
 
 

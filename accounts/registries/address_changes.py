@@ -9,9 +9,9 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 
 from accounts.domain.link_tokens import readdress
-from accounts.models import EarlierAddress, User
+from accounts.models import EarlierAddress, User, placeholder_address
 from accounts.notifications.message_kinds import NOTICE
-from persian.names import is_compatible_name
+from persian.names import is_compatible_name, is_same_name
 from post.models import Message
 
 
@@ -20,7 +20,8 @@ class AddressChange:
     """``old`` was verified as the user's and no longer is; ``new`` is the verified address of the same type.
 
     ``new`` is empty if staff removed the address or typed one that is not verified yet. The change is then reported
-    a second time once there is a new one.
+    a second time once there is a new one. ``fallback`` is set if the address was deleted: the account's other verified
+    address, or its placeholder. ``successor`` is the name of the person who takes the address over, if known.
 
     An office's address may already be a successor's. Handlers pick the user's rows with ``select()`` or ``named()``,
     which collect the others in ``left_behind``. If there are any, messages and subscriptions that name nobody stay too.
@@ -29,6 +30,8 @@ class AddressChange:
     user: User
     old: str
     new: str
+    fallback: str = ""
+    successor: str = ""
     left_behind: list[Any] = dataclasses.field(default_factory=list, compare=False)
 
     @property
@@ -36,10 +39,17 @@ class AddressChange:
         return "@" in self.old
 
     @property
+    def contact(self) -> str:
+        """The new value for a column that takes either type of address; empty while there is none."""
+        return self.new or self.fallback
+
+    @property
     def names(self) -> list[str]:
         return [self.user.full_name, *self.user.former_names]
 
     def is_own_name(self, name: str) -> bool:
+        if self.successor and is_same_name(self.successor, name, max_letters=0):
+            return False
         return any(is_compatible_name(own, name) for own in self.names)
 
     def select(self, rows: QuerySet[Any], is_own: Callable[[Any], bool]) -> QuerySet[Any]:
@@ -55,6 +65,10 @@ class AddressChange:
     def move(self, rows: QuerySet[Any], field: str) -> int:
         """Replace the old address in this column, once there is a new one. Returns the number of rows."""
         return rows.filter(**{field: self.old}).update(**{field: self.new}) if self.new else 0
+
+    def move_contact(self, rows: QuerySet[Any]) -> int:
+        """``move()`` for a ``contact`` column, which does not stay at a deleted address either."""
+        return rows.filter(contact=self.old).update(contact=self.contact) if self.contact else 0
 
 
 _handlers: dict[str, Callable[[AddressChange], object]] = {}
@@ -72,13 +86,16 @@ def handlers() -> dict[str, Callable[[AddressChange], object]]:
 
 
 @transaction.atomic
-def follow(user: User, verified: set[str]) -> None:
+def follow(user: User, verified: set[str], *, successor: str = "") -> None:
     """Report each of the user's former addresses that has not been replaced yet. ``verified``: those of today."""
     for earlier in user.earlier_addresses.filter(is_replaced=False).order_by("until"):
         new = next((one for one in verified if ("@" in one) == ("@" in earlier.address)), "")
         holders = User.objects.exclude(pk=user.pk).filter(Q(email=earlier.address) | Q(mobile=earlier.address))
-        if earlier.address not in verified:
-            change = AddressChange(user, earlier.address, new, left_behind=list(holders))
+        fallback = fallback_for(user, earlier.address, verified)
+        if earlier.address not in (*verified, fallback):
+            change = AddressChange(user, earlier.address, new, fallback, successor, left_behind=list(holders))
+            if fallback == placeholder_address(user.pk):  # the rows follow from there to the next verified address
+                user.earlier_addresses.update_or_create(address=fallback, defaults={"is_replaced": False})
             if not holders:
                 for handler in handlers().values():
                     handler(change)
@@ -86,6 +103,13 @@ def follow(user: User, verified: set[str]) -> None:
         if new:
             earlier.is_replaced = True
             earlier.save(update_fields=["is_replaced"])
+
+
+def fallback_for(user: User, old: str, verified: set[str]) -> str:
+    """Empty if an address of the same type has replaced ``old``, verified or not."""
+    placeholder = placeholder_address(user.pk)
+    replacement = user.email if "@" in old else user.mobile
+    return next(iter(verified), placeholder) if replacement in (None, placeholder) else ""
 
 
 def move_messages(earlier: EarlierAddress, new: str, *, is_shared: bool = False) -> None:

@@ -15,7 +15,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from accounts.domain.verified_addresses import proved_addresses
-from accounts.models import pseudonym_address
+from accounts.models import placeholder_address, pseudonym_address
 from accounts.services.sessions import end_sessions
 from filing.services import record_change
 from persian.digits import localised
@@ -61,6 +61,7 @@ def addresses_of(user):
         others = get_user_model().objects.exclude(pk=user.pk)
         taken = others.filter(Q(email__in=found) | Q(mobile__in=found)).values_list("email", "mobile")
         user.had_addresses = {one for one in found.difference(*taken) if not one.endswith(".invalid")}
+        user.had_addresses |= found & {placeholder_address(user.pk)}
     return user.had_addresses
 
 

@@ -12,13 +12,14 @@ from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.domain.access import follow_roles
-from accounts.domain.verified_addresses import is_reachable, message_address, proved_addresses
+from accounts.domain.verified_addresses import can_get_code, is_reachable, message_address, proved_addresses
 from accounts.models import User, placeholder_address
 from accounts.notifications import letters
 from accounts.notifications.invitations import tell_appointed
 from accounts.registries import closures
 from accounts.services import ROLE_TAKEN
-from accounts.services.proof import note_new_addresses, settle_addresses
+from accounts.services.identity import ADDRESS_REMOVED
+from accounts.services.proof import note_new_addresses, note_unverified, settle_addresses
 from accounts.services.sessions import end_sessions
 from filing.services import record_change
 from post.models import Message
@@ -61,20 +62,31 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> Message | None:
     for name, (on, off) in FLAGS.items():
         if after[name] != before.get(name, False):
             record_change(user, by=by, old=off if after[name] else on, new=on if after[name] else off)
+    new = settle_contacts(user, before, by)
     if before["is_active"] and not user.is_active:
+        end_sessions(user)
         for handler in closures.handlers.values():
             handler(user)
+    message = tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
+    tell_of_reversals(user, taken, is_reopened=not before["is_active"])
+    return message
+
+
+def settle_contacts(user: User, before: dict[str, Any], by: User) -> list[str]:
+    """Apply the consequences of changed addresses, and return the new ones."""
     new = note_new_addresses(user, before)
-    settle_addresses(user, before.get("proved", ()))
-    is_replaced = before.get("proved") and not proved_addresses(user)
+    verified = before.get("proved", ())
+    if placeholder_address(user.pk) in new and not verified:
+        for name in ("email", "mobile"):
+            note_unverified(user, before[name])
+    settle_addresses(user, verified)
+    is_replaced = verified and not proved_addresses(user)
     if is_replaced and user != by:
         end_sessions(user)
     if is_replaced and not is_reachable(user):
         user.invited_at = None  # no invitation reaches the new address: see ``proof.needs_password``
         user.save(update_fields=["invited_at"])
-    message = tell(user, before, new, given, is_opened=user.is_staff and not before.get("is_staff"))
-    tell_of_reversals(user, taken, is_reopened=not before["is_active"])
-    return message
+    return new
 
 
 @contextmanager
@@ -90,8 +102,9 @@ def following_roles(groups: Iterable[Group], by: User) -> Iterator[None]:
 def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *, is_opened: bool) -> Message | None:
     proved = proved_addresses(user)
     lost = [address for address in before.get("proved", ()) if address not in (user.email, user.mobile)]
-    if not user.is_active and set(new) <= {placeholder_address(user.pk)}:
-        lost = []  # cleared for a successor, who would take the notice to be about her own account
+    if lost and set(new) <= {placeholder_address(user.pk)} and (can_get_code(user) or not user.is_active):
+        lost = []  # a successor at a deleted address would take the notice to be about her own account
+        letters.notify(user, ADDRESS_REMOVED)
     with translation.override(user.language):
         for address in lost:
             letters.write(

@@ -6,16 +6,27 @@ from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils import timezone, translation
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts.domain.identity import check_holder
 from accounts.domain.verified_addresses import is_reachable, proved_addresses
 from accounts.models import User, canonical, placeholder_address
 from accounts.notifications import letters
 from accounts.services import open_account
-from accounts.services.proof import settle_addresses
+from accounts.services.proof import note_unverified, settle_addresses
 from accounts.services.sessions import end_sessions
 from filing.services import record_change
+
+ADDRESS_REMOVED = gettext_lazy(
+    "Your other email or number was removed from your account. If this is wrong, tell the secretariat."
+)
+
+
+def lock_holder(address: str) -> User | None:
+    """Lock the account with this address. Do so before any other lock, as a change of address does."""
+    lookup = {field: value or "" for field, value in canonical(address).items()}
+    holder: User | None = User.objects.select_for_update(no_key=True).filter(**lookup).first()
+    return holder
 
 
 @transaction.atomic
@@ -46,22 +57,23 @@ def account_for(
 def claim_address(address: str, full_name: str, same_person: str | None, by: User | None) -> User | None:
     """The person's existing account, or None once the address is free for a new one."""
     [(field, value)] = canonical(address).items()
-    holder: User | None = User.objects.select_for_update(no_key=True).filter(**{field: value or ""}).first()
+    holder = lock_holder(address)
     if holder is None or same_person is None:
         return holder
     if check_holder(holder, value, full_name, same_person, for_staff=by is not None):
         return holder
-    release_address(holder, field, by)
+    release_address(holder, field, full_name, by)
     return None
 
 
-def release_address(user: User, field: str, by: User | None) -> None:
+def release_address(user: User, field: str, successor: str, by: User | None) -> None:
     """Take an address off an account, and close the account if it has no other.
 
     Unlike an administrator's edit, this neither writes to that address nor ends its invitations: both would reach
     the successor.
     """
     verified = proved_addresses(user)
+    note_unverified(user, getattr(user, field))
     EmailAddress.objects.filter(user=user, email=getattr(user, field)).delete()
     setattr(user, field, None)
     user.is_mobile_verified = user.is_mobile_verified and bool(user.mobile)
@@ -75,8 +87,7 @@ def release_address(user: User, field: str, by: User | None) -> None:
         record_change(user, by=by, old="account opened", new="account closed")
     user.save()
     end_sessions(user)
-    settle_addresses(user, verified)
+    settle_addresses(user, verified, successor=successor)
     if is_reachable(user) and not user.is_sample:
         with translation.override(user.language):
-            text = _("Your other email or number passed to someone else. If this is wrong, tell the secretariat.")
-            letters.write("notice", user.get_username(), text=text)
+            letters.write("notice", user.get_username(), text=str(ADDRESS_REMOVED))

@@ -20,7 +20,7 @@ from django.utils.translation import gettext as _
 from accounts.domain.verified_addresses import is_reachable, proved_addresses
 from accounts.models import User
 from accounts.notifications.message_kinds import INVITATION
-from accounts.registries import address_changes
+from accounts.registries import address_changes, affiliations
 from accounts.services.sessions import end_sessions
 from filing.services import record_change
 from post.models import Message
@@ -111,7 +111,8 @@ def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
         record_change(user, by=None, old="second factor", new="no second factor", why="the address was proved anew")
     end_sessions(user)
     user.set_unusable_password()
-    user.save(update_fields=["password"])
+    user.activated_at = timezone.now()
+    user.save(update_fields=["password", "activated_at"])
     confirm(user, contact)
     return True
 
@@ -129,12 +130,18 @@ def confirm(user: User, contact: str) -> None:
 
 
 @transaction.atomic
-def settle_addresses(user: User, before: Iterable[str] = ()) -> None:
+def settle_addresses(user: User, before: Iterable[str] = (), *, successor: str = "") -> None:
     """Call after an address was verified or given up, with the addresses that were verified until then."""
     verified = proved_addresses(user)
     for address in set(before) - verified:
         note_earlier(user, address)
-    address_changes.follow(user, verified)
+    address_changes.follow(user, verified, successor=successor)
+
+
+def note_unverified(user: User, address: str | None) -> None:
+    """Record an address that passes on before it was verified, so that a firm still knows its leaver's contact."""
+    if address and not proved_addresses(user) and (affiliations.ended(user) or affiliations.current(user)):
+        user.earlier_addresses.get_or_create(address=address)
 
 
 def note_earlier(user: User, address: str | None) -> None:

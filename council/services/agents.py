@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import canonical_address
 from accounts.notifications.invitations import tell_appointed
-from accounts.services.identity import account_for
+from accounts.services.identity import account_for, lock_holder
 from council.models import Institution, InstitutionAgent
 from filing.services import record_change
 
@@ -22,8 +22,10 @@ def appoint_agent(*, institution, contact, full_name, by, position="", same_pers
     Raises ValidationError for what is no address, or when the person acts for the institution already.
     ``same_person``: see ``account_for()``.
     """
-    user = account_for(address=canonical_address(contact), full_name=full_name, same_person=same_person, by=by)
+    contact = canonical_address(contact)
+    lock_holder(contact)
     institution = Institution.objects.select_for_update().get(pk=institution.pk)
+    user = account_for(address=contact, full_name=full_name, same_person=same_person, by=by)
     if institution.agents.current().filter(user=user).exists():
         raise ValidationError(_("This person already represents the institution."), code="acts")
     agent = InstitutionAgent(institution=institution, user=user, position=position)

@@ -71,6 +71,7 @@ WORDS: dict[str, Any] = {
     "fee recalculated": _("fee recalculated"),
     "follow-up done": _("follow-up done"),
     "exported": _("exported"),
+    "credentials discarded": _("password and new second factors removed"),
     "address passed on": _("email or mobile passed to someone else"),
     "invitation link copied": _("invitation link copied"),
     "contact confirmed by password": _("contact confirmed by password"),

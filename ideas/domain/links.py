@@ -63,5 +63,5 @@ def token_for(idea: Any, person: Holder) -> str:
 def follow_address(change: AddressChange) -> None:
     """The person's ideas now belong to the account, so a code in the old mailbox no longer opens them."""
     change.named(Idea.objects.filter(user=None, firm=None), "name").update(user=change.user)
-    change.move(Idea.objects.filter(user=change.user), "contact")
-    change.move(IdeaDraft.objects.filter(user=change.user), "contact")
+    change.move_contact(Idea.objects.filter(user=change.user))
+    change.move_contact(IdeaDraft.objects.filter(user=change.user))

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from accounts.registries.personal_data import addresses_of
-from accounts.services.identity import account_for
+from accounts.services.identity import account_for, lock_holder
 from council.domain.addresses import absolute, absolute_lazy
 from council.models import Institution
 from council.notifications.letters import tell_office
@@ -61,6 +61,8 @@ def approve_application(
 
     ``same_person``: see ``account_for()``.
     """
+    lock_holder(application.contact)
+    institution = Institution.objects.select_for_update().get(pk=institution.pk)
     remove_application(application=application)
     user = account_for(
         address=application.contact,

@@ -14,7 +14,7 @@ from persian.contacts import read_phone
 
 def follow_address(change: AddressChange) -> None:
     """Links that went to the old address stop working; a draft or an invitation stays open at the new one."""
-    change.move(change.named(Enquiry.objects.all(), "name"), "contact")
+    change.move_contact(change.named(Enquiry.objects.all(), "name"))
     move_drafts(change)
     move_invitations(change)
     move_firm_contacts(change)

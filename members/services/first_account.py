@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
 from accounts.services import give_role
-from accounts.services.identity import account_for
+from accounts.services.identity import account_for, lock_holder
 from filing.services import record_change
 from members.domain.contacts import current_contact
 from members.domain.matching import match_key
@@ -51,6 +51,7 @@ def create_member_account(
 
     ``same_person``: see ``account_for()``. Without it, an account under another name is refused.
     """
+    lock_holder(contact)
     firm = lock_firm(firm)
     require_no_messages(firm, contact)
     if not unrepresented(Firm.objects.filter(pk=firm.pk)).exists():

@@ -15,7 +15,7 @@ from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.forms.sign_in_fields import refuse_unreachable
 from accounts.models import EarlierAddress, canonical_address
 from accounts.services import give_role, open_account
-from accounts.services.identity import claim_address
+from accounts.services.identity import claim_address, lock_holder
 from accounts.services.proof import give_up_claim
 from filing.services import record_change
 from members.models import Firm, Representative, RepresentativeInvitation
@@ -128,13 +128,13 @@ def claim_invitation(invitation):
 @transaction.atomic
 def accept_invitation(*, invitation, user, position="", same_person=None):
     """``user`` acts for the firm from now on. ``same_person``: see ``account_for()``. Raises ValidationError."""
+    locked = get_user_model().objects.select_for_update(no_key=True).get(pk=user.pk)
     firm = lock_firm(invitation.firm)
     claim_invitation(invitation)
     if firm.representatives.current().filter(user=user).exists():
         raise ValidationError(_("You already represent this firm."), code="acts")
     if same_person is not None:
-        user = get_user_model().objects.select_for_update(no_key=True).get(pk=user.pk)
-        refuse_closed(user, for_staff=False)
+        refuse_closed(locked, for_staff=False)
         if Question(user).resolve(user.full_name, same_person) != Answer.YES:
             raise ValidationError(_("Accept the invitation with an account of your own."), code="other_person")
     row = represent(firm, user, position=position)
@@ -149,7 +149,8 @@ def accept_as_new(*, invitation, full_name, position="", same_person=None):
     Raises ValidationError when the address has an account: its owner signs in first. With the answer "No" in
     ``same_person`` the address passes to a new account; the caller must have verified it by a code.
     """
-    lock_firm(invitation.firm)  # before the account, as in ``accept_invitation()``
+    lock_holder(invitation.contact)
+    lock_firm(invitation.firm)
     give_up_claim(invitation.contact)
     if same_person:
         claim_address(invitation.contact, full_name, same_person, by=None)

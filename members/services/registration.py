@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.domain.sample_addresses import DOMAIN
 from accounts.services.drafts import AlreadySent
-from accounts.services.identity import account_for
+from accounts.services.identity import account_for, lock_holder
 from accounts.services.proof import give_up_claim, take_over
 from council.domain.addresses import absolute_lazy
 from members.domain import unverified
@@ -49,6 +49,7 @@ def send_draft(*, draft, values, message="", same_person=None):
 def submit_registration(*, draft, values, same_person=None):
     """The first application. The contact's account, there or new, represents the firm. Raises as ``send_draft()``."""
     is_sample = draft.has_sample_details(values)
+    lock_holder(draft.contact)
     claim_draft(draft)
     if draft.confirmed_at is None:
         return submit_unverified(draft, values)

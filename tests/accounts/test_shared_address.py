@@ -17,9 +17,10 @@ from tests.ideas import build_ideas
 from tests.market import build_needs
 from tests.members import build_firms
 from tests.support import build
-from tests.support.succession import EMAIL, Office, answer
+from tests.support.account_steps import edit, sign_in_by_code
+from tests.support.succession import EMAIL, MOBILE, Office, answer
 from tests.trainings import build_jobs, build_trainings
-from trainings.models import EnrolmentRequest
+from trainings.models import Application, EnrolmentRequest
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 HOME = "reza@home.example"
@@ -156,3 +157,56 @@ def test_erasure_finds_what_he_wrote_from_a_shared_address(office):
 )
 def test_compatible_names(name, expected):
     assert is_compatible_name("حسن کریمی", name) == expected
+
+
+def test_a_surname_with_the_other_genders_title_is_another_person():
+    assert not is_compatible_name("آقای رضا کریمی", "خانم کریمی")
+
+
+def test_subscriptions_are_handled_after_every_named_record():
+    assert list(address_changes.handlers())[-1] == "followers"
+
+
+@pytest.mark.parametrize(("has_left", "expected"), [(False, HOME), (True, EMAIL)])
+def test_a_learner_that_was_linked_to_a_leaver_by_the_address_stays(office, has_left, expected):
+    if has_left:
+        office.remove_reza()
+
+    assert (
+        address_after_change(office, build_trainings.learner("Mina", email=EMAIL, user=office.reza), "email")
+        == expected
+    )
+
+
+@pytest.mark.parametrize("make", [enquiry, idea, course_invitation, job_application])
+def test_his_records_leave_an_address_that_passes_on(make):
+    office = Office(mobile=MOBILE)
+    describe_oneself(user=office.reza, full_name="Mina", language="en")
+    rows = [make(office, name)[0] for name in ("Reza", "Mina")]
+
+    answer(office.institution("Mina"), "no").accepted()
+
+    for row in rows:
+        row.refresh_from_db()
+    assert [row.contact for row in rows] == [MOBILE, EMAIL]
+
+
+@pytest.mark.parametrize(("field", "address"), [("email", HOME), ("mobile", MOBILE)])
+def test_without_an_address_his_records_wait_for_the_next(office, field, address):
+    job_application(office, "Reza")
+    answer(office.institution("Mina"), "no").accepted()
+    assert Application.objects.get().contact != EMAIL
+
+    edit(office.admin, office.reza, {"is_active": "on", field: address})
+    sign_in_by_code(address)
+
+    assert Application.objects.values_list("contact", "addition_to").get() == (address, None)
+
+
+def test_erasure_finds_the_records_that_wait(office):
+    job_application(office, "Reza")
+    answer(office.institution("Mina"), "no").accepted()
+
+    pseudonymise_user(user=office.reza, by=office.clerk)
+
+    assert not Application.objects.filter(full_name="Reza").exists()

@@ -6,12 +6,14 @@ import datetime as dt
 import pytest
 from django.conf import settings
 from django.core.exceptions import ValidationError
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from accounts.domain.roles import COUNCIL_MEMBER
 from accounts.models import User
-from accounts.services import describe_oneself, give_role
+from accounts.notifications.invitations import invitation_url
+from accounts.services import give_role
 from council.services.agents import appoint_agent, dismiss_agent
 from market.models import BuyerApplication
 from market.services.buyer_applications import approve_application
@@ -76,7 +78,9 @@ def test_he_keeps_his_other_address_and_is_told_there(route):
     assert not has_session(office.his_session)
     assert is_signed_in(sign_in(MOBILE))
     assert not has_access(office.reza)
-    assert letters_to(MOBILE).filter(body__contains="passed to someone").exists() == (route is not Office.first_account)
+    assert letters_to(MOBILE).filter(body__contains="was removed from your account").exists() == (
+        route is not Office.first_account
+    )
 
 
 def test_he_can_return(office, route):
@@ -128,7 +132,7 @@ def end_office(office):
 @pytest.mark.parametrize("leave", [Office.remove_reza, dismiss, end_seat, end_office])
 def test_her_name_on_his_account_does_not_avoid_the_question(office, leave):
     leave(office)
-    describe_oneself(user=office.reza, full_name="Mina", language="en")
+    User.objects.filter(pk=office.reza.pk).update(full_name="Mina")  # releases before 0.10.0 kept no former names
 
     answer(office.institution("Mina"), "no").accepted()
 
@@ -238,12 +242,15 @@ def test_a_closed_accounts_address_is_refused_until_it_is_cleared(office, route)
 
 
 def test_an_administrator_undoes_a_mistaken_no(no_messages, office):
+    User.objects.filter(pk=office.reza.pk).update(invited_at=timezone.now())
+    used_link = invitation_url(office.reza, EMAIL)
     answer(office.institution("R. Karimi"), "no").accepted()
     assert "Enter an email address, a mobile number or both" in office.edit_reza(is_active="on").text
 
     edit(office.admin, office.holder, {"is_active": None, "email": ""})
     edit(office.admin, office.reza, {"is_active": "on", "email": EMAIL})
 
+    assert not is_signed_in(Client().post(used_link))
     assert sign_in(EMAIL).wsgi_request.user == office.reza
     assert office.reza.closed_at is None
 

@@ -5,12 +5,15 @@ import time
 import pytest
 from django.db import connection
 from django.test import Client
+from django.urls import reverse
 
+from accounts.domain.roles import FIRM_REPRESENTATIVE
 from accounts.models import User
-from accounts.services import identity
+from accounts.services import give_role, identity
+from members.services import people
 from tests.concurrency.gate import PATIENCE, Gate
 from tests.support import build
-from tests.support.succession import Office, answer, has_access
+from tests.support.succession import Office, answer, has_access, open_page
 
 pytestmark = [
     pytest.mark.race,
@@ -59,6 +62,25 @@ def test_the_first_answer_wins_and_the_second_is_refused(monkeypatch, answers):
         wait_for_a_blocked_request()
 
     first.result().accepted()
-    assert second.result().tree.xpath("//*[@id='errors']")
+    assert second.result().errors
     assert office.holder.full_name == answers[0][1]
     assert [user for user in User.objects.all() if has_access(user)] == [office.holder]
+
+
+def test_accepting_while_the_account_is_closed_does_not_deadlock(monkeypatch):
+    build.cluster()
+    office = Office()
+    give_role(user=office.reza, role=FIRM_REPRESENTATIVE, by=None)  # a new role would be an edit conflict
+    accept = open_page(office.his_session, office.invite()).form("position")
+    edit = open_page(office.admin, reverse("admin:accounts_user_change", args=[office.reza.pk])).form("is_active")
+
+    with Gate() as gate:
+        monkeypatch.setattr(people, "claim_invitation", gate.after(people.claim_invitation))
+        first = gate.begin(accept.submit)
+        gate.hold(1)
+        second = gate.begin(lambda: edit.submit({"is_active": None}))
+        wait_for_a_blocked_request()
+
+    first.result()
+    second.result().accepted()
+    assert office.firm.representatives.filter(user=office.reza, user__is_active=False).exists()

@@ -5,6 +5,7 @@ import datetime as dt
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -76,7 +77,8 @@ def test_the_code_must_be_recent(office, client):
 def test_a_code_sent_twice_leads_to_an_empty_question(office, client):
     form = submit_form(client, office.invite(), button="This is not my account").form("code")
 
-    page = form.submit({"code": code_sent_to(EMAIL)}, twice=True).accepted()
+    form.submit({"code": code_sent_to(EMAIL)})
+    page = form.submit({"code": code_sent_to(EMAIL)}).accepted()
 
     assert set(choices(page)) == {"yes", "no"}
     assert not page.tree.xpath("//input[@name='full_name']/@value")
@@ -95,7 +97,7 @@ def test_no_in_his_session_signs_her_out(office):
 
     page = answer(submit_form(office.his_session, office.invite(), {"position": ""}), "no")
 
-    assert "You now represent" not in page.text
+    assert "You were signed out" in page.text
     assert not has_session(office.his_session)
     assert office.holder == office.reza
     answer(office.verify(office.his_session), "no", full_name="Mina").accepted()
@@ -207,3 +209,40 @@ def test_his_unsent_answer_to_the_reviewers_does_not_open_again(office, client):
     answer(office.invitation("Mina"), "no").accepted()
 
     assert client.get(link).status_code == 404
+
+
+@pytest.mark.parametrize("saves", [[{"is_active": None}, {"email": ""}], [{"is_active": None, "email": ""}]])
+def test_clearing_a_closed_account_does_not_revive_its_invitation(office, client, saves):
+    link = office.invite()
+    for values in saves:
+        edit(office.admin, office.reza, values)
+
+    assert client.post(link, {"full_name": "Mina"}).status_code == 410
+
+
+def test_a_registration_link_needs_the_code_too(office, client):
+    registering.prepare()
+    token, draft = registering.begin(Client(), EMAIL)
+    registering.fill_all(token)
+
+    page = open_page(client, registering.address(draft_token(draft, proves_contact=True), "check"))
+    page = page.form("seen").submit(forged_no(office))
+
+    assert "Reza" not in page.text
+    assert office.holder == office.reza
+    assert choices(page.form("code").submit({"code": code_sent_to(EMAIL)}))
+
+
+@pytest.mark.parametrize("is_cleared", [False, True])
+def test_his_mobile_stays_paused_although_he_never_activated_his_account(office, is_cleared):
+    office.reza.emailaddress_set.update(verified=False)
+    office.firm.contact_phone = "09161234567"
+    office.firm.save()
+    office.remove_reza()
+
+    if is_cleared:
+        edit(office.admin, office.reza, {"is_active": None, "email": ""})
+    else:
+        answer(office.institution("Mina"), "no").accepted()
+
+    assert current_contact(office.firm).mobile == ""

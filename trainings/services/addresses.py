@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from accounts.models import User, canonical
+from accounts.registries import affiliations
 from accounts.registries.address_changes import AddressChange
 from filing.services import record_change
 from trainings.models import EnrolmentRequest, Learner
@@ -64,15 +65,25 @@ def follow_address(change: AddressChange) -> None:
     at_old = change.select(
         requests.filter(contact=change.old), lambda row: row in enrolled or change.is_own_name(row.full_name)
     )
-    if change.new:
+    if change.contact:
         at_old.filter(invited_as="").update(invited_as=F("contact"))
-        at_old.update(contact=change.new, code_hash="")
+        at_old.update(contact=change.contact, code_hash="")
+
+
+def is_successors(learner: Learner, change: AddressChange) -> bool:
+    """Enrolling at an address links the learner to its account, which may still have been a leaver's."""
+    if change.old not in (learner.email, learner.mobile) or change.is_own_name(learner.full_name):
+        return False
+    return bool(change.successor or affiliations.ended(change.user))
 
 
 def move_learner(change: AddressChange) -> None:
     """If the new address is not verified yet, or is that of a second row, the row falls back on the account's."""
     field, rows = "email" if change.is_email else "mobile", Learner.objects.select_for_update(of=("self",))
     tied = rows.filter(user=change.user).first()
+    if tied and is_successors(tied, change):
+        Learner.objects.filter(pk=tied.pk).update(user=None)
+        tied = None
     learner = rows.filter(user=change.user, **{field: change.old}).first()
     learner = learner or change.named(rows.filter(user=None), "full_name", field).first()
     if learner is None and tied and not getattr(tied, field):

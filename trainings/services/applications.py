@@ -128,14 +128,14 @@ def reply_to_application(*, application: Application, text: str, by: User) -> Ou
 def move_applications(change: AddressChange) -> None:
     """To the new address. If that has applied for the same vacancy, the two become one application."""
     own = change.named(Application.objects.sent(), "full_name")
-    if not change.new:
+    if not change.contact:
         return
     for moved in Application.objects.originals().filter(pk__in=own):
-        if other := Application.objects.originals().filter(vacancy=moved.vacancy_id, contact=change.new).first():
+        if other := Application.objects.originals().filter(vacancy=moved.vacancy_id, contact=change.contact).first():
             Application.objects.filter(Q(pk=moved.pk) | Q(addition_to=moved)).update(addition_to=other)
             moved.replies.update(application=other)
             Application.objects.filter(pk=other.pk).update(is_taken_on=other.is_taken_on or moved.is_taken_on)
-    change.move(own, "contact")
+    change.move_contact(own)
 
 
 def delete_applications(applications: QuerySet[Any]) -> None:

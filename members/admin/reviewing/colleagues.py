@@ -10,6 +10,8 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.domain.identity import require_same_person
+from accounts.forms.same_person import SamePersonForm
 from accounts.views.guards.closed_forms import closed_form
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
@@ -25,6 +27,10 @@ ACTIONS = {
 }
 
 
+class RepresentativeForm(SamePersonForm):
+    reason = ReasonForm.base_fields["reason"]
+
+
 @for_who_may(STAFF_PERMISSION)
 def change_representative(request: Any, pk: int, act: str) -> HttpResponse:
     if act not in ACTIONS:
@@ -37,14 +43,20 @@ def change_representative(request: Any, pk: int, act: str) -> HttpResponse:
     if act == "restore" and not Representative.objects.restorable().filter(pk=pk).exists():
         reason = _("This removal cannot be undone because the person has already rejoined or their account is closed.")
         return closed_form(request, reason, back=back, form=form)
+
+    def perform(reason: str, same_person: str) -> None:
+        if act == "restore" and row.user.former_names:  # otherwise the page names the person who was removed
+            require_same_person(row.user, row.user.full_name, same_person)
+        service(representative=row, by=request.user, reason=reason).report(request)
+
     return confirm_step(
         request,
         model=Firm,
         title=title,
         subject=f"{row.user} · {row.firm}",
         consequences=effects(row),
-        form_class=ReasonForm,
-        perform=lambda reason: service(representative=row, by=request.user, reason=reason).report(request),
+        form_class=RepresentativeForm,
+        perform=perform,
         back=back,
         done=_("Saved."),
     )

@@ -9,11 +9,14 @@ from django.utils.translation import gettext_lazy as _
 from accounts.domain.identity import find_account
 from accounts.forms.contact_forms import StartForm
 from accounts.services.contact_codes import CODE_LIVES
+from accounts.views.guards import door
 from core.admin.confirmation import refusals_from
 from members.models import RegistrationDraft
 from persian.contacts import mobile_of
 from persian.forms import PhoneField
 from post.channels import can_send_messages
+
+CODE_ENTERED = "members.code_entered"  # session key: the draft, and until when its code counts as recent
 
 
 class PhoneForm(forms.Form):
@@ -37,8 +40,15 @@ def lacks_code(draft: RegistrationDraft) -> bool:
     return can_send_messages() and not (draft.confirmed_at or draft.code_sent_at or "@" in draft.contact)
 
 
-def needs_fresh_code(draft: RegistrationDraft, full_name: str) -> bool:
-    """Whether submitting would describe an account to somebody who may have lost its address since verifying it."""
-    if draft.firm_id or not draft.confirmed_at or draft.confirmed_at > timezone.now() - CODE_LIVES:
+def remember_code(request: Any) -> None:
+    request.session[CODE_ENTERED] = [door.key_of(request.draft), (timezone.now() + CODE_LIVES).timestamp()]
+
+
+def needs_fresh_code(request: Any) -> bool:
+    """Whether submitting would describe an account to somebody who has only a link, or entered a code long ago."""
+    draft = request.draft
+    key, until = request.session.get(CODE_ENTERED, ("", 0))
+    is_recent = key == door.key_of(draft) and until > timezone.now().timestamp()
+    if draft.firm_id or not draft.confirmed_at or is_recent:
         return False
-    return bool(refusals_from(lambda: find_account(draft.contact, full_name, "", for_staff=False)))
+    return bool(refusals_from(lambda: find_account(draft.contact, draft.contact_name, "", for_staff=False)))

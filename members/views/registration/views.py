@@ -36,7 +36,7 @@ from members.services.drafts import (
 )
 from members.services.registration import send_draft
 from members.views.registration import sample, throttle
-from members.views.registration.contact import contact_form, lacks_code, needs_fresh_code
+from members.views.registration.contact import contact_form, lacks_code, needs_fresh_code, remember_code
 from members.views.registration.forms import DocumentForm
 from members.views.registration.steps import (
     BY_KEY,
@@ -314,7 +314,7 @@ def check_step(request, token, step):
     if request.method != "POST":
         return check_page(request, token, step)
     go = request.POST.get("go", "send")
-    if go == "resend" or (go == "send" and is_proof_stale(request) and not may_guess(request.draft)):
+    if go == "resend" or (go == "send" and needs_fresh_code(request) and not may_guess(request.draft)):
         address = step_address(token, step) + "#code"
         return door.send_again(request, request.draft, throttle.may, lambda: send_code(draft=request.draft), address)
     typed = typed_in(step, request.POST) if request.draft.firm_id else {}
@@ -337,7 +337,7 @@ def try_to_send(request, token, step):
     if problems_of([*forms, (step, message)], token):
         typed = code if request.POST.get("code") else None
         return check_page(request, token, step, forms=forms, code=typed, status=REFUSED)
-    if (can_send_messages() or is_proof_stale(request)) and not is_proved(request, code):
+    if (can_send_messages() or needs_fresh_code(request)) and not is_proved(request, code):
         return check_page(request, token, step, forms=forms, code=code, status=REFUSED)
     question = SamePersonForm(request.POST)
     try:
@@ -359,14 +359,13 @@ def try_to_send(request, token, step):
     return redirect(reverse("members:register_track", args=[firm.tracking_code]) + "?sent=1")
 
 
-def is_proof_stale(request):
-    return not request.is_proved and needs_fresh_code(request.draft, request.draft.contact_name)
-
-
 def is_proved(request, code):
     """The contact was proved before, or is now by the code; else the code's error says what to do."""
     draft = request.draft
-    if (draft.confirmed_at and not is_proof_stale(request)) or door.prove(request, draft, code, throttle.may):
+    if draft.confirmed_at and not needs_fresh_code(request):
+        return True
+    if door.prove(request, draft, code, throttle.may):
+        remember_code(request)
         return True
     if draft.sent_at:  # by the same button, pressed twice
         raise AlreadySent(draft)
@@ -391,7 +390,7 @@ def check_page(request, token, step, *, forms=None, code=None, typed=None, store
         lacks_capabilities=lacks_capabilities(draft),
         documents=draft.documents.select_related("file"),
         code=code or door.CodeForm(),
-        needs_code=not (draft.confirmed_at or request.is_proved) or (is_proof_stale(request) and may_guess(draft)),
+        needs_code=not (draft.confirmed_at or request.is_proved) or (needs_fresh_code(request) and may_guess(draft)),
         sent=request.GET.get("sent", "") if can_send_messages() else "",
         message=message,
         **context,

@@ -128,7 +128,8 @@ class MemberActions:
         self.require(row.removed_by_id and person not in self.agents)
         self.note(f"{person} to {firm}")
         page = self.as_person(self.secretary).open(url("admin:members_representative", row.pk, "restore"))
-        self.send(page.form("reason"), {"reason": self.unique("reason")})
+        page = page.form("reason").submit({"reason": self.unique("reason")}, twice=self.chance(0.2))
+        (answer(page, "yes") if row.user.former_names else page).accepted()
         firm.people.append(person)
 
     @action(weight=1)

@@ -22,6 +22,11 @@ class Migration(migrations.Migration):
     operations = [
         migrations.AddField(
             model_name="user",
+            name="activated_at",
+            field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name="last activated at"),
+        ),
+        migrations.AddField(
+            model_name="user",
             name="closed_at",
             field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name="closed at"),
         ),
