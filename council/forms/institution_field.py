@@ -10,7 +10,6 @@ from typing import Any
 from django import forms
 from django.db import transaction
 from django.db.models import ProtectedError
-from django.http import HttpResponseRedirect
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
@@ -93,7 +92,7 @@ def hide_unsaved_institutions(form: forms.BaseForm) -> None:
 
 
 def drops_unsaved_institutions(view: Callable[..., Any]) -> Callable[..., Any]:
-    """Delete what ``InstitutionField`` added, unless the view saved its form and redirected.
+    """Delete what ``InstitutionField`` added, unless the view saved a row that refers to it and so protects it.
 
     A rollback would also lose the uploads that a refused form retains.
     """
@@ -101,14 +100,13 @@ def drops_unsaved_institutions(view: Callable[..., Any]) -> Callable[..., Any]:
     @wraps(view)
     def wrapper(*args: Any, **kwargs: Any) -> Any:
         added: list[Institution] = []
-        token, response = _added.set(added), None
+        token = _added.set(added)
         try:
-            response = view(*args, **kwargs)
-            return response
+            return view(*args, **kwargs)
         finally:
             _added.reset(token)
-            for row in () if isinstance(response, HttpResponseRedirect) else added:
-                with suppress(ProtectedError), transaction.atomic():  # in use after all
+            for row in added:
+                with suppress(ProtectedError), transaction.atomic():
                     Institution.objects.filter(pk=row.pk).delete()
                     Institution.history.filter(id=row.pk).delete()
 
