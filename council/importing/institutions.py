@@ -4,10 +4,18 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 from typing import Any
 
+from django.utils.translation import gettext_lazy as _
+
 from council.domain.institution_names import all_names
 from council.models import Institution
 from spreadsheets.importing.rows import Line
+from spreadsheets.importing.spec import AddLink
 from spreadsheets.reading.columns import head_key
+
+# An import creates no institution itself, because an institution is public at once.
+ADD_INSTITUTION = AddLink(
+    _("Add an institution that is not listed"), "admin:council_institution_add", "council.add_institution"
+)
 
 
 class Institutions:
@@ -31,11 +39,13 @@ class Institutions:
         return names_of(exact, tuple) | self.words
 
     def one(self, line: Line, name: str, **asked: Any) -> Institution | None:
-        return self.by_key.get(line.choice(name, self.words_for(line.quiet().text(name)), self.choices, **asked))
+        words = self.words_for(line.quiet().text(name))
+        return self.by_key.get(line.choice(name, words, self.choices, add_link=ADD_INSTITUTION, **asked))
 
     def several(self, line: Line, name: str) -> list[Institution]:
         words = self.words_for(line.quiet().text(name))
-        return [self.by_key[key] for key in line.several(name, words, self.choices) if key in self.by_key]
+        keys = line.several(name, words, self.choices, add_link=ADD_INSTITUTION)
+        return [self.by_key[key] for key in keys if key in self.by_key]
 
 
 def names_of(rows: Iterable[Any], names: Callable[[Any], tuple[str, ...]]) -> dict[str, str]:

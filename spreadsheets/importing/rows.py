@@ -15,7 +15,7 @@ from persian.amounts import head_factor, read_rials
 from persian.text import normalise
 from spreadsheets.export.labels import export_label
 from spreadsheets.importing.findings import place_of
-from spreadsheets.importing.spec import LEFT_OUT, Answers, Checked, Missing, Unknown
+from spreadsheets.importing.spec import LEFT_OUT, AddLink, Answers, Checked, Missing, Unknown
 from spreadsheets.importing.values import PERCENT, day_of, quantity_of, split_names
 from spreadsheets.reading.cells import cell_text, is_merged, says_nothing, unmerged
 from spreadsheets.reading.columns import head_key, question_key
@@ -171,10 +171,10 @@ class Line:
         text = self.text(name)
         return self.known(name, text, words, choices, **asked) if text else ""
 
-    def several(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]]) -> list[str]:
+    def several(self, name: str, words: Choices, choices: Iterable[tuple[str, Any]], **asked: Any) -> list[str]:
         known = ChainMap(words, self.answers.words.get(name, {}))
         texts = split_names(self.text(name, one_line=False), lambda text: head_key(text) in known)
-        keys = [self.known(name, text, words, choices) for text in texts if not says_nothing(text)]
+        keys = [self.known(name, text, words, choices, **asked) for text in texts if not says_nothing(text)]
         return list(dict.fromkeys(filter(None, keys)))
 
     def known(
@@ -185,6 +185,7 @@ class Line:
         choices: Iterable[tuple[str, Any]],
         otherwise: Any = LEFT_OUT,
         proposed: str | None = None,
+        add_link: AddLink | None = None,
     ) -> str:
         """'' for what was left out or is still asked. An answer that is none of the ``choices`` is asked again."""
         key, choices = head_key(text) or text, tuple(choices)
@@ -196,9 +197,8 @@ class Line:
         if said == "" and otherwise is not None:
             self.skip(_("“%(text)s”: %(answer)s, as you chose.") % {"text": text[:200], "answer": otherwise})
         elif (name, key) in self.checked.unknown or len(self.checked.unknown) < MOST_ASKED:
-            unknown = Unknown(
-                name, self.head(name) or self.sheet.name, text[:200], choices, otherwise, proposed=proposed
-            )
+            title = self.head(name) or self.sheet.name
+            unknown = Unknown(name, title, text[:200], choices, otherwise, proposed=proposed, add_link=add_link)
             self.checked.unknown.setdefault((name, key), unknown).rows += 1
         return ""
 

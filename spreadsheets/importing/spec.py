@@ -29,6 +29,15 @@ class Answers:
 
 
 @dataclass(frozen=True)
+class AddLink:
+    """A link from a question to the form that adds a missing choice. The form takes an initial ``?name=``."""
+
+    label: Any
+    url_name: str
+    permission: str
+
+
+@dataclass(frozen=True)
 class Missing:
     """A value missing from the file, asked for once for all rows. Without ``choices`` it is typed.
 
@@ -45,6 +54,7 @@ class Missing:
     said: str = ""
     other: str = ""
     typed: str = ""
+    add_link: AddLink | None = None
 
 
 @dataclass
@@ -62,6 +72,7 @@ class Unknown:
     otherwise: Any = LEFT_OUT
     rows: int = 0
     proposed: str | None = None
+    add_link: AddLink | None = None
 
 
 class Changed(str):

@@ -23,7 +23,7 @@ from core.admin.pages import REFUSED, frame
 from core.forms.errors import refusal_in
 from filing.idempotency import claim
 from persian.digits import localised
-from spreadsheets.importing.answers import take_answers, typed_others
+from spreadsheets.importing.answers import LEAVE_OUT_REST, take_answers, typed_others
 from spreadsheets.importing.history import history_context, undo_page, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
 from spreadsheets.importing.matching import keep_posted, take_matches, with_rows_to_skip
@@ -143,7 +143,8 @@ def reopened(request: HttpRequest, importer: Importer) -> Sent | None:
 def is_answered(request: HttpRequest, importer: Importer, sent: Sent) -> bool:
     """Apply and save the posted answers. False if the matching page is due again: for an error, or new headings."""
     survey(sent.sheets, importer.kinds, sent.answers, Checked())  # places the columns as the page showed them
-    take_answers(request.POST, sent.answers, importer.columns)
+    unknown = find_unknown(importer, sent) if LEAVE_OUT_REST in request.POST else None
+    take_answers(request.POST, sent.answers, importer.columns, unknown=unknown)
     answers = deepcopy(sent.answers)
     try:
         has_new_headings = take_matches(request.POST, answers, importer.kinds, shown_heads(sent.sheets))
@@ -155,6 +156,13 @@ def is_answered(request: HttpRequest, importer: Importer, sent: Sent) -> bool:
         return False
     remember(importer.key, without_references(sent.answers, importer))
     return not has_new_headings
+
+
+def find_unknown(importer: Importer, sent: Sent) -> set[tuple[str, str]]:
+    """Return the words that are still unknown: the user may have added a record in another tab."""
+    copy = replace(sent)
+    copy.read(importer, sent.answers)  # checking changes the sheets
+    return set(check(importer, copy).unknown)
 
 
 def check(importer: Importer, sent: Sent) -> Checked:
