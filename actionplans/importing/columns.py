@@ -11,7 +11,7 @@ from django.utils.functional import lazy
 from django.utils.text import format_lazy
 
 from actionplans.importing.references import BY_PLAN
-from actionplans.importing.refinements import refine_columns
+from actionplans.importing.refinements import refine_columns, refine_measured
 from persian.digits import localised
 from persian.typed_days import MONTHS_EN, MONTHS_FA
 from persian.wording import gettext_lazy as _
@@ -224,6 +224,13 @@ def refine_projects(table: Table, names: list[str | None]) -> list[str | None]:
     return ["done_when" if name is None and other == "indicator" else name for name, other in pairs]
 
 
+def is_measured_list(names: set[str], other: Kind) -> bool:
+    """Whether a sheet with indicators also dates, funds or assigns its plans, and is not a list of activities."""
+    has_target = not names.isdisjoint(("target", "objective"))  # «هدف» can be either
+    has_work = not names.isdisjoint(("amount", "lead", *WORK, *SCHEDULE))
+    return has_target and has_work and other.about != ROWS.about
+
+
 NUMBERS = ("شماره", "کد", "Number")
 PLAN_WEIGHTS = ("وزن", "ضریب", "درصد وزنی", "سهم", "Weight")
 ROWS = Kind(
@@ -285,16 +292,30 @@ PAYERS = Kind(
     ),
     grouping=BY_PLAN,
 )  # fmt: skip
+WORK = {name: ACTIVITY[name] for name in ("start", "finish", "period", "duration", "done_when", "responsible")}
 PROJECTS = Kind(  # plans with dates of their own, and no activities
     "projects",
     _("Action plans"),
     columns_of(
-        PLAN, MONEY, SCHEDULE,
-        {name: ACTIVITY[name] for name in ("start", "finish", "period", "duration", "done_when", "responsible")},
+        PLAN, MONEY, SCHEDULE, WORK,
         required=("plan_title",), plan_number=NUMBERS, plan_weight=PLAN_WEIGHTS, objective=("هدف",),
         money_unit=("واحد",),
     ),
     subject="plans",
     refine=refine_projects,
 )  # fmt: skip
-KINDS = (PLANS, ROWS, OUTLINE, ACTIVITIES, INDICATORS, PAYERS, PROJECTS)
+# Projects with indicators. It is a subject of its own, so it displaces neither a sheet of plans nor one of indicators.
+MEASURED = Kind(
+    "measured",
+    _("Action plans"),
+    columns_of(
+        PLAN, MONEY, SCHEDULE, WORK, INDICATOR,
+        required=("plan_title", "indicator"), plan_number=NUMBERS, plan_weight=PLAN_WEIGHTS, objective=("هدف",),
+        level=("سطح",), direction=("جهت",), target=("Target",),
+    ),
+    grouping=BY_PLAN,
+    refine=refine_measured,
+    only_if=is_measured_list,
+)  # fmt: skip
+KINDS = (PLANS, ROWS, OUTLINE, ACTIVITIES, INDICATORS, PAYERS, PROJECTS, MEASURED)
+PROJECT_KINDS = (PROJECTS.name, MEASURED.name)

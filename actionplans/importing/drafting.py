@@ -20,6 +20,7 @@ from actionplans.importing.showing import show
 from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import Draft, free_number, taken_numbers, write_drafts
+from council.importing.institutions import ADD_INSTITUTION
 from council.models import ProgramYear
 from filing.frozen import reports_naming
 from persian.digits import localised
@@ -56,6 +57,7 @@ def check_plans(sheets: list[Sheet], answers: Answers, *, year: ProgramYear) -> 
     settle_days(plans, year, checked, file.year)
     explain_columns(sheets, checked)
     warn_of_repeats(plans)
+    warn_of_repeated_amounts(plans)
     plans = settle_existing(plans, year, answers, checked)
     warn_of_new_numbers(plans, year)
     checked.content = [(plan, draft_of(plan)) for plan in plans]
@@ -96,10 +98,19 @@ def warn_of_repeats(plans: list[ReadPlan]) -> None:
                 line.warn(_("The same title occurs more than once in a plan. Each row becomes a separate activity."))
 
 
+def warn_of_repeated_amounts(plans: list[ReadPlan]) -> None:
+    """A sheet of indicators may repeat the budgets of the sheet of plans."""
+    for plan in plans:
+        sheets: dict[int, Sheet] = {}
+        for line, funding in plan.fundings:
+            if sheets.setdefault(funding.pledged, line.sheet) is not line.sheet:
+                line.warn(_("Another sheet gives this plan the same amount. Both are added to its budget."))
+
+
 def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:
     if file.unpaid and answers.values.get("institution") != NOBODY:
         choices = (*file.words.institutions.choices, (NOBODY, _("no one yet: skip the amounts")))
-        checked.ask(Missing("institution", _("Who pays the amounts in the file?"), choices))
+        checked.ask(Missing("institution", _("Who pays the amounts in the file?"), choices, add_link=ADD_INSTITUTION))
     for line in file.unpaid:
         line.skip(_("The amount is skipped because the row does not say who pays."))
 

@@ -6,10 +6,9 @@ from decimal import Decimal
 from typing import Any
 
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
-from actionplans.importing.columns import MONTH_COLUMNS, PROJECTS
-from actionplans.importing.dates import DATE_COLUMNS, row_period
+from actionplans.importing.activity_rows import add_done_when, continue_activity, describes_work, skip_unused_cells
+from actionplans.importing.dates import row_period
 from actionplans.importing.quantities import figure_in, unit_around
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_stated_year
 from actionplans.importing.summaries import fold_summaries
@@ -26,15 +25,10 @@ from spreadsheets.reading.columns import head_key
 from spreadsheets.reading.extra_rows import LETTER
 from spreadsheets.reading.sheets import Sheet
 
-OF_ACTIVITY = ("weight", "start", "finish")
 PLAUSIBLE = 100_000  # rials; a smaller budget was probably meant in a larger unit
 RANGE = re.compile(r"\d[\d,.]*[%٪]? ?[-–—] ?\d[\d,.]* ?[%٪]?")
 ANY_UNIT = "indicator_unit"  # the answer for indicators without a unit
 LONGEST_UNIT = Indicator._meta.get_field("unit").max_length or 0
-CONTINUATION = gettext_lazy(
-    "The activity is merged over several rows. It takes their earliest start, their latest finish and the first "
-    "row’s weight."
-)
 
 
 @dataclass
@@ -53,14 +47,16 @@ class ReadPlan:
     fundings: list[tuple[Line, Funding]] = field(default_factory=list)
     there: ActionPlan | None = None
     said: dict[str, str] = field(default_factory=dict)  # by column, what the first row with a value had
-    own_lines: list[Line] = field(default_factory=list)  # its rows without an activity
+    own_rows: list[PlanRow] = field(default_factory=list)  # its rows that are part of no activity
+    worded: list[Line] = field(default_factory=list)  # rows with an indicator in words and no activity for it
+    led_by_person: Line | None = None  # the row whose lead is not an institution
 
 
 class PlansOfFile:
     """All plans of a file, found again by number or title. A row without either belongs to the plan above it.
 
     ``unpaid``: rows with an amount but no payer. ``year``: the default for dates. ``bare``: the columns of weights
-    without a percent sign.
+    without a percent sign. ``detailed``: the title keys of stored plans that list their activities.
     """
 
     def __init__(self, checked: Checked, answers: Answers, year: int) -> None:
@@ -70,6 +66,7 @@ class PlansOfFile:
         self.by_number: dict[int, ReadPlan] = {}
         self.unpaid: list[Line] = []
         self.bare = {"weight", "plan_weight"}
+        self.detailed = find_detailed_plans(year)
 
     def read(self, sheets: list[Sheet]) -> list[ReadPlan]:
         rows = rows_of_stated_year(fold_summaries(plan_rows(sheets, self.checked, self.answers)), self.year)
@@ -88,7 +85,8 @@ class PlansOfFile:
                 if described.weight is None:
                     self.add_weight(row.line, described, "plan_weight")
         for plan in self.plans:
-            self.add_sole_activity(plan)
+            self.settle_own_rows(plan)
+            settle_contact(plan)
         return self.plans
 
     def plan_of(self, row: PlanRow) -> ReadPlan:
@@ -110,34 +108,42 @@ class PlansOfFile:
 
     def add(self, row: PlanRow, plan: ReadPlan) -> None:
         line = row.line
-        own = set(filter(line.has, line.cells.keys() - line.merged.keys()))
         self.add_facts(line, plan)
         self.add_weight(line, plan, "weight" if row.is_plan and not line.has("plan_weight") else "plan_weight")
         if line.has("activity") and not row.is_plan:
             plan.activities.append((line, self.activity(line)))
-        elif row.is_continuation:
-            if own.intersection(("weight", *DATE_COLUMNS, *MONTH_COLUMNS)):
-                line.warn(CONTINUATION)
-        elif not row.is_plan and own.intersection(OF_ACTIVITY):
-            line.skip(_("The row has a weight or dates but no activity, so those cells are ignored."))
-        if not line.has("activity") or row.is_plan:
-            plan.own_lines.append(line)
+        elif row.is_continuation and (continued := find_activity(row, plan)):
+            continue_activity(continued, line)
+        elif not row.is_summary:  # a summary is already listed as skipped
+            plan.own_rows.append(row)
         if line.has("indicator") and has_numeric_target(line):
             plan.indicators.append((line, self.indicator(line)))
         elif line.has("indicator") or (line.has("target") and "indicator" not in line.cells):
-            add_done_when(row, plan)
+            if described := find_activity(row, plan):
+                add_done_when(described, line)
+            else:
+                plan.worded.append(line)
         elif line.has("target"):
             line.refuse("indicator", _("Specify which indicator this figure belongs to."))
 
-    def add_sole_activity(self, plan: ReadPlan) -> None:
-        """A plan that is a single row with dates, or in a list of such plans, is its own activity."""
-        line = plan.line
-        if plan.activities or not plan.title or sum(one.sheet is line.sheet for one in plan.own_lines) > 1:
-            return
-        columns = line.cells.keys() & {*DATE_COLUMNS, *MONTH_COLUMNS}
-        if any(map(line.has, columns)) or (columns and line.sheet.kind == PROJECTS.name):
-            plan.activities.append((line, self.activity(line, title=plan.title, weight=None)))
-            line.warn(_("The plan has no activities, so it gets one activity with the same title."))
+    def settle_own_rows(self, plan: ReadPlan) -> None:
+        """A plan without activities gets one from its own rows. What no activity takes is listed as skipped."""
+        lines = [] if head_key(plan.title) in self.detailed else sole_activity_lines(plan)
+        activity = self.add_sole_activity(plan, *lines) if lines else None
+        for row in plan.own_rows:
+            if row.line not in lines:
+                skip_unused_cells(row)
+        for line in plan.worded:
+            add_done_when(activity, line)
+
+    def add_sole_activity(self, plan: ReadPlan, first: Line, *later: Line) -> Activity:
+        first.continuations = list(dict.fromkeys([*first.continuations, *later]))
+        activity = self.activity(first, title=plan.title, weight=None)
+        plan.activities.append((first, activity))
+        first.warn(_("The plan has no activities, so it gets one activity with the same title."))
+        for line in later:
+            continue_activity(activity, line)
+        return activity
 
     def add_weight(self, line: Line, plan: ReadPlan, name: str) -> None:
         weight = self.weight(line, name, "plan_weight")
@@ -165,8 +171,8 @@ class PlansOfFile:
         if is_first(line, plan, "lead"):
             otherwise = _("this is a person: use as the contact")
             plan.values["lead"] = self.words.institutions.one(line, "lead", otherwise=otherwise)
-            if plan.values["lead"] is None:  # may be a person's name, so preserve the text
-                plan.values.setdefault("contact", line.text("lead"))
+            if plan.values["lead"] is None:
+                plan.led_by_person = line
         if line.has("sections"):
             plan.sections = list(dict.fromkeys([*plan.sections, *self.words.sections(line)]))
         if line.has("partners"):
@@ -222,18 +228,41 @@ def has_numeric_target(line: Line) -> bool:
     return line.has("target") and (value is not None or not LETTER.search(quiet.text("target")))
 
 
-def add_done_when(row: PlanRow, plan: ReadPlan) -> None:
-    """An indicator in words describes the activity of its row, or the one that the row continues."""
-    line = row.line
-    target = f"{line.text('target')} {line.text('unit')}".strip() if line.has("target") else ""
-    text = ": ".join(filter(None, (line.text("indicator", one_line=False), target)))
-    is_plans_own = row.is_plan and "plan_title" not in line.merged
-    if is_plans_own or not plan.activities or plan.activities[-1][0].sheet is not line.sheet:
-        line.skip(_("The indicator “%(text)s” has no numeric target and no activity.") % {"text": text[:200]})
-        return
-    activity = plan.activities[-1][1]
-    activity.done_when = "\n".join(dict.fromkeys(filter(None, (activity.done_when, text))))
-    line.checked.note(_("An indicator without a numeric target is saved as its activity’s “Done when”."))
+def find_activity(row: PlanRow, plan: ReadPlan) -> Activity | None:
+    """Return the row's activity, or the one above that it continues. A skipped activity's later rows have none."""
+    if not plan.activities:
+        return None
+    first, activity = plan.activities[-1]
+    if row.is_continuation:
+        return activity if row.line in first.continuations else None
+    is_plans_own = row.is_plan and "plan_title" not in row.line.merged
+    return activity if first.sheet is row.line.sheet and not is_plans_own else None
+
+
+def find_detailed_plans(year: int) -> set[str]:
+    """Return the title keys of drafts whose activities a sole activity would delete."""
+    activities = Activity.objects.filter(plan__year__year=year, plan__state=ActionPlan.State.DRAFT)
+    titles = activities.values_list("plan__title", "title")
+    return {head_key(plan) for plan, activity in titles if head_key(plan) != head_key(activity)}
+
+
+def sole_activity_lines(plan: ReadPlan) -> list[Line]:
+    """Return the rows that make up the activity of a plan that lists none.
+
+    They come from one kind of sheet, so that a deadline in a sheet of indicators does not extend the plan.
+    """
+    if plan.activities or not plan.title:
+        return []
+    rows = [row for row in plan.own_rows if row.is_plan or (row.line is plan.line and not row.is_continuation)]
+    lines = [line for row in rows for line in (row.line, *row.line.continuations) if describes_work(line)]
+    return [line for line in lines if line.sheet.kind == lines[0].sheet.kind]
+
+
+def settle_contact(plan: ReadPlan) -> None:
+    """A lead who is a person becomes the contact, unless the file names another."""
+    line = plan.led_by_person
+    if line and plan.values.setdefault("contact", line.text("lead")) != line.text("lead"):
+        line.skip(_("The plan already has a contact, so “%(head)s” is ignored.") % {"head": line.head("lead")})
 
 
 def is_first(line: Line, plan: ReadPlan, column: str) -> bool:

@@ -5,11 +5,12 @@ from bisect import bisect
 from collections import defaultdict
 
 from persian.text import search_key
-from spreadsheets.reading.cells import says_nothing, unmerged
+from spreadsheets.reading.cells import Fault, cell_text, says_nothing, unmerged
 from spreadsheets.reading.columns import BRACKETS, PASSED, VAGUE, bare_key, head_key
 from spreadsheets.reading.table import Table
 
 ACTUAL = re.compile("پیشرفت|تحقق|عملکرد|وضعیت|واقعی|انجام ?شده|progress|actual|status|achieved|complete")
+FIGURE = re.compile(r"\W?\d[\d\W]*+\D{0,15}")
 WEIGHTS = ("weight", "plan_weight")
 
 
@@ -25,6 +26,27 @@ def refine_columns(table: Table, names: list[str | None]) -> list[str | None]:
         elif name == "lead" and "activity" in names and "responsible" not in refined and varies(table, names, place):
             refined[place] = "responsible"
     return refined
+
+
+def refine_measured(table: Table, names: list[str | None]) -> list[str | None]:
+    """Beside an indicator, «هدف», «واحد» and «وزن» may describe either it or its plan."""
+    refined = refine_columns(table, names)
+    for place, head in enumerate(table.heads):
+        key = head_key(BRACKETS.sub("", head))
+        if key == "هدف" and "target" not in names and has_figures(table, place):
+            refined[place] = "target"
+        elif key == "واحد" and names.count("unit") > 1 and "money_unit" not in names:
+            refined[place] = "money_unit"
+        elif names[place] == "plan_weight" and not table.columns.is_own(head) and varies(table, names, place):
+            refined[place] = None
+    return refined
+
+
+def has_figures(table: Table, place: int) -> bool:
+    """Whether at least half of the column's values are a number, with at most a short unit."""
+    cells = [unmerged(row[place]) for _number, row in table.rows if place < len(row)]
+    texts = [cell_text(cell) for cell in cells if not (says_nothing(cell) or isinstance(cell, Fault))]
+    return 2 * sum(bool(FIGURE.fullmatch(search_key(text))) for text in texts) >= len(texts)
 
 
 def is_other_percentage(table: Table, head: str) -> bool:

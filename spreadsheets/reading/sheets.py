@@ -53,7 +53,8 @@ class Kind:
 
     Kinds of one ``subject`` are ways to write the same. ``before``: a column, and what ambiguous headings mean that
     come before it, by their key: «برنامه، وزن، فعالیت، وزن» has two weights. ``refine(table, names)`` corrects the
-    fields that the headings suggest, by the other columns and by what the cells hold.
+    fields that the headings suggest, by the other columns and by what the cells hold. ``only_if(names, other)``
+    limits when the kind is guessed, given its fields on the sheet and the kind that would be guessed without it.
     """
 
     name: str
@@ -64,6 +65,7 @@ class Kind:
     grouping: Grouping | None = None
     refine: Callable[[Table, list[str | None]], list[str | None]] | None = None
     asked: AskedColumn | None = None
+    only_if: Callable[[set[str], "Kind"], bool] | None = None
 
     @property
     def about(self) -> str:
@@ -152,6 +154,9 @@ class Found:
         by_name = {self.columns.named(text) for text in (self.name, PLURAL.sub("", self.name))}
         return not (self.is_named and len(self.names) > 1) and by_name.isdisjoint(self.kind.required)
 
+    def may_replace(self, other: "Found") -> bool:
+        return bool(self.kind.only_if and self.worth[0] and self.kind.only_if(self.names, other.kind))
+
     def means_the_same(self, other: "Found") -> bool:
         """The same fields, give or take a few optional ones."""
         shared = len(self.names & other.names)
@@ -233,7 +238,8 @@ def best_kind(name: str, top: Grid, known: list[tuple[Kind, Columns]], answers: 
         names = {name for name in placement.names if name and name != PASSED}
         names |= {one for one, _at in placement.rivals.values()}
         found.append(Found(kind, columns, name, heads, names, head_row))
-    return max(found, key=lambda one: one.worth)
+    usual = max([one for one in found if not one.kind.only_if] or found, key=lambda one: one.worth)
+    return max([usual, *(one for one in found if one.may_replace(usual))], key=lambda one: one.worth)
 
 
 def chosen(found: list[Found]) -> dict[str, bool]:

@@ -1,0 +1,148 @@
+"""Lists with a row for each plan, and rows that have no activity of their own."""
+
+import pytest
+from django.utils import translation
+
+from actionplans.models import ActionPlan, Activity, Indicator
+from tests.spreadsheets.importers import Wizard, drafts, pledges
+from tests.spreadsheets.workbooks import Page, as_xlsx
+from tests.support import build
+
+DATED = ["Project", "Start", "Finish"]
+SPRING = ["1404/02/01", "1404/03/31"]
+SUMMER = ["1404/04/01", "1404/05/31"]
+KPI = ["KPI", "مقدار هدف", "واحد سنجش"]
+VISITS = ["Visits", 60, "people"]
+MONEY = ["بودجه (میلیون ریال)", "Funder"]
+
+
+@pytest.fixture
+def upload(staff_client):
+    build.year(1404, state="planning")
+    build.institution(name="Bank")
+
+    def send(*sheets, **options):
+        pages = [Page(rows, f"Sheet{number}", **options) for number, rows in enumerate(sheets, 1)]
+        return Wizard(staff_client, "plans", as_xlsx(*pages))
+
+    with translation.override("en"):
+        yield send
+
+
+def indicators():
+    return list(map(list, Indicator.objects.order_by("pk").values_list("title", "target", "unit")))
+
+
+def test_row_has_dates_indicator_and_budget(upload):
+    wizard = upload([[*DATED, *KPI, *MONEY], ["Fair", *SPRING, *VISITS, 200, "Bank"]])
+    assert wizard.items("skipped") == []
+    assert wizard.accept() == [("Fair", "Fair", 100, *SPRING)]
+    assert indicators() == [VISITS]
+    assert pledges() == [200_000_000]
+
+
+def test_goal_in_figures_is_a_target(upload):
+    upload([[*DATED, "KPI", "هدف", "واحد"], ["Fair", *SPRING, *VISITS]]).accept()
+    assert indicators() == [VISITS]
+
+
+def test_goal_in_words_is_an_objective(upload):
+    upload([[*DATED, "KPI", "هدف"], ["Fair", *SPRING, "Fair held", "Sell in 3 provinces"]]).accept()
+    assert ActionPlan.objects.get().objective == "Sell in 3 provinces"
+    assert Activity.objects.get().done_when == "Fair held"
+
+
+def test_second_unit_is_the_budgets(upload):
+    upload([["Project", *KPI, "بودجه", "واحد", "Funder"], ["Fair", *VISITS, 200, "میلیون ریال", "Bank"]]).accept()
+    assert indicators() == [VISITS]
+    assert pledges() == [200_000_000]
+
+
+def test_indicator_weights_are_not_the_plans(upload):
+    upload(
+        [[*DATED, *KPI, "Weight"], ["Fair", *SPRING, *VISITS, 30], ["Fair", *SPRING, "Sales", 5, "orders", 70]]
+    ).accept()
+    assert drafts() == [("Fair", 100)]
+
+
+def test_weighted_indicators_leave_plans_alone(upload):
+    upload([["Plan", "Weight"], ["Fair", 100]], [["Plan", *KPI, "Weight"], ["Fair", *VISITS, 30]]).accept()
+    assert drafts() == [("Fair", 100)]
+
+
+def test_indicators_do_not_displace_activities(upload):
+    wizard = upload([[*DATED, "Activity", *KPI, "هدف", "کد"], ["Fair", *SPRING, "Stand", *VISITS, "Sales", 1]])
+    assert wizard.accept() == [("Fair", "Stand", 100, *SPRING)]
+
+
+@pytest.mark.parametrize("deadline", [{}, {"Deadline": "1404/11/01"}])
+def test_indicator_sheet_keeps_project_dates(upload, deadline):
+    second = [["Project", *KPI, *deadline], ["Fair", *VISITS, *deadline.values()]]
+    wizard = upload([DATED, ["Fair", *SPRING]], second)
+    assert len(wizard.items("skipped")) == len(deadline)
+    assert wizard.accept() == [("Fair", "Fair", 100, *SPRING)]
+    assert indicators() == [VISITS]
+
+
+def test_budget_on_two_sheets_is_named(upload):
+    plans = [["Plan", "Objective", *MONEY], ["Fair", "Sales", 200, "Bank"]]
+    wizard = upload(plans, [["Plan", *KPI, *MONEY], ["Fair", *VISITS, 200, "Bank"]])
+    assert "“Sheet2”, Row 2: Another sheet gives this plan the same amount." in wizard.text()
+
+
+def test_repeated_project_spans_its_rows(upload):
+    wizard = upload([DATED, ["Course", *SUMMER], ["Fair", *SPRING], ["Course", *SPRING]])
+    assert "Row 4: The activity is merged over several rows." in wizard.text()
+    assert wizard.items("skipped") == []
+    assert wizard.accept() == [("Course", "Course", 100, SPRING[0], SUMMER[1]), ("Fair", "Fair", 100, *SPRING)]
+
+
+def test_untitled_row_extends_no_project(upload):
+    wizard = upload([DATED, ["Fair", *SPRING], [None, *SUMMER]])
+    assert "Row 3: The row has a weight or dates but no activity" in wizard.text()
+    assert wizard.accept() == [("Fair", "Fair", 100, *SPRING)]
+
+
+def test_merged_activity_keeps_each_text_once(upload):
+    heads = ["Plan", "Activity", "Done when", "Assigned to"]
+    rows = [["Fair", "Book", "Text", "Sales"], [None, None, "Copies", "Sales"], [None, None, "Text", "Design"]]
+    wizard = upload([heads, *rows], merged=["B2:B4"])
+    assert wizard.items("skipped") == []
+    wizard.accept()
+    assert Activity.objects.get().done_when == "Text\nCopies"
+    assert Activity.objects.get().responsible == "Sales؛ Design"
+
+
+@pytest.mark.parametrize("head", ["Assigned to", "activity_en"])
+def test_text_without_room_is_named(upload, head):
+    wizard = upload(
+        [["Plan", "Activity", head], ["Fair", "Book", "a" * 300], [None, None, "b" * 300]], merged=["B2:B3"]
+    )
+    assert wizard.items("skipped") == [f"Row 3: “{head}” cannot be added to the activity’s earlier rows."]
+
+
+@pytest.mark.parametrize("plan", ["Fair", "Exports"])
+def test_last_years_texts_join_no_activity(upload, plan):
+    rows = [["Fair", *SPRING, "Stand"], [plan, "1403/02/01", "1403/03/01", "Book"], [None, None, None, None, "Copies"]]
+    wizard = upload([[*DATED, "Activity", "Done when"], *rows], merged=["D3:D4"])
+    assert "Row 4: The row has no activity, so “Done when” is ignored." in wizard.items("skipped")
+    wizard.accept()
+    assert Activity.objects.get().done_when == ""
+
+
+def test_person_beside_a_contact_is_named(upload):
+    wizard = upload([["Plan", "Activity", "Lead", "Contact"], ["Fair", "Book", "Sara", "Reza"]]).choose("")
+    assert "Row 2: The plan already has a contact, so “Lead” is ignored." in wizard.items("skipped")
+
+
+def test_dated_indicators_keep_a_drafts_activities(upload):
+    activities = upload([[*DATED, "Activity"], ["Fair", *SPRING, "Stand"]]).accept()
+    wizard = upload([[*DATED, *KPI], ["Fair", *SUMMER, *VISITS]]).choose("replace")
+    assert "Row 2: A plan takes its dates from its activities" in wizard.text()
+    assert wizard.accept() == activities
+    assert indicators() == [VISITS]
+
+
+def test_second_file_moves_a_project(upload):
+    upload([DATED, ["Fair", *SPRING]]).accept()
+    assert upload([DATED, ["Fair", *SUMMER]]).choose("replace").accept() == [("Fair", "Fair", 100, *SUMMER)]
