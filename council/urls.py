@@ -23,6 +23,7 @@ urlpatterns = [
     path("council/decisions.csv", decisions.decision_csv, name="decision_csv"),
     re_path(r"^council/decisions/(?P<slug>\d{4}-\d{2}-\d{2})/$", decisions.decision_detail, name="decision_detail"),
     path("council/answer/<str:token>/", answering.answer, name="answer"),
+    path("council/answer/<str:token>/papers/<int:pk>/", answering.invitation_paper, name="invitation_paper"),
     path("council/ballots/<str:token>/", ballots.ballot_answer, name="ballot_answer"),
     path("council/desk/", desk.member_desk, name="desk"),
     path("council/desk/record/", desk.member_record, name="desk_record"),

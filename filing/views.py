@@ -13,14 +13,19 @@ from filing.withholding.notices import notice
 @require_safe
 @cache_control(private=True, no_cache=True)
 def file_download(request, pk):
-    """Give a file to who may see it, always as a download under its own name; 404 for everybody else.
-
-    ``nosniff`` and a sandboxing policy go with it, so that no browser runs what somebody uploaded.
-    """
+    """Give a file to who may see it, always as a download under its own name; 404 for everybody else."""
     stored = StoredFile.objects.visible_to(request.user).filter(pk=pk).first()
     if stored is None:
         withholding = get_object_or_404(Withholding, file=pk)
         return render(request, "withheld_file.html", {"notice": notice(withholding)}, status=404)
+    return download_response(stored)
+
+
+def download_response(stored: StoredFile) -> FileResponse:
+    """Serve a file to somebody whose access the caller has checked.
+
+    ``nosniff`` and a sandboxing policy go with it, so that no browser runs what somebody uploaded.
+    """
     try:
         content = default_storage.open(stored.path)
     except FileNotFoundError:

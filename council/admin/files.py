@@ -34,6 +34,14 @@ class PaperForm(forms.Form):
         required=False,
         empty_label=gettext_lazy("the whole meeting"),
     )
+    is_shared = forms.BooleanField(
+        label=gettext_lazy("Share with the invitees"),
+        help_text=gettext_lazy(
+            "Invitation links open a shared file at once. If its proposal is confidential, mark the proposal first."
+        ),
+        required=False,
+        initial=True,
+    )
 
     def __init__(self, meeting: Meeting, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -71,6 +79,7 @@ def meeting_files(request: HttpRequest, object_id: int) -> HttpResponse:
         meeting_name=meeting_name(meeting),
         form=form,
         files=files,
+        for_invitees=meeting.files.for_invitees(),
     )
     return render(request, "admin/council/files.html", context)
 
@@ -82,7 +91,7 @@ def add(request: HttpRequest, meeting: Meeting, form: Any) -> bool:
         if isinstance(form, ScanForm):
             services.add_scan(meeting=meeting, upload=data["upload"], by=signed_in_user(request))
         else:
-            more = {"item": data["agenda_item"], "caption": data["caption"]}
+            more = {"item": data["agenda_item"], "caption": data["caption"], "is_shared": data["is_shared"]}
             services.add_file(meeting=meeting, upload=data["upload"], by=signed_in_user(request), **more)
         messages.success(request, _("The file was saved."))
         return True
@@ -96,4 +105,14 @@ def meeting_file_drop(request: HttpRequest, object_id: int, pk: int) -> HttpResp
     with refusal_told(request):
         services.drop_file(row=row, by=signed_in_user(request))
         messages.success(request, _("The file was removed."))
+    return redirect("admin:council_meeting_files", object_id)
+
+
+@require_POST
+@permission_required("council.change_meeting", raise_exception=True)
+def meeting_file_share(request: HttpRequest, object_id: int, pk: int) -> HttpResponse:
+    row = get_object_or_404(MeetingFile.objects.select_related("meeting", "file"), pk=pk, meeting=object_id)
+    with refusal_told(request):
+        services.share_file(row=row, is_shared=request.POST.get("is_shared") == "on", by=signed_in_user(request))
+        messages.success(request, _("The file’s sharing was saved."))
     return redirect("admin:council_meeting_files", object_id)

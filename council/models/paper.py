@@ -7,8 +7,17 @@ from django.utils.translation import gettext_lazy as _
 from accounts.domain.current_user import AnyUser
 from core.db.constraints import always
 from council.models.meeting import AgendaItem, Meeting
+from filing.access import not_withheld_from
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
+
+
+def reads_all_files(user: AnyUser) -> bool:
+    return user.has_perm("council.view_meeting") and user.has_perm("council.view_decision")
+
+
+def _under_confidential_item() -> models.Q:
+    return models.Q(agenda_item__in=AgendaItem.objects.confidential(), agenda_item__isnull=False)
 
 
 class MeetingFileQuerySet(models.QuerySet):
@@ -18,12 +27,20 @@ class MeetingFileQuerySet(models.QuerySet):
         The files of a confidential item are confidential, and so is a scan of minutes that hold one: it shows every
         word.
         """
-        if user.has_perm("council.view_meeting") and user.has_perm("council.view_decision"):
+        if reads_all_files(user):
             return self
         secret = AgendaItem.objects.confidential()
-        of_items = models.Q(agenda_item__in=secret, agenda_item__isnull=False)
         scans = models.Q(kind=MeetingFile.Kind.SCAN, meeting__in=secret.values("meeting"))
-        return self.filter(meeting__state=Meeting.State.PUBLISHED).exclude(of_items).exclude(scans)
+        return self.filter(meeting__state=Meeting.State.PUBLISHED).exclude(_under_confidential_item()).exclude(scans)
+
+    def papers(self) -> "MeetingFileQuerySet":
+        """Without the scans, in reading order: those of the whole meeting, then by agenda item."""
+        papers = self.filter(kind=MeetingFile.Kind.PAPER).select_related("file", "agenda_item")
+        return papers.order_by(models.F("agenda_item__order").asc(nulls_first=True), "pk")
+
+    def for_invitees(self) -> "MeetingFileQuerySet":
+        """Shared papers that are neither confidential nor withheld today, because a link can be forwarded."""
+        return self.papers().filter(not_withheld_from(None), is_shared=True).exclude(_under_confidential_item())
 
 
 class MeetingFile(models.Model):
@@ -36,6 +53,7 @@ class MeetingFile(models.Model):
     kind = models.CharField(_("type"), max_length=5, choices=Kind.choices, default=Kind.PAPER, editable=False)
     file = required_link(StoredFile, _("file"), related_name="+", editable=False)
     caption = NormalisedCharField(_("file description"), max_length=200, blank=True)
+    is_shared = models.BooleanField(_("shared with the invitees"), default=False, db_default=False)
     added_by = user_link(_("added by"), null=True, editable=False)
     added_at = models.DateTimeField(_("added at"), default=timezone.now, editable=False)
 

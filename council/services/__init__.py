@@ -16,7 +16,7 @@ from council.services.decisions import (
     settle_decision,
 )
 from council.services.elections import propose_election, withdraw_election
-from council.services.files import add_file, add_scan, drop_file
+from council.services.files import add_file, add_scan, drop_file, share_file
 from council.services.followups import add_action_item, close_action_item, reopen_action_item
 from council.services.invitations import call_again
 from council.services.locks import SETTLED, hold_meeting, lock, raise_version, require_open

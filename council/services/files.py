@@ -13,18 +13,42 @@ from filing.services import record_change
 from filing.uploads import store_file
 
 ADDED, REMOVED = "file added", "file removed"
+SHARED = "file shared"
+UNSHARED = "file unshared"
 
 
 @transaction.atomic
 def add_file(
-    *, meeting: Meeting, upload: Any, by: User, item: AgendaItem | None = None, caption: str = ""
+    *,
+    meeting: Meeting,
+    upload: Any,
+    by: User,
+    item: AgendaItem | None = None,
+    caption: str = "",
+    is_shared: bool = False,
 ) -> MeetingFile:
-    """Store an attachment; it becomes public with the minutes, which name it with its hash. Raises ValidationError."""
+    """Store an attachment; it becomes public with the minutes, which name it with its hash.
+
+    ``is_shared``: invitation links open it before that. Raises ValidationError.
+    """
     meeting = hold_meeting(meeting)
     require_open(meeting)
     if item is not None and item.meeting_id != meeting.pk:
         raise ValidationError({"agenda_item": _("The agenda item belongs to another meeting.")})
-    return keep(meeting, MeetingFile.Kind.PAPER, upload, by, agenda_item=item, caption=caption)
+    return keep(meeting, MeetingFile.Kind.PAPER, upload, by, agenda_item=item, caption=caption, is_shared=is_shared)
+
+
+@transaction.atomic
+def share_file(*, row: MeetingFile, is_shared: bool, by: User) -> None:
+    """Share a paper with the invitees, or stop sharing it. Idempotent. Raises ValidationError.
+
+    Stopping covers its copies at other meetings, whose invitations would open the same file.
+    """
+    row.meeting = hold_meeting(row.meeting)
+    require_open(row.meeting)
+    rows = MeetingFile.objects.filter(pk=row.pk) if is_shared else MeetingFile.objects.filter(file=row.file)
+    if rows.exclude(is_shared=is_shared).update(is_shared=is_shared):
+        tell(row, by, SHARED if is_shared else UNSHARED)
 
 
 @transaction.atomic

@@ -1,9 +1,12 @@
-"""The page linked from an invitation: the agenda and a one-click reply."""
+"""The page linked from an invitation: the agenda, the papers and a one-click reply."""
+
+from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
 
 from accounts.domain.links import OpenedLink
 from accounts.views.guards.link_pages import link_view
@@ -14,6 +17,7 @@ from council.domain.calling.agenda import read_agenda
 from council.domain.calling.answers import said
 from council.domain.calling.links import ANSWER_LINK, answer_token
 from council.views.desk.forms import AnswerForm
+from filing.views import download_response
 
 
 @read_or_write
@@ -22,7 +26,12 @@ def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Only POST records a reply, because mail clients prefetch links. The reply can be changed."""
     invited = link.subject
     if invited.is_over:
-        context = {"room": "council", "invited": invited, "form": AnswerForm(invited.rows[0])}
+        context = {
+            "room": "council",
+            "invited": invited,
+            "form": AnswerForm(invited.rows[0]),
+            "papers": invited.paper_links(),
+        }
         return render(request, "council/answer_refused.html", context, status=410)
     row = invited.rows[0]
     token = answer_token(invited.meeting, invited.guest)  # proposes no answer, so its page shows the one that was given
@@ -41,6 +50,18 @@ def answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         "row": row,
         "answered": said(row),
         "form": form,
+        "papers": invited.paper_links(),
         "agenda": read_agenda(invited.meeting),
     }
     return render(request, "council/answer.html", context, status=REFUSED if form.is_bound else 200)
+
+
+@require_safe
+@link_view(ANSWER_LINK)
+def invitation_paper(request: HttpRequest, link: OpenedLink, pk: int) -> Any:
+    """A paper that the link does not open gets the same answer as one that does not exist."""
+    invited = link.subject
+    if paper := invited.papers().filter(pk=pk).first():
+        return download_response(paper.file)
+    context = {"room": "council", "meeting": invited.meeting, "token": answer_token(invited.meeting, invited.guest)}
+    return render(request, "council/paper_unavailable.html", context, status=404)

@@ -117,6 +117,8 @@ WORDS: dict[str, Any] = {
     "scan hidden": _("scan hidden"),
     "file added": _("file added"),
     "file removed": _("file removed"),
+    "file shared": _("file shared with the invitees"),
+    "file unshared": _("file no longer shared"),
     "held": _("held"),
     "goes_on": _("continues next year"),
     "ends": _("ends with the year"),

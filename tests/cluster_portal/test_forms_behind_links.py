@@ -20,6 +20,7 @@ from tests.test_access import read_table
 
 # Behind these links stands no form of their own.
 FORMLESS = {
+    "council:invitation_paper": "is a file",
     "members:register_open": "leads to the first empty step",
     "members:register_track": "offers its button to who is signed in",
     "members:register_reopen": "is a button's address",

@@ -80,7 +80,7 @@ def test_the_desk_asks_the_same_however_much_stands_on_it(desk, seat, answers, d
         decision = build.adopted_decision()
         Vote.objects.create(decision=decision, seat=seat, choice="for")
 
-    with django_assert_num_queries(23):  # one counts the purchases
+    with django_assert_num_queries(24):  # one counts the purchases
         desk.get(DESK)
 
 

@@ -155,7 +155,10 @@ def make_world(cast):
         "admin:council_decision_ballot_record pk": BallotPaper.objects.latest("pk").pk,
         "admin:council_decision_vote_remove object_id": BallotPaper.objects.latest("pk").ballot.decision_id,
         "admin:council_decision_vote_remove pk": BallotPaper.objects.latest("pk").pk,
-        "admin:council_meeting_file_drop pk": MeetingFile.objects.get().pk,
+        "admin:council_meeting_file_drop pk": MeetingFile.objects.get(kind="scan").pk,
+        "admin:council_meeting_file_share pk": MeetingFile.objects.get(kind="scan").pk,
+        "council:invitation_paper pk": invitation.meeting.files.get().pk,
+        "council:invitation_paper token": answer_token(invitation.meeting, Guest((invitation.seat,))),
         "council:answer token": answer_token(invitation.meeting, Guest((invitation.seat,))),
         "council:desk_vote pk": BallotPaper.objects.latest("pk").pk,
         "council:desk_answer pk": invitation.pk,
@@ -315,6 +318,8 @@ def council_rows(cast, institution):
     MeetingFile.objects.create(meeting=meeting, kind="scan", file=signed)
     called = build.meeting(held_on=today() + dt.timedelta(days=9), state=Meeting.State.CALLED)
     Comment.objects.create(agenda_item=build.agenda_item(called), seat=seat, text="یادداشت آزمایشی")
+    paper = store_file(SimpleUploadedFile("paper.pdf", PDF + b"paper"), by=None)
+    MeetingFile.objects.create(meeting=called, file=paper, is_shared=True)
     Invitation.objects.create(meeting=called, seat=seat, person=seat.person)
     build.action_item(meeting, agenda_item=item, seat=seat)
     mail_rows(seat)

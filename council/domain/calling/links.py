@@ -1,12 +1,15 @@
 """The signed links by which a member answers an invitation without signing in.
 
 A link names the meeting, the seat and the person that it was sent to, so it answers for nobody else: neither for a
-successor in the seat, nor from a mistyped address. It takes answers until the meeting begins.
+successor in the seat, nor from a mistyped address. It takes answers until the meeting begins, and opens the shared
+papers until the minutes are final.
 """
 
 import datetime as dt
 from dataclasses import dataclass
 
+from django.db.models import QuerySet
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
@@ -14,7 +17,8 @@ from accounts.domain.links import Claim, Holder, LinkRefusedError, PersonalLink,
 from council.domain.addresses import absolute
 from council.domain.calendar import has_begun
 from council.domain.calling.guests import Guest, people_on
-from council.models import Invitation, Meeting
+from council.models import Invitation, Meeting, MeetingFile
+from persian.jalali import today
 
 SALT = "council.answer"  # of the links of release 0.2.0
 OPEN = ""  # no preselected answer
@@ -35,6 +39,20 @@ class Invited:
     @property
     def is_over(self) -> bool:
         return not takes_answers(self.meeting)
+
+    def papers(self) -> QuerySet[MeetingFile]:
+        """What the link opens today. A seat that was held on the meeting's day may have ended since."""
+        has_seat = any(not row.seat.has_ended(today()) for row in self.rows)
+        if has_seat and self.meeting.state in (Meeting.State.CALLED, Meeting.State.HELD):
+            return MeetingFile.objects.for_invitees().filter(meeting=self.meeting)
+        return MeetingFile.objects.none()
+
+    def paper_links(self) -> list[tuple[MeetingFile, str]]:
+        """Each paper with the URL that opens it for this person."""
+        return [
+            (paper, reverse("council:invitation_paper", args=[answer_token(self.meeting, self.guest), paper.pk]))
+            for paper in self.papers()
+        ]
 
 
 def takes_answers(meeting: Meeting) -> bool:

@@ -15,11 +15,12 @@ from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from accounts.registries import waiting
 from core.cache.view_cache import pin_data_version
-from council.domain.calling.links import takes_answers
+from council.domain.calling.links import OPEN, Invited, newest_rows, takes_answers
 from council.domain.calling.proposals import shown_proposals, subject_of
 from council.hooks.queues import next_meeting_items, waiting_items
 from council.hooks.seats_and_ballots import ballots_to_vote_in
-from council.models import Meeting
+from council.models import Meeting, MeetingFile
+from council.models.paper import reads_all_files
 from council.registries.panels import member_panels
 from council.views.desk.reading import MemberRows, is_member_only
 from council.views.desk.record import record_counts
@@ -108,12 +109,20 @@ def _describe(meeting: Any, rows: MemberRows, user: User) -> None:
     meeting.is_in_term = any(seat.is_in_force(meeting.held_on) for seat in rows.terms)
     meeting.takes_replies = meeting.is_in_term and takes_answers(meeting)
     meeting.tile, meeting.when = day_and_month(meeting.held_on), _when(meeting)
+    meeting.paper_links = _paper_links(meeting, user)
     meeting.has_errors = any(row.form.is_bound for row in (*meeting.own_invitations, *meeting.agenda.all()))
     for item in meeting.agenda.all():
         item.shown_proposals = shown_proposals(item, user)
         readable = [one for one, shown in zip(item.proposals, item.shown_proposals, strict=True) if not shown.is_closed]
         item.changes_plan = any("changes" in linked for one in readable for linked in subject_of(one))
         item.change_count = sum(len(linked.changes) for one in item.shown_proposals for linked in one.subject)
+
+
+def _paper_links(meeting: Any, user: User) -> list[tuple[MeetingFile, str]]:
+    """A seat holder whose account lacks a member's role reads what her invitation opens."""
+    if reads_all_files(user):
+        return [(paper, reverse("filing:file", args=[paper.file_id])) for paper in meeting.readable_papers]
+    return Invited(meeting, newest_rows(meeting, meeting.own_invitations), OPEN).paper_links()
 
 
 def _when(meeting: Meeting) -> str:

@@ -7,7 +7,7 @@ from django.db.models import F, OuterRef, Prefetch, Q, Subquery, prefetch_relate
 from accounts.domain import roles
 from council.domain.calling.agenda import with_proposals
 from council.domain.voters import open_papers
-from council.models import ActionItem, AgendaItem, Comment, Invitation, Meeting, PaperMinutes, Seat
+from council.models import ActionItem, AgendaItem, Comment, Invitation, Meeting, MeetingFile, PaperMinutes, Seat
 from persian.jalali import today
 
 
@@ -43,7 +43,7 @@ def is_member_only(user):
 
 
 def read_desk(user):
-    """Nine queries at the most, whatever the council did before."""
+    """Ten queries at the most, whatever the council did before."""
     day = today()
     terms = list(Seat.objects.overlapping(day).filter(user=user).select_related("institution", "alternate_for"))
     seats = [seat for seat in terms if seat.is_in_force(day)]
@@ -64,7 +64,7 @@ def read_desk(user):
 
 
 def read_coming(user, seats, day):
-    """Called meetings and one that is being held, with agenda, comments and this person's newest invitation."""
+    """Called meetings and one that is being held, with agenda, comments, papers and this person's newest invitation."""
     is_running = Q(state=Meeting.State.HELD, held_on=day, number__gt=0)  # number 0 holds decisions between meetings
     found = Meeting.objects.filter(Q(state=Meeting.State.CALLED, held_on__gte=day) | is_running)
     meetings = list(found.select_related("year").order_by("held_on", "pk"))
@@ -75,5 +75,6 @@ def read_coming(user, seats, day):
     newest = Invitation.objects.filter(meeting=OuterRef("meeting")).order_by("-round").values("round")[:1]
     invitations = Invitation.objects.filter(seat__in=seats, round=Subquery(newest)).order_by("pk")
     own = Prefetch("invitations", invitations, to_attr="own_invitations")
-    prefetch_related_objects(meetings, Prefetch("agenda", agenda), own)
+    papers = Prefetch("files", MeetingFile.objects.visible_to(user).papers(), to_attr="readable_papers")
+    prefetch_related_objects(meetings, Prefetch("agenda", agenda), own, papers)
     return meetings

@@ -153,6 +153,26 @@ class AccessInvariants:
                     self.require_no_secret(page)
                     self.reach("link of somebody who is no longer entitled")
 
+    @invariant(every=4)
+    def invitations_open_only_shared_papers(self):
+        with_papers = {f"council.meeting/{pk}" for pk in MeetingFile.objects.values_list("meeting", flat=True)}
+        invitations = [
+            one for one in self.sent if one.kind == "council.invitation" and one.message.about in with_papers
+        ]
+        secret = [matter.title for matter in self.confidential_matters()]
+        for sent in self.some(invitations, 2):
+            meeting = Meeting.objects.get(pk=sent.message.about_id)
+            seats = [seat for seat in self.seats_reached_by(sent) if holds(seat, meeting.held_on)]
+            has_seat = any(holds(seat, max(self.today, meeting.held_on)) for seat in seats)
+            shared = meeting.files.filter(is_shared=True).exclude(agenda_item__title__in=secret)
+            expected = shared.count() if has_seat and meeting.state in {"called", "held"} else 0
+            browser = self.new_browser()
+            links = [link for link in browser.get(self.personal_link(sent)).links if "/papers/" in link]
+            assert len(links) == expected, f"The invitation to {sent.to} lists {len(links)} papers, not {expected}"
+            for link in links:
+                self.require_no_secret(browser.open(link))
+                self.reach("paper opened by an invitation")
+
     @invariant(every=5)
     def whoever_was_told_hears_of_a_cancellation_once(self):
         self.require(not self.is_outbox_held)

@@ -165,7 +165,7 @@ class MeetingActions:
         Remark.objects.get_or_create(agenda_item=item, institution=self.institutions[0], defaults={"text": view})
         where = {"meeting": item.meeting, "by": self.facilitator}
         upload = SimpleUploadedFile("paper.pdf", PDF + f"%{content}\n%%EOF\n".encode())
-        services.add_file(item=item, upload=upload, caption=caption, **where)
+        services.add_file(item=item, upload=upload, caption=caption, is_shared=self.chance(0.7), **where)
         if item.meeting.state == "held":
             due_on = self.day_in(3, 30)
             decision = Decision.objects.adopted().filter(agenda_item=item).first()
