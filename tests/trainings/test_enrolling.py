@@ -217,6 +217,7 @@ def test_who_is_known_under_another_name_is_told_so_once_the_code_is_right(clien
     assert "سارا کارونی" not in client.get(page).text
 
     confirm(client, page)
+    client.post(page, {"holder": "سارا کارونی"})
 
     assert "این اطلاعات تماس به نام سارا کارونی ثبت شده است" in shown(client.get(page)).text
 

@@ -46,19 +46,19 @@ def test_another_address_needs_one_and_so_does_one_that_was_never_confirmed(clie
 
 
 def test_a_second_time_with_an_account_is_refused_on_the_form(client):
-    client.force_login(build.user(email=EMAIL))
+    client.force_login(build.user("سارا کارون", email=EMAIL))
     course = build_trainings.course()
     begin(client, course)
 
-    again = client.post(form_of(course), {"full_name": "نام دیگر", "contact": EMAIL})
+    again = client.post(form_of(course), {"full_name": "ساراکارون", "contact": EMAIL})
 
     assert again.status_code == 422
-    assert 'value="نام دیگر"' in again.text
+    assert 'value="ساراکارون"' in again.text
     assert EnrolmentRequest.objects.count() == 1
 
 
 def test_who_acts_for_an_active_firm_may_come_for_it(client):
-    user = build.user(email=EMAIL)
+    user = build.user("سارا کارون", email=EMAIL)
     firm, left = build_firms.firm("کارون داده"), build_firms.firm("رفته", state="suspended")
     for one in (firm, left):
         build_firms.representative(one, user)

@@ -95,7 +95,7 @@ def test_who_is_in_the_course_already_reads_it_alone(client, firm):
     make.enrolment(course, learner_of(full_name="نام پنهان", contact=ADDRESS))
     name(client, firm, course)
 
-    refused = Client().post(link_to())
+    refused = Client().post(link_to(), {"holder": "نام پنهان"})
 
     assert (refused.status_code, Enrolment.objects.count()) == (422, 1)
     assert "قبلاً به این دوره اضافه شده" in refused.text

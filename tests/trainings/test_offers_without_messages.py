@@ -134,7 +134,7 @@ def test_change_names_the_unreachable(one_channel, staff_client):
 
 
 def test_own_unreachable_address_enrols(one_channel, client):
-    client.force_login(build.user(**{"email": None, one_channel.off: ADDRESS[one_channel.off]}))
+    client.force_login(build.user("Sara", **{"email": None, one_channel.off: ADDRESS[one_channel.off]}))
     page = submit_form(client, reverse("trainings:enrol", args=[make.course().slug]), {"full_name": "Sara"})
     assert Enrolment.objects.get().state == "confirmed"
     assert "We have sent" not in page.text

@@ -12,9 +12,9 @@ from core.admin.pages import for_who_may
 from core.refusals import require_reason
 from persian.digits import sent_number
 from persian.numbers import rial
-from persian.text import search_key
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.admin.overview import course_context
+from trainings.domain.names import is_same_name
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services import places, undo
@@ -108,9 +108,11 @@ def enrol(request, course, **who):
     else:
         text = _("The course is full, so %(person)s is on the waiting list.")
     messages.success(request, text % {"person": learner.full_name})
-    if search_key(learner.full_name) != search_key(who["full_name"]):
+    if not is_same_name(learner.full_name, who["full_name"]):
         text = _("These contact details are already registered to %(person)s, so the name you entered was not saved.")
         messages.warning(request, text % {"person": learner.full_name})
+    elif learner.user and not is_same_name(learner.user.full_name, learner.full_name):
+        messages.warning(request, _("These contact details belong to an account with a different name."))
 
 
 def move(request, course, act):

@@ -33,6 +33,7 @@ from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Wri
 from spreadsheets.importing.wizard import import_steps
 from spreadsheets.reading.cells import cell_text
 from spreadsheets.reading.sheets import Kind, Sheet
+from trainings.domain.names import is_same_name
 from trainings.importing.columns import COLUMNS, HEADS
 from trainings.importing.exported import is_export, is_gone
 from trainings.importing.undo import UndoEnrolments, correct_names, renamable
@@ -216,8 +217,19 @@ def compare_names(people: list[Person]) -> None:
     ids = [one.learner for one in people if one.learner]
     names, free = dict(Learner.objects.filter(pk__in=ids).values_list("pk", "full_name")), renamable(ids)
     for one in people:
-        if one.learner and one.learner not in free and search_key(names[one.learner]) != search_key(one.full_name):
+        if one.learner and one.learner not in free and not is_same_name(names[one.learner], one.full_name):
             one.line.warn(_("These contact details are registered under a different name, which will be kept."))
+    compare_account_names({one.contact: one for one in people if one.contact and not one.learner})
+
+
+def compare_account_names(new_people: dict[str, Person]) -> None:
+    """A new learner is linked to the account that has their address, so warn if that is somebody else's."""
+    accounts = User.objects.filter(Q(email__in=new_people) | Q(mobile__in=new_people))
+    for name, *addresses in accounts.values_list("full_name", "email", "mobile"):
+        for address in addresses:
+            one = new_people.get(address or "")
+            if one and not is_same_name(name, one.full_name):
+                one.line.warn(_("These contact details belong to an account with a different name."))
 
 
 def known_learners(people: list[Person]) -> dict[Any, int]:

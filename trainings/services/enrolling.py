@@ -3,7 +3,7 @@
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from persian.text import search_key
+from trainings.domain.names import is_same_name
 from trainings.models import Enrolment
 from trainings.services.learners import learner_of
 from trainings.services.places import EnrolmentRefused, enrol, lock_course
@@ -25,6 +25,6 @@ def enrol_person(*, course, full_name, contact="", user=None, door, firm=None, b
 
 def require_name(learner, full_name):
     """Refuse an address that belongs to somebody of another name. For callers whose users may know that name."""
-    if search_key(learner.full_name) != search_key(full_name):
+    if not is_same_name(learner.full_name, full_name):
         text = _("These contact details belong to someone with a different name. Correct them or leave them blank.")
         raise EnrolmentRefused(text, code="name")

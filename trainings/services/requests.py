@@ -82,11 +82,14 @@ def send_code(*, request):
 
 
 @transaction.atomic
-def complete_request(*, request, user=None):
-    """The place of a request whose contact is proved; twice is once. Raises EnrolmentRefused, ValidationError."""
+def complete_request(*, request, user=None, full_name=""):
+    """The place of a request whose contact is proved; twice is once. Raises EnrolmentRefused, ValidationError.
+
+    ``full_name``: the name for a new learner, if the person confirmed another one than they typed.
+    """
     fresh = EnrolmentRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
     if fresh.enrolment_id is None:
-        who = {"full_name": fresh.full_name, "contact": fresh.contact, "user": user, "firm": fresh.firm}
+        who = {"full_name": full_name or fresh.full_name, "contact": fresh.contact, "user": user, "firm": fresh.firm}
         door = Enrolment.Door.FIRM if fresh.invited_by else Enrolment.Door.PUBLIC
         fresh.enrolment = enrol_person(course=fresh.course, door=door, by=fresh.invited_by or user, **who)
         fresh.save(update_fields=["enrolment"])

@@ -6,6 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
@@ -25,9 +26,11 @@ from post.outcome import can_reach
 from trainings.domain.links import learner_token
 from trainings.domain.standing import stand
 from trainings.models import Course, Enrolment, EnrolmentRequest
+from trainings.services.address_holders import find_other_learner
 from trainings.services.places import EnrolmentRefused, require_firm, require_registration
 from trainings.services.requests import begin_request, complete_request, send_code
 from trainings.views import throttle
+from trainings.views.name_question import must_ask
 
 
 class EnrolForm(forms.Form):
@@ -55,9 +58,9 @@ class EnrolForm(forms.Form):
 
     def __init__(self, *args, user, **kwargs):
         super().__init__(*args, **kwargs)
-        firms = Firm.objects.of(user).active()
-        if user.is_authenticated and firms.exists():
-            self.fields["firm"].queryset = firms
+        self.firms = Firm.objects.of(user).active()
+        if self.firms:
+            self.fields["firm"].queryset = self.firms
         else:
             del self.fields["firm"]
         self.user = user
@@ -94,8 +97,9 @@ def enrol(request, slug):
     courses = Course.objects.visible_to(request.user).with_free(timezone.now()).select_related("provider")
     [course] = stand([get_object_or_404(courses, slug=slug)], today())
     if request.method != "POST":
-        form = EnrolForm(user=request.user, initial=typed_before(request, course))
-        return form_page(request, course, form)
+        begun = begun_request(request, course)
+        form = EnrolForm(user=request.user, initial=typed_before(request, begun))
+        return form_page(request, course, form, is_for_another=bool(begun and begun.confirmed_at))
     form = EnrolForm(request.POST, user=request.user)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
@@ -105,12 +109,17 @@ def enrol(request, slug):
     return form_page(request, course, form)
 
 
-def typed_before(request, course):
+def begun_request(request, course):
+    """The unfinished request that is being corrected. Once its address is proved, only that browser gets it."""
+    key = uuid_of(request.GET.get("from"))
+    asked = course.requests.filter(pk=key, enrolment=None).first() if key else None
+    return asked if asked and (asked.confirmed_at is None or door.is_remembered(request, asked)) else None
+
+
+def typed_before(request, begun):
     """What stands in the form at first: what is known of who is signed in, or of a request that is mended."""
-    begun = uuid_of(request.GET.get("from"))
     if begun:
-        rows = EnrolmentRequest.objects.filter(pk=begun, course=course, confirmed_at=None)
-        return rows.values("full_name", "contact", "firm").first() or {}
+        return {"full_name": begun.full_name, "contact": begun.contact, "firm": begun.firm_id}
     if request.user.is_authenticated:
         return {"full_name": request.user.full_name, "contact": request.user.get_username()}
     return {}
@@ -123,10 +132,12 @@ def uuid_of(text):
         return None
 
 
-def form_page(request, course, form):
+def form_page(request, course, form, *, is_for_another=False):
     context = {
         "course": course,
         "form": form,
+        "firms": form.firms,
+        "is_for_another": is_for_another,
         "closed": "" if form.is_bound else closed_because(course, form),
         "sample": course.is_sample,
         "room": "trainings",
@@ -162,7 +173,8 @@ def begin(request, course, values):
             is_proved=is_proved,
         )
         if is_proved:
-            complete_request(request=asked, user=request.user)
+            if not find_other_learner(asked, request.user):
+                complete_request(request=asked, user=request.user)
             door.remember(request, asked)
     return redirect("trainings:enrol_code", course.slug, asked.pk)
 
@@ -176,19 +188,35 @@ def enrol_code(request, slug, pk):
     if asked.enrolment_id and request.method != "POST":
         return result_page(request, asked)
     form = door.CodeForm(request.POST if request.method == "POST" else None)
+    is_proved = asked.confirmed_at and door.is_remembered(request, asked)
+    user = request.user if asked.contact in confirmed_addresses(request.user) else None
     if request.method != "POST":
-        return code_page(request, asked, form)
+        holder = find_other_learner(asked, user) if is_proved else ""
+        return name_page(request, asked, holder) if holder else code_page(request, asked, form)
     if request.POST.get("go") == "resend":
         return door.send_again(request, asked, throttle.may, lambda: send_code(request=asked), request.path)
-    is_proved = asked.confirmed_at and door.is_remembered(request, asked)
     if is_proved or door.prove(request, asked, form, throttle.may):
+        holder = find_other_learner(asked, user)
         try:
-            complete_request(request=asked)
+            if not must_ask(request, holder):
+                complete_request(request=asked, user=user, full_name=holder)
             return redirect("trainings:enrol_code", slug, pk)
         except ValidationError as refusal:
             asked.refresh_from_db()
             return code_page(request, asked, form, refusals=refusal.messages, status=REFUSED)
     return code_page(request, asked, form, status=REFUSED)
+
+
+def name_page(request, asked, holder):
+    context = {
+        "asked": asked,
+        "course": asked.course,
+        "holder": holder,
+        "form_url": reverse("trainings:enrol", args=[asked.course.slug], query={"from": asked.pk}),
+        "sample": asked.course.is_sample,
+        "room": "trainings",
+    }
+    return render(request, "trainings/enrol_name.html", context)
 
 
 def code_page(request, asked, form, *, status=200, **context):

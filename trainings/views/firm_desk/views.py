@@ -29,6 +29,7 @@ from persian.digits import localised
 from persian.jalali import today
 from persian.numbers import rial
 from post.outcome import can_reach
+from trainings.domain.names import is_same_name
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services.enrolling import enrol_person
@@ -214,7 +215,12 @@ def invite_row(request, firm, course, form):
     if not throttle.may(request, "begin", key=facts["contact"]):
         raise ValidationError(too_many(max(wait_of(request), 1)))
     key = uuid.UUID(hex=key_of(request, firm, course, form)[:32])
-    invite_colleague(pk=key, course=course, firm=firm, by=request.user, language=get_language(), **facts)
+    asked = invite_colleague(pk=key, course=course, firm=firm, by=request.user, language=get_language(), **facts)
+    if not is_same_name(asked.full_name, facts["full_name"]):
+        text = _(
+            "You have already invited %(person)s with this email or mobile number. Enter another, or leave it empty."
+        )
+        raise ValidationError(text % {"person": asked.full_name}, code="name")
 
 
 @transaction.atomic
@@ -232,6 +238,7 @@ def enrol_once(request, firm, course, form):
 def key_of(request, firm, course, form):
     """What makes two posts one: the page that was opened and the row; nothing of another firm or course meets it."""
     facts = [request.user.pk, firm.pk, course.pk, request.POST.get("key") or uuid.uuid4().hex, form.prefix]
+    facts.append(form.cleaned_data["full_name"])  # after Back, the same row can name another person
     return hashlib.sha256("/".join(map(str, facts)).encode()).hexdigest()
 
 

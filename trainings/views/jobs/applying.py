@@ -19,10 +19,12 @@ from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in
 from persian.direction import contact
 from trainings.models import Application, Vacancy
+from trainings.services.address_holders import find_other_applicant
 from trainings.services.applications import begin_application, hold_file, send_application, send_code
 from trainings.views import throttle
 from trainings.views.enrolling.views import uuid_of
 from trainings.views.jobs.forms import ApplyForm
+from trainings.views.name_question import must_ask
 
 TYPED = ("full_name", "contact", "text", "shows_courses")
 
@@ -40,7 +42,9 @@ def job_apply(request: HttpRequest, number: int) -> HttpResponse:
         return closed_form(request, reason, back=reverse("trainings:job_list"), form=ApplyForm())
     draft = draft_of(request, vacancy)
     if not is_post:
-        return form_page(request, vacancy, ApplyForm(initial=typed_before(request, draft), draft=draft))
+        form = ApplyForm(initial=typed_before(request, draft), draft=draft)
+        is_for_another = bool(draft and draft.confirmed_at and find_other_applicant(draft))
+        return show(request, "apply", vacancy, form=form, is_for_another=is_for_another)
     form = ApplyForm(request.POST, request.FILES, draft=draft)
     if form.is_valid():
         with refusal_in(form):
@@ -107,7 +111,8 @@ def begin(request: HttpRequest, vacancy: Vacancy, form: ApplyForm) -> HttpRespon
         **{name: values[name] for name in TYPED},
     )
     if is_proved:
-        send_application(application=application)
+        if not find_other_applicant(application):
+            send_application(application=application)
         door.remember(request, application)
     return redirect("trainings:job_apply_code", vacancy.number, application.pk)
 
@@ -123,14 +128,16 @@ def job_apply_code(request: HttpRequest, number: int, pk: uuid.UUID) -> HttpResp
         is_own = door.is_remembered(request, application)
         return show(request, "applied", vacancy, is_own=is_own, is_addition=application.addition_to_id is not None)
     form = door.CodeForm(request.POST if is_post else None)
+    is_proved = application.confirmed_at and door.is_remembered(request, application)
     if not is_post:
-        return code_page(request, application, form)
+        holder = find_other_applicant(application) if is_proved and vacancy.is_offered else ""
+        return name_page(request, application, holder) if holder else code_page(request, application, form)
     if request.POST.get("go") == "resend":
         return send_again(request, application)
-    is_proved = application.confirmed_at and door.is_remembered(request, application)
     if is_proved or door.prove(request, application, form, throttle.may):
         try:
-            send_application(application=application)
+            if not must_ask(request, find_other_applicant(application)):
+                send_application(application=application)
             return redirect("trainings:job_apply_code", number, pk)
         except ValidationError as refusal:
             return code_page(request, application, form, refusals=refusal.messages, status=REFUSED)
@@ -143,6 +150,12 @@ def send_again(request: HttpRequest, application: Application) -> HttpResponse:
         return throttle.too_many(request)
     is_sent = send_code(application=application)
     return redirect(f"{request.path}?sent={'1' if is_sent else '0'}")
+
+
+def name_page(request: HttpRequest, application: Application, holder: str) -> HttpResponse:
+    vacancy = application.vacancy
+    form_url = reverse("trainings:job_apply", args=[vacancy.number], query={"from": str(application.pk)})
+    return show(request, "apply_name", vacancy, application=application, holder=holder, form_url=form_url)
 
 
 def code_page(

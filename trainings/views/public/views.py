@@ -22,6 +22,7 @@ from council.registries.panels import Panels
 from council.views.public.feeds import ClusterFeed
 from council.views.public.meetings import calendar_response
 from members.domain.capability_tree import read_tree
+from members.models import Firm
 from persian.cities import city_name
 from persian.jalali import day_and_month, format_day, today
 from trainings.domain.entries import entry_of
@@ -173,6 +174,7 @@ def course_detail(request, slug):
         "taken": course.seats - course.free,
         "plan": plans.first() if course.plan_id else None,
         "json_ld": mark_safe(course_data(course, sessions)),  # noqa: S308  (its signs are escaped as JSON)
+        "firms": Firm.objects.of(request.user).active() if course.standing.is_open else [],
         "panels": course_panels.of(course, request.user),
     }
     return render(request, "trainings/course_detail.html", context)
