@@ -26,6 +26,8 @@ from persian.forms import NormalisedCharField
 class PaperForm(forms.Form):
     """Upload an attachment while the minutes are open."""
 
+    field_order = ["upload", "is_shared"]  # as the last field, the box can be hidden behind the sticky button
+
     upload = forms.FileField(label=gettext_lazy("file"), widget=forms.FileInput({"accept": ACCEPTED}))
     caption = NormalisedCharField(label=gettext_lazy("file description"), max_length=200, required=False)
     agenda_item = forms.ModelChoiceField(
