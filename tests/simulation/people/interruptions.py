@@ -46,7 +46,7 @@ class Interruptions:
         self.require(not Message.objects.filter(pk__gt=message.pk, to=message.to).exists())
         browser, outbox = self.as_person(self.secretary), url("admin:post_message_changelist")
         browser.post(outbox, {"action": "cancel", "_selected_action": message.pk})
-        page = browser.post(outbox, {"action": "restore", "_selected_action": message.pk})
+        page = browser.post(f"{outbox}?state__exact=dropped", {"action": "restore", "_selected_action": message.pk})
         page.form("why").submit({"why": self.unique("reason")})
         assert waiting_messages().filter(pk=message.pk).exists()
 
