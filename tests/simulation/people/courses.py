@@ -56,25 +56,18 @@ class CourseActions:
         browser = self.as_person(person) if self.chance(0.5) else self.as_visitor(person)
         self.note(f"{person} in {course.title}{'' if browser.user else ' by code'}")
         form = browser.open(url("trainings:enrol", course.row.slug)).form("full_name")
+        if browser.user and before % 2 == 0:
+            form = self.type_another_name(form, address)
         self.confirm_by_code(self.send(form, {"full_name": person.name, "contact": address}), address)
         self.note_enrolment(course, person, before)
 
-    @action(weight=3)
-    def enrol_under_another_name(self):
-        """Nobody is enrolled until the owner of the address says that it is them."""
-        course = self.pick(self.current("course"))
-        person = self.pick_person(lambda one: one.user and not self.is_enrolled(course, one))
-        name = self.unique("Employee")
-        before = course.fresh().last_number
-        self.note(f"{person} types {name} in {course.title}")
-        form = self.as_person(person).open(url("trainings:enrol", course.row.slug)).form("full_name")
-        page = self.send(form, {"full_name": name, "contact": person.address})
-        assert course.fresh().last_number == before, f"{name} was enrolled with the address of {person}."
-        self.require(not page.find_form("code"))
-        self.send(page.form(button="holder"), {"holder": person.name})
-        self.note_enrolment(course, person, before)
-        assert self.enrolment_of(course, person).learner.full_name == person.name
+    def type_another_name(self, form, address):
+        """Nobody is enrolled, and a no leads back to the form, which is returned."""
+        before = Enrolment.objects.count()
+        page = form.submit({"full_name": "An Employee", "contact": address}).accepted()
+        assert Enrolment.objects.count() == before, f"An employee was enrolled with {address}."
         self.reach("somebody was asked whose address it is")
+        return page.browser.open(next(link for link in page.links if "?from=" in link)).form("full_name")
 
     @action(weight=6)
     def send_colleague_to_course(self):
