@@ -159,7 +159,7 @@ class User(AbstractBaseUser, PermissionsMixin):
         return self.email == pseudonym_address(self.pk)
 
     def is_named(self, name: str) -> bool:
-        return is_same_name(self.full_name, name, max_letters=0)
+        return is_same_name(self.full_name, name)
 
     def add_former_name(self, name: str) -> None:
         """Call after a change of name, and then save. Records without an account keep the name of their day."""

@@ -18,7 +18,7 @@ MALE_TITLES = {search_key(title) for title in ("آقا", "آقای", "mr")}
 FEMALE_TITLES = {"خانم", "بانو", "mrs", "ms", "miss"}
 
 
-def is_same_name(old: str, new: str, *, max_letters: int = 1) -> bool:
+def is_same_name(old: str, new: str, *, max_letters: int = 0) -> bool:
     """Whether only titles, spaces and ``max_letters`` letters differ.
 
     Names lie closer together than words do: two letters turn Karimi into Rahimi.
@@ -36,7 +36,7 @@ def is_compatible_name(one: str, other: str) -> bool:
     """Whether the names are the same, or one is a shorter form of the other, such as the surname alone."""
     first, second = (set(re.findall(r"\w+", TITLE.sub("", search_key(name)))) for name in (one, other))
     is_shorter = (first < second or second < first) and not is_other_gender(one, other)
-    return is_shorter or is_same_name(one, other, max_letters=0)
+    return is_shorter or is_same_name(one, other)
 
 
 def is_other_gender(one: str, other: str) -> bool:

@@ -48,7 +48,7 @@ class AddressChange:
         return [self.user.full_name, *self.user.former_names]
 
     def is_own_name(self, name: str) -> bool:
-        if self.successor and is_same_name(self.successor, name, max_letters=0):
+        if self.successor and is_same_name(self.successor, name):
             return False
         return any(is_compatible_name(own, name) for own in self.names)
 

@@ -52,7 +52,7 @@ def follow_address(change):
             return seat.user_id == change.user.pk
         # Every name that the account has had must fit, or renaming it would divert another member's ballots.
         spellings = [seat.person, seat.person_en or seat.person]
-        return all(any(is_same_name(name, one, max_letters=0) for one in spellings) for name in change.names)
+        return all(any(is_same_name(name, one) for one in spellings) for name in change.names)
 
     field = "email" if change.is_email else "mobile"
     change.move(change.select(Seat.objects.filter(**{field: change.old}), is_own), field)

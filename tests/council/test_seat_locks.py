@@ -192,27 +192,27 @@ def test_report_outside_the_term_locks_nothing(decision, supervisor):
 
 
 def test_spellings_are_the_same_name():
-    assert is_same_name("سارا احمدی", "سرکار خانم دکتر سارا احمدی")
-    assert is_same_name("علی موسوی", "حجت الاسلام سید علی موسوی")
-    assert is_same_name("سید علی موسوی", "سیدعلی موسوی")
-    assert is_same_name("محمد رضا کریمی", "محمدرضا كريمي")
-    assert is_same_name("سرین صادقی", "نسرین صادقی")
-    assert is_same_name("دکنر سارا احمدی", "دکتر سارا احمدی")
-    assert is_same_name("مهندس علی احمدی", "دکتر علی احمدی")
-    assert is_same_name("Sara Ahmdai", "Sara Ahmadi")
-    assert is_same_name("زهرا آقا محمدی", "خانم زهرا آقا محمدی")
-    assert is_same_name("Dr. Sara Ahmadi", "Sara Ahmadi")
+    assert is_same_name("سارا احمدی", "سرکار خانم دکتر سارا احمدی", max_letters=1)
+    assert is_same_name("علی موسوی", "حجت الاسلام سید علی موسوی", max_letters=1)
+    assert is_same_name("سید علی موسوی", "سیدعلی موسوی", max_letters=1)
+    assert is_same_name("محمد رضا کریمی", "محمدرضا كريمي", max_letters=1)
+    assert is_same_name("سرین صادقی", "نسرین صادقی", max_letters=1)
+    assert is_same_name("دکنر سارا احمدی", "دکتر سارا احمدی", max_letters=1)
+    assert is_same_name("مهندس علی احمدی", "دکتر علی احمدی", max_letters=1)
+    assert is_same_name("Sara Ahmdai", "Sara Ahmadi", max_letters=1)
+    assert is_same_name("زهرا آقا محمدی", "خانم زهرا آقا محمدی", max_letters=1)
+    assert is_same_name("Dr. Sara Ahmadi", "Sara Ahmadi", max_letters=1)
 
 
 def test_other_people_are_not():
-    assert not is_same_name("سارا احمدی", "مریم احمدی")
-    assert not is_same_name("آقای احمدی", "خانم احمدی")
-    assert not is_same_name("رضا کریمی", "محمد رضا کریمی")
-    assert not is_same_name("Sara Ahmadi", "Ahmadi")
-    assert not is_same_name("Mr Ahmadi", "Ms Ahmadi")
-    assert not is_same_name("حسن احمدی", "حسین محمدی")
-    assert not is_same_name("Reza Karimi", "Reza Rahimi")
-    assert not is_same_name("Member 1", "Member 2")
+    assert not is_same_name("سارا احمدی", "مریم احمدی", max_letters=1)
+    assert not is_same_name("آقای احمدی", "خانم احمدی", max_letters=1)
+    assert not is_same_name("رضا کریمی", "محمد رضا کریمی", max_letters=1)
+    assert not is_same_name("Sara Ahmadi", "Ahmadi", max_letters=1)
+    assert not is_same_name("Mr Ahmadi", "Ms Ahmadi", max_letters=1)
+    assert not is_same_name("حسن احمدی", "حسین محمدی", max_letters=1)
+    assert not is_same_name("Reza Karimi", "Reza Rahimi", max_letters=1)
+    assert not is_same_name("Member 1", "Member 2", max_letters=1)
 
 
 def test_closed_year_locks_the_first_year(staff_client):

@@ -11,10 +11,10 @@ from core.admin.actions import Action, Actions
 from core.admin.pages import for_who_may
 from core.refusals import require_reason
 from persian.digits import sent_number
+from persian.names import is_same_name
 from persian.numbers import rial
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.admin.overview import course_context
-from trainings.domain.names import is_same_name
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services import places, undo

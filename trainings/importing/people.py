@@ -24,6 +24,7 @@ from members.registries.lists import ENDINGS
 from persian.digits import localised
 from persian.direction import contact
 from persian.identifiers import canonical_code
+from persian.names import is_same_name
 from persian.text import search_key
 from persian.wording import gettext as _
 from persian.wording import ngettext, pgettext, released
@@ -33,7 +34,6 @@ from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Wri
 from spreadsheets.importing.wizard import import_steps
 from spreadsheets.reading.cells import cell_text
 from spreadsheets.reading.sheets import Kind, Sheet
-from trainings.domain.names import is_same_name
 from trainings.importing.columns import COLUMNS, HEADS
 from trainings.importing.exported import is_export, is_gone
 from trainings.importing.undo import UndoEnrolments, correct_names, renamable

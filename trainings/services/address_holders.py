@@ -5,7 +5,7 @@ Each function returns that person's name, or "" if there is nothing to ask. Show
 
 from accounts.models import User, canonical
 from accounts.services import confirmed_addresses
-from trainings.domain.names import is_same_name
+from persian.names import is_same_name
 from trainings.models import Application, EnrolmentRequest, Learner
 from trainings.services.learners import find_learner_row
 

@@ -3,7 +3,7 @@
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from trainings.domain.names import is_same_name
+from persian.names import is_same_name
 from trainings.models import Enrolment
 from trainings.services.learners import learner_of
 from trainings.services.places import EnrolmentRefused, enrol, lock_course

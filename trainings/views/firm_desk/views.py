@@ -27,9 +27,9 @@ from members.models import Firm
 from members.views.desk.views import own_firm
 from persian.digits import localised
 from persian.jalali import today
+from persian.names import is_same_name
 from persian.numbers import rial
 from post.outcome import can_reach
-from trainings.domain.names import is_same_name
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services.enrolling import enrol_person
