@@ -158,6 +158,10 @@ class User(AbstractBaseUser, PermissionsMixin):
         """Whether the person's data was replaced by a number."""
         return self.email == pseudonym_address(self.pk)
 
+    @property
+    def formerly_verified(self) -> "models.QuerySet[EarlierAddress]":
+        return self.earlier_addresses.filter(was_verified=True)
+
     def is_named(self, name: str) -> bool:
         return is_same_name(self.full_name, name)
 
@@ -194,6 +198,7 @@ class EarlierAddress(models.Model):
     address = models.CharField(max_length=254)
     until = models.DateTimeField(default=timezone.now)
     is_replaced = models.BooleanField(default=True, db_default=True)  # see ``accounts.registries.address_changes``
+    was_verified = models.BooleanField(default=True, db_default=True)  # if not, it only pauses a firm's contact
 
     class Meta:
         verbose_name = _("previous email or mobile")

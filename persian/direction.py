@@ -45,6 +45,8 @@ def reference(number: object, language: str | None = None) -> str:
 def contact(value: object, language: str | None = None) -> str:
     """A telephone or an e-mail address as people read it: ``+989161234567`` is «۰۹۱۶۱۲۳۴۵۶۷»."""
     text = "" if value is None else str(value)
+    if text.endswith("@removed.invalid"):  # a placeholder
+        return "–"
     if "@" in text:
         return left_to_right(text, language)
     return reference(_MOBILE.sub(r"0\1", text), language)

@@ -50,7 +50,6 @@ class Question:
         sentences = [text % {"name": isolate(self.user), "left": join_names(left)}]
         if self.user.former_names:
             sentences.append(_("Its former names: %(names)s.") % {"names": join_names(self.user.former_names)})
-        sentences.append(_("Is this the same person?") if self.for_staff else _("Is this your own account?"))
         return " ".join(sentences)
 
     @property
@@ -119,8 +118,8 @@ def require_same_person(user: User, full_name: str, same_person: str) -> None:
     question = Question(user, for_staff=True)
     if question.resolve(full_name, same_person) != Answer.YES:
         text = _(
-            "Each person needs their own account. End this one’s access. Under “Users”, delete the email or number "
-            "that has passed on, and close the account if it has no other. Then add the new person."
+            "Each person needs their own account: choose theirs, or add it under “Users”. If this account’s email or "
+            "number has passed to them, first follow “When someone leaves” in Help."
         )
         raise question.error(text, "other_person")
 

@@ -18,7 +18,7 @@ from accounts.domain.verified_addresses import can_get_code, proved_addresses
 from accounts.forms.same_person import SamePersonForm, UnaskedInput
 from accounts.models import User, placeholder_address
 from accounts.notifications.letters import notify
-from accounts.services.mistyped_address import has_lasting_credentials
+from accounts.services.mistyped_address import has_lasting_credentials, last_verified_address
 from accounts.services.sessions import end_sessions
 from core.governance import gettext_lazy as _
 from persian.direction import contact
@@ -123,9 +123,10 @@ class UserForm(SamePersonForm, forms.ModelForm):
             "owner": gettext("Yes. Keep their second factors."),
             "stranger": gettext("No, the address was wrong. Remove the password and second factors set since then."),
         }
-        question = gettext("This account was activated on %(when)s, and uses %(address)s. Was that the right person?")
+        facts = {"when": format_moment(user.activated_at), "address": contact(last_verified_address(user))}
         field = self["activated_by"]
-        field.label = question % {"when": format_moment(user.activated_at), "address": contact(user.get_username())}
+        field.label = gettext("Did the right person activate this account?")
+        field.help_text = gettext("It was activated on %(when)s, and has used %(address)s.") % facts
         field.field.widget = forms.RadioSelect(choices=list(choices.items()))
         field.field.required = True
         if self.cleaned_data["activated_by"] not in choices:

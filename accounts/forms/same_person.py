@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from accounts.domain.identity import FIELD, Question, QuestionError, require_same_person
+from accounts.domain.identity import FIELD, Question, QuestionError
 
 
 class UnaskedInput(forms.HiddenInput):
@@ -25,13 +25,9 @@ class SamePersonForm(forms.Form):
         field.widget = forms.RadioSelect(choices=question.choices)
         field.required = True
         field.error_messages["required"] = _("Choose an answer to continue.")
-        self[FIELD].label = question.text
-
-    def check_chosen_account(self, name: str) -> None:
-        """For ``clean()``, where staff pick the account from a list of names in this field."""
-        user = self.cleaned_data.get(name)
-        if user and name in self.changed_data:
-            require_same_person(user, user.full_name, self.cleaned_data.get(FIELD, ""))
+        self[FIELD].help_text = question.text
+        if not question.for_staff:
+            self[FIELD].label = _("Is this your own account?")
 
     def add_error(self, field: Any, error: Any) -> None:
         super().add_error(field, error)

@@ -21,6 +21,11 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.AddField(
+            model_name="earlieraddress",
+            name="was_verified",
+            field=models.BooleanField(db_default=True, default=True),
+        ),
+        migrations.AddField(
             model_name="user",
             name="activated_at",
             field=models.DateTimeField(blank=True, editable=False, null=True, verbose_name="last activated at"),

@@ -1,7 +1,7 @@
 """A verified change of email address or mobile number reaches every app, and the messages still in the outbox."""
 
 import dataclasses
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Any
 
@@ -20,8 +20,9 @@ class AddressChange:
     """``old`` was verified as the user's and no longer is; ``new`` is the verified address of the same type.
 
     ``new`` is empty if staff removed the address or typed one that is not verified yet. The change is then reported
-    a second time once there is a new one. ``fallback`` is set if the address was deleted: the account's other verified
-    address, or its placeholder. ``successor`` is the name of the person who takes the address over, if known.
+    a second time once there is a new one. ``fallback`` is set if the address was deleted: rows wait at the account's
+    placeholder, and go from there to the next address that is verified. ``successor`` is the name of the person who
+    takes the address over, if known.
 
     An office's address may already be a successor's. Handlers pick the user's rows with ``select()`` or ``named()``,
     which collect the others in ``left_behind``. If there are any, messages and subscriptions that name nobody stay too.
@@ -48,9 +49,9 @@ class AddressChange:
         return [self.user.full_name, *self.user.former_names]
 
     def is_own_name(self, name: str) -> bool:
-        if self.successor and is_same_name(self.successor, name):
-            return False
-        return any(is_compatible_name(own, name) for own in self.names)
+        """A successor may have put her name on the account; then only its other names count."""
+        names = [own for own in self.names if not is_same_name(own, self.successor)] or self.names
+        return any(is_compatible_name(own, name) for own in names)
 
     def select(self, rows: QuerySet[Any], is_own: Callable[[Any], bool]) -> QuerySet[Any]:
         """The user's own among ``rows``, which are at the old address."""
@@ -86,30 +87,34 @@ def handlers() -> dict[str, Callable[[AddressChange], object]]:
 
 
 @transaction.atomic
-def follow(user: User, verified: set[str], *, successor: str = "") -> None:
-    """Report each of the user's former addresses that has not been replaced yet. ``verified``: those of today."""
+def follow(user: User, verified: set[str], *, added: Collection[str] = (), successor: str = "") -> None:
+    """Report each of the user's former addresses that has not been replaced yet. ``verified``: those of today.
+
+    ``added``: those that have just been verified.
+    """
+    placeholder = placeholder_address(user.pk)
+    if added and user.earlier_addresses.filter(address=placeholder).exists():
+        report(AddressChange(user, placeholder, "", fallback=min(added)))
     for earlier in user.earlier_addresses.filter(is_replaced=False).order_by("until"):
         new = next((one for one in verified if ("@" in one) == ("@" in earlier.address)), "")
         holders = User.objects.exclude(pk=user.pk).filter(Q(email=earlier.address) | Q(mobile=earlier.address))
-        fallback = fallback_for(user, earlier.address, verified)
-        if earlier.address not in (*verified, fallback):
+        if earlier.address not in verified:
+            is_deleted = (user.email if "@" in earlier.address else user.mobile) in (None, placeholder)
+            if is_deleted:
+                user.earlier_addresses.get_or_create(address=placeholder)
+            fallback = placeholder if is_deleted else ""
             change = AddressChange(user, earlier.address, new, fallback, successor, left_behind=list(holders))
-            if fallback == placeholder_address(user.pk):  # the rows follow from there to the next verified address
-                user.earlier_addresses.update_or_create(address=fallback, defaults={"is_replaced": False})
             if not holders:
-                for handler in handlers().values():
-                    handler(change)
+                report(change)
             move_messages(earlier, new, is_shared=bool(change.left_behind))
         if new:
             earlier.is_replaced = True
             earlier.save(update_fields=["is_replaced"])
 
 
-def fallback_for(user: User, old: str, verified: set[str]) -> str:
-    """Empty if an address of the same type has replaced ``old``, verified or not."""
-    placeholder = placeholder_address(user.pk)
-    replacement = user.email if "@" in old else user.mobile
-    return next(iter(verified), placeholder) if replacement in (None, placeholder) else ""
+def report(change: AddressChange) -> None:
+    for handler in handlers().values():
+        handler(change)
 
 
 def move_messages(earlier: EarlierAddress, new: str, *, is_shared: bool = False) -> None:
@@ -125,10 +130,10 @@ def move_messages(earlier: EarlierAddress, new: str, *, is_shared: bool = False)
         written.update(author=earlier.user, author_address="")
         to_old.filter(then, owner=None).update(owner=earlier.user)
     to_old.filter(owner=earlier.user).codes().drop(Message.DropReason.ADDRESS_CHANGED)
-    if not new:
-        return
     unsent = Message.objects.filter(state__in=[Message.State.WAITING, Message.State.FAILED])
     unsent.filter(author=earlier.user, reply_to=old).update(reply_to=new)
+    if not new:
+        return
     for message in (unsent & to_old).filter(owner=earlier.user):
         texts = {name: readdress(getattr(message, name), old, new) for name in ("body", "attachment")}
         unsent.filter(pk=message.pk).update(to=new, **texts)

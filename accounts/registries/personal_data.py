@@ -55,7 +55,7 @@ def addresses_of(user):
     Found once: what one room takes out, the next one still has to look for.
     """
     if not hasattr(user, "had_addresses"):
-        found = proved_addresses(user) | set(user.earlier_addresses.values_list("address", flat=True))
+        found = proved_addresses(user) | set(user.formerly_verified.values_list("address", flat=True))
         for finder in _finders.values():
             found |= {address for address in finder(user) if address}
         others = get_user_model().objects.exclude(pk=user.pk)
@@ -110,7 +110,7 @@ def forget_letters(addresses, pseudonym, user=None):
 
 def forget_earlier(user):
     """Of an address that somebody else has today only the letters from this person's time are taken."""
-    for earlier in user.earlier_addresses.all():
+    for earlier in user.formerly_verified:
         letters = Message.objects.filter(to=earlier.address, created_at__lte=earlier.until, owner=None)
         blank_letters(letters, to=pseudonym_address(user.pk))
         blank_letters(Message.objects.filter(author_address=earlier.address, created_at__lte=earlier.until))

@@ -56,7 +56,7 @@ def needs_password(user: User) -> bool:
     An earlier link must not work again if staff put its address back.
     """
     is_uninvited = user.invited_at is None and user.has_usable_password()
-    return is_uninvited and user.earlier_addresses.exists() and not proved_addresses(user)
+    return is_uninvited and user.formerly_verified.exists() and not proved_addresses(user)
 
 
 def needs_invitation(user: User, contact: str) -> bool:
@@ -70,7 +70,7 @@ def needs_invitation(user: User, contact: str) -> bool:
     last = invitations.filter(had_channel).order_by("pk").last()
     if last and (last.to == contact or (last.facts or {}).get("covers_both")):
         return False
-    return user.invited_at is not None or user.earlier_addresses.exists()
+    return user.invited_at is not None or user.formerly_verified.exists()
 
 
 @transaction.atomic
@@ -79,7 +79,7 @@ def confirm_by_password(user: User, contact: str) -> None:
     if is_reachable(user):
         return
     proved = proved_addresses(user)
-    if contact not in proved and (proved or user.earlier_addresses.exists()):
+    if contact not in proved and (proved or user.formerly_verified.exists()):
         confirm(user, contact)
         record_change(user, by=user, old="", new="contact confirmed by password")
 
@@ -106,7 +106,7 @@ def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
     if needs_password(user) or (not by_link and needs_invitation(user, contact)):
         raise ValidationError(_("Sign in with your password first, or ask the secretariat for an invitation."))
     factors = Authenticator.objects.filter(user=user)
-    if factors.exists() and not user.earlier_addresses.exists():
+    if factors.exists() and not user.formerly_verified.exists():
         factors.delete()
         record_change(user, by=None, old="second factor", new="no second factor", why="the address was proved anew")
     end_sessions(user)
@@ -135,19 +135,19 @@ def settle_addresses(user: User, before: Iterable[str] = (), *, successor: str =
     verified = proved_addresses(user)
     for address in set(before) - verified:
         note_earlier(user, address)
-    address_changes.follow(user, verified, successor=successor)
+    address_changes.follow(user, verified, added=verified - set(before), successor=successor)
 
 
 def note_unverified(user: User, address: str | None) -> None:
     """Record an address that passes on before it was verified, so that a firm still knows its leaver's contact."""
     if address and not proved_addresses(user) and (affiliations.ended(user) or affiliations.current(user)):
-        user.earlier_addresses.get_or_create(address=address)
+        user.earlier_addresses.get_or_create(address=address, defaults={"was_verified": False})
 
 
 def note_earlier(user: User, address: str | None) -> None:
     """Record a former address of the user."""
     if address:
-        facts = {"until": timezone.now(), "is_replaced": False}
+        facts = {"until": timezone.now(), "is_replaced": False, "was_verified": True}
         user.earlier_addresses.update_or_create(address=address, defaults=facts)
 
 

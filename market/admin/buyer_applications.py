@@ -87,23 +87,26 @@ def approve(request: Any, application: BuyerApplication, institution: Institutio
         messages.warning(request, text)
         return redirect(PAGE)
 
-    def save(form: ApprovalForm) -> None:
+    def save(form: ApprovalForm) -> User:
         services.approve_application(
             application=application, institution=institution, by=request.user, same_person=form.cleaned_data[FIELD]
         )
-        warn_if_locked_out(request, User.objects.find(application.contact))
+        user: User = User.objects.find(application.contact)
+        warn_if_locked_out(request, user)
+        return user
 
-    names = {"person": application.name, "institution": institution, "address": contact(application.contact)}
+    unverified = _("%(address)s is not verified: anyone can type it into an application.")
+    done = _("%(person)s can now post requests for %(institution)s.")
     return confirm_step(
         request,
         model=Need,
         title=_("Buyer applications"),
         subject=f"{application.name} · {institution}",
-        consequences=[_("%(address)s is not verified: anyone can type it into an application.") % names],
+        consequences=[unverified % {"address": contact(application.contact)}],
         form_class=ApprovalForm,
         save=save,
         button=_("Continue"),
-        done=_("%(person)s can now post requests for %(institution)s.") % names,
+        done=lambda user: done % {"person": user, "institution": institution},
         back=reverse(PAGE),
     )
 

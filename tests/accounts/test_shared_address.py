@@ -10,6 +10,7 @@ from accounts.registries.personal_data import pseudonymise_user
 from accounts.services import describe_oneself
 from members.models import RegistrationDraft
 from notices.models import Follower
+from persian.direction import contact
 from persian.names import is_compatible_name
 from post.services import send_later
 from tests.accounts.addresses import change_email
@@ -186,9 +187,10 @@ def test_his_records_leave_an_address_that_passes_on(make):
 
     answer(office.institution("Mina"), "no").accepted()
 
+    edit(office.admin, office.reza, {"language": "fa"})
     for row in rows:
         row.refresh_from_db()
-    assert [row.contact for row in rows] == [MOBILE, EMAIL]
+    assert [contact(row.contact) for row in rows] == ["–", EMAIL]
 
 
 @pytest.mark.parametrize(("field", "address"), [("email", HOME), ("mobile", MOBILE)])
@@ -210,3 +212,23 @@ def test_erasure_finds_the_records_that_wait(office):
     pseudonymise_user(user=office.reza, by=office.clerk)
 
     assert not Application.objects.filter(full_name="Reza").exists()
+
+
+def test_a_mistaken_no_under_his_own_name_leaves_him_his_records(office):
+    office.remove_reza()
+    row, _field = learner(office, "Reza")
+
+    answer(office.institution("Reza"), "no").accepted()
+
+    row.refresh_from_db()
+    assert row.user == office.reza
+
+
+def test_no_reply_to_his_unsent_message_goes_to_her(office):
+    fields = {"author": office.reza, "reply_to": EMAIL}
+    message = send_later(channel="mail", to="firm@example.org", subject="Hi", body="Text", key="his", **fields)
+
+    answer(office.institution("Mina"), "no").accepted()
+
+    message.refresh_from_db()
+    assert message.reply_to == ""

@@ -14,7 +14,7 @@ from django.urls import reverse
 from accounts.domain.roles import FACILITATOR
 from accounts.models import User, placeholder_address
 from accounts.notifications.invitations import tell_appointed
-from accounts.registries.personal_data import pseudonymise_user
+from accounts.registries.personal_data import addresses_of, pseudonymise_user
 from accounts.services import describe_oneself, open_account
 from filing.models import StateChange
 from tests.accounts.codes import letters_to
@@ -157,7 +157,7 @@ def test_the_correction_asks_who_set_a_new_second_factor(office, activated_by, f
     office.edit_reza(language="fa").accepted()
 
     page = office.edit_reza(email=EMAIL)
-    assert "Was that the right person?" in page.text
+    assert "Did the right person activate" in page.text
     assert office.holder is None
     page.form("activated_by").submit({"activated_by": activated_by}).accepted()
 
@@ -234,3 +234,34 @@ def test_readers_see_no_question(office, client):
 
     for name, row in (("accounts_user", office.reza), ("council_seat", build.seat())):
         assert "same person" not in open_page(client, reverse(f"admin:{name}_change", args=[row.pk])).text.lower()
+
+
+def test_an_address_that_was_never_verified_proves_nothing_later(office, settings):
+    settings.SMS_GATEWAY = ""
+    office.reza.emailaddress_set.update(verified=False)
+    office.institution("Reza").accepted()
+
+    edit(office.admin, office.reza, {"is_active": None, "email": ""})
+    edit(office.admin, office.reza, {"is_active": "on", "mobile": MOBILE})
+
+    assert not is_signed_in(sign_in(MOBILE))
+    assert EMAIL not in addresses_of(office.reza)
+
+
+def test_a_correction_in_two_saves_asks_too(office):
+    office.edit_reza(email=TYPO)
+    activate(activation_link(TYPO))
+    TOTP.activate(office.reza, generate_totp_secret())
+    edit(office.admin, office.reza, {"is_active": None, "email": ""})
+
+    assert f"has used {TYPO}" in office.edit_reza(is_active="on", email=EMAIL).text
+
+
+@pytest.mark.parametrize(
+    ("values", "is_asked"),
+    [({"person": "Mina"}, True), ({"person": "Rezaa"}, False), ({"person": "رضا", "person_en": "Reza"}, False)],
+)
+def test_another_name_on_a_seat_with_an_account_asks(office, values, is_asked):
+    url = reverse("admin:council_seat_change", args=[build.seat("Reza", user=office.reza).pk])
+
+    assert bool(choices(submit_form(office.admin, url, values))) == is_asked

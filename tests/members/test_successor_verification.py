@@ -246,3 +246,22 @@ def test_his_mobile_stays_paused_although_he_never_activated_his_account(office,
         answer(office.institution("Mina"), "no").accepted()
 
     assert current_contact(office.firm).mobile == ""
+
+
+def test_closing_and_clearing_his_account_spares_her_invitation(office, client):
+    office.remove_reza()
+    link = office.invite()
+
+    edit(office.admin, office.reza, {"is_active": None, "email": ""})
+
+    submit_form(client, link, {"full_name": "Mina"}).accepted()
+    assert has_access(office.holder)
+
+
+def test_registration_says_so_if_no_new_code_can_be_sent(office, request):
+    page = office.registration("Mina")
+    request.getfixturevalue("no_messages")
+
+    with an_hour_later():
+        assert "cannot send now" in answer(page, "no").text
+    assert office.holder == office.reza

@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from django.http import Http404
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -16,14 +15,14 @@ from django.views.decorators.http import require_safe
 
 from accounts.forms.same_person import SamePersonForm
 from accounts.services.contact_codes import may_guess
-from accounts.services.drafts import KEPT_FOR, AlreadySent, draft_token
+from accounts.services.drafts import AlreadySent, draft_token
 from accounts.views.guards import door
 from accounts.views.guards.closed_forms import closed_form
 from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import add_refusal
 from council.registries.panels import fee_panels
 from members.domain.recipients import represents
-from members.models import Firm, FirmDocument, RegistrationDraft
+from members.models import FirmDocument, RegistrationDraft
 from members.services.drafts import (
     StepChanged,
     add_draft_document,
@@ -38,6 +37,7 @@ from members.services.registration import send_draft
 from members.views.registration import sample, throttle
 from members.views.registration.contact import contact_form, lacks_code, needs_fresh_code, remember_code
 from members.views.registration.forms import DocumentForm
+from members.views.registration.frame import page
 from members.views.registration.steps import (
     BY_KEY,
     PAGES,
@@ -48,7 +48,6 @@ from members.views.registration.steps import (
     capability_groups,
     checked_forms,
     lacks_capabilities,
-    page_of,
     parts_of,
     preview_of,
     problems_of,
@@ -60,8 +59,8 @@ from members.views.registration.steps import (
     typed_of,
     values_of,
 )
-from persian.direction import contact
 from post.channels import can_send_messages
+from post.outcome import can_reach
 
 CONFLICT = 409
 
@@ -111,42 +110,6 @@ with_draft = door.with_draft(
     closed_page=closed_page,
     may_open=may_open,
 )
-
-
-def stepper(draft, token, current):
-    """(step, address, whether something stands in it, whether it is this one) in their order."""
-    done = {*draft.payload, *(["documents"] if "public" in draft.payload else [])}  # optional, so done once passed
-    pages = {page_of(BY_KEY[key]).key for key in done if key in BY_KEY}
-    return [(step, step_address(token, step), step.key in pages, step == page_of(current)) for step in PAGES]
-
-
-def page(request, token, step, template, *, status=200, stored=None, **context):
-    """One step in its frame; ``stored`` is what stands in the draft for it now, which the page carries as a mark."""
-    draft, place = request.draft, PAGES.index(page_of(step))
-    context |= {
-        "sample": False,
-        "contact": contact(draft.contact),
-        "draft": draft,
-        "token": token,
-        "step": step,
-        "stepper": stepper(draft, token, step),
-        "number": place + 1,
-        "count": len(PAGES),
-        "before": PAGES[place - 1] if place else None,
-        "after": PAGES[place + 1] if place + 1 < len(PAGES) else None,
-        "seen": mark_of(stored or {}),
-        "kept_until": timezone.localdate(draft.touched_at + KEPT_FOR),
-        "is_kept": "kept" in request.GET,
-        "asked": asked(draft),
-    }
-    return render(request, template, context, status=status)
-
-
-def asked(draft):
-    """The review that this draft answers, or None for a first application."""
-    if draft.firm_id is None or draft.firm.state not in (Firm.State.MORE_INFORMATION, Firm.State.REJECTED):
-        return None
-    return draft.firm.reviews.filter(act__in=["asked", "rejected"]).last()
 
 
 LONGEST_QUERY = 80
@@ -314,9 +277,8 @@ def check_step(request, token, step):
     if request.method != "POST":
         return check_page(request, token, step)
     go = request.POST.get("go", "send")
-    if go == "resend" or (go == "send" and needs_fresh_code(request) and not may_guess(request.draft)):
-        address = step_address(token, step) + "#code"
-        return door.send_again(request, request.draft, throttle.may, lambda: send_code(draft=request.draft), address)
+    if go == "resend":
+        return resend_code(request, token, step)
     typed = typed_in(step, request.POST) if request.draft.firm_id else {}
     try:
         save_step(draft=request.draft, step=step.key, typed=typed, seen=request.POST.get("seen", ""))
@@ -329,6 +291,18 @@ def check_step(request, token, step):
     return try_to_send(request, token, step)
 
 
+def resend_code(request, token, step):
+    address = step_address(token, step) + "#code"
+    return door.send_again(request, request.draft, throttle.may, lambda: send_code(draft=request.draft), address)
+
+
+def ask_for_fresh_code(request, token, step):
+    if can_reach(request.draft.contact):
+        return resend_code(request, token, step)
+    refusal = _("This needs a new code, which the portal cannot send now. Contact the secretariat.")
+    return check_page(request, token, step, refusals=[refusal], status=REFUSED)
+
+
 def try_to_send(request, token, step):
     """Refused while a step is wrong or the contact is not proved; else the draft becomes an application."""
     forms = checked_forms(request.draft)
@@ -337,6 +311,8 @@ def try_to_send(request, token, step):
     if problems_of([*forms, (step, message)], token):
         typed = code if request.POST.get("code") else None
         return check_page(request, token, step, forms=forms, code=typed, status=REFUSED)
+    if not may_guess(request.draft) and needs_fresh_code(request):
+        return ask_for_fresh_code(request, token, step)
     if (can_send_messages() or needs_fresh_code(request)) and not is_proved(request, code):
         return check_page(request, token, step, forms=forms, code=code, status=REFUSED)
     question = SamePersonForm(request.POST)
