@@ -7,7 +7,13 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from actionplans.importing.activity_rows import add_done_when, continue_activity, describes_work, skip_unused_cells
+from actionplans.importing.activity_rows import (
+    TIMING,
+    add_done_when,
+    continue_activity,
+    describes_work,
+    skip_unused_cells,
+)
 from actionplans.importing.dates import row_period
 from actionplans.importing.quantities import figure_in, unit_around
 from actionplans.importing.rows import PlanRow, plan_rows, rows_of_stated_year
@@ -56,7 +62,7 @@ class PlansOfFile:
     """All plans of a file, found again by number or title. A row without either belongs to the plan above it.
 
     ``unpaid``: rows with an amount but no payer. ``year``: the default for dates. ``bare``: the columns of weights
-    without a percent sign. ``detailed``: the title keys of stored plans that list their activities.
+    without a percent sign. ``stored``: the activities of the year's drafts, by their plan's title key.
     """
 
     def __init__(self, checked: Checked, answers: Answers, year: int) -> None:
@@ -66,7 +72,7 @@ class PlansOfFile:
         self.by_number: dict[int, ReadPlan] = {}
         self.unpaid: list[Line] = []
         self.bare = {"weight", "plan_weight"}
-        self.detailed = find_detailed_plans(year)
+        self.stored = find_draft_activities(year)
 
     def read(self, sheets: list[Sheet]) -> list[ReadPlan]:
         rows = rows_of_stated_year(fold_summaries(plan_rows(sheets, self.checked, self.answers)), self.year)
@@ -128,8 +134,13 @@ class PlansOfFile:
 
     def settle_own_rows(self, plan: ReadPlan) -> None:
         """A plan without activities gets one from its own rows. What no activity takes is listed as skipped."""
-        lines = [] if head_key(plan.title) in self.detailed else sole_activity_lines(plan)
+        key = head_key(plan.title)
+        stored = self.stored.get(key, [])
+        would_delete = len(stored) > 1 or any(head_key(one.title) != key for one in stored)
+        lines = [] if would_delete else sole_activity_lines(plan)
         activity = self.add_sole_activity(plan, *lines) if lines else None
+        if activity and stored and stored[0].plan.year.year == self.year:  # another year's dates are moved later
+            retain_dates(activity, stored[0])
         for row in plan.own_rows:
             if row.line not in lines:
                 skip_unused_cells(row)
@@ -239,23 +250,34 @@ def find_activity(row: PlanRow, plan: ReadPlan) -> Activity | None:
     return activity if first.sheet is row.line.sheet and not is_plans_own else None
 
 
-def find_detailed_plans(year: int) -> set[str]:
-    """Return the title keys of drafts whose activities a sole activity would delete."""
+def find_draft_activities(year: int) -> dict[str, list[Activity]]:
     activities = Activity.objects.filter(plan__year__year=year, plan__state=ActionPlan.State.DRAFT)
-    titles = activities.values_list("plan__title", "title")
-    return {head_key(plan) for plan, activity in titles if head_key(plan) != head_key(activity)}
+    by_plan: dict[str, list[Activity]] = {}
+    for activity in activities.select_related("plan__year"):
+        by_plan.setdefault(head_key(activity.plan.title), []).append(activity)
+    return by_plan
+
+
+def retain_dates(activity: Activity, stored: Activity) -> None:
+    """Take the dates that the file leaves out from the draft, unless the finish would come before the start."""
+    start = activity.start or (None if stored.is_start_blank else stored.start)
+    finish = activity.finish or stored.finish
+    if start is None or start <= finish:
+        activity.start = start  # type: ignore[assignment]  # ``settle_days`` fills a blank
+        activity.finish = finish
 
 
 def sole_activity_lines(plan: ReadPlan) -> list[Line]:
     """Return the rows that make up the activity of a plan that lists none.
 
-    They come from one kind of sheet, so that a deadline in a sheet of indicators does not extend the plan.
+    Its dates come from one kind of sheet, so that a deadline in a sheet of indicators does not extend the plan.
     """
     if plan.activities or not plan.title:
         return []
     rows = [row for row in plan.own_rows if row.is_plan or (row.line is plan.line and not row.is_continuation)]
     lines = [line for row in rows for line in (row.line, *row.line.continuations) if describes_work(line)]
-    return [line for line in lines if line.sheet.kind == lines[0].sheet.kind]
+    dated = [line for line in lines if any(map(line.has, TIMING))]
+    return [line for line in lines if line not in dated or line.sheet.kind == dated[0].sheet.kind]
 
 
 def settle_contact(plan: ReadPlan) -> None:

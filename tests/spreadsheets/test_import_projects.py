@@ -146,3 +146,41 @@ def test_dated_indicators_keep_a_drafts_activities(upload):
 def test_second_file_moves_a_project(upload):
     upload([DATED, ["Fair", *SPRING]]).accept()
     assert upload([DATED, ["Fair", *SUMMER]]).choose("replace").accept() == [("Fair", "Fair", 100, *SUMMER)]
+
+
+@pytest.mark.parametrize(
+    ("cells", "dates"),
+    [
+        ({"Assigned to": "Sara"}, SPRING),
+        ({"Deadline": "1404/11/01"}, [SPRING[0], "1404/11/01"]),
+        ({"Start": "1404/11/01"}, ["1404/11/01", "1404/12/29"]),
+    ],
+)
+def test_second_file_retains_omitted_dates(upload, cells, dates):
+    upload([DATED, ["Fair", *SPRING]]).accept()
+    wizard = upload([["Project", *KPI, *cells], ["Fair", *VISITS, *cells.values()]])
+    assert wizard.choose("replace").accept() == [("Fair", "Fair", 100, *dates)]
+
+
+def test_another_years_file_moves_no_stored_date(upload):
+    upload([DATED, ["Fair", *SPRING]]).accept()
+    wizard = upload([DATED, ["Fair"], ["Course", "1403/04/01", "1403/05/31"]]).choose("replace")
+    assert wizard.accept()[0] == ("Fair", "Fair", 100, "1404/01/01", "1404/12/29")
+
+
+def test_second_file_leaves_a_start_blank(upload):
+    rows = [["Project", "Deadline"], ["Fair", SPRING[1]]]
+    upload(rows).accept()
+    upload(rows).choose("replace").accept()
+    assert Activity.objects.get().is_start_blank
+
+
+def test_activities_named_like_their_plan_stay(upload):
+    activities = upload([[*DATED, "Activity"], ["Fair", *SPRING, "Fair"], ["Fair", *SUMMER, "Fair"]]).accept()
+    assert upload([[*DATED, *KPI], ["Fair", *SPRING, *VISITS]]).choose("replace").accept() == activities
+
+
+def test_dates_come_from_the_sheet_that_has_them(upload):
+    wizard = upload([["Project", "Done when"], ["Fair", "Report"]], [[*DATED, *KPI], ["Fair", *SPRING, *VISITS]])
+    assert wizard.accept() == [("Fair", "Fair", 100, *SPRING)]
+    assert Activity.objects.get().done_when == "Report"
