@@ -30,6 +30,7 @@ PLAN = {
         (
             "برنامه", "عنوان برنامه", "نام برنامه", "عنوان برنامه عمل", "برنامه عملیاتی", "عنوان برنامه عملیاتی",
             "پروژه", "عنوان پروژه", "نام پروژه", "طرح", "عنوان طرح", "Plan", "Plan Title", "Project",
+            "Plan Name", "Project Name", "Project Title",
         ),
     ),
     "plan_title_en": Column("plan_title_en", _("Title of the plan in English"), ("عنوان انگلیسی برنامه",)),
@@ -111,11 +112,17 @@ ACTIVITY = {
     "done_when": Column(
         "done_when",
         _("Done when"),
-        ("معیار اتمام", "معیار تکمیل", "خروجی", "خروجی مورد انتظار", "نتیجه مورد انتظار", "Definition of Done"),
+        (
+            "معیار اتمام", "معیار تکمیل", "خروجی", "خروجی مورد انتظار", "نتیجه مورد انتظار", "Definition of Done",
+            "Deliverable", "Deliverables",
+        ),
         join="\n",
     ),
     "responsible": Column(
-        "responsible", _("Responsible for the activity"), ("مسئول اقدام", "مجری فعالیت", "Assigned to"), join="؛ "
+        "responsible",
+        _("Responsible for the activity"),
+        ("مسئول اقدام", "مجری فعالیت", "Assigned to", "Responsible Person"),
+        join="؛ ",
     ),
     "progress": Column(
         "progress",
@@ -311,7 +318,7 @@ MEASURED = Kind(
     columns_of(
         PLAN, MONEY, SCHEDULE, WORK, INDICATOR,
         required=("plan_title", "indicator"), plan_number=NUMBERS, plan_weight=PLAN_WEIGHTS, objective=("هدف",),
-        level=("سطح",), direction=("جهت",), target=("Target",),
+        level=("سطح",), direction=("جهت",), target=("Target",), plan_title=("عنوان", "Title"),
     ),
     grouping=BY_PLAN,
     refine=refine_measured,

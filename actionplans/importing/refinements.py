@@ -33,9 +33,10 @@ def refine_measured(table: Table, names: list[str | None]) -> list[str | None]:
     refined = refine_columns(table, names)
     for place, head in enumerate(table.heads):
         key = head_key(BRACKETS.sub("", head))
+        follows_amount = place > 0 and names[place - 1] == "amount"
         if key == "هدف" and "target" not in names and has_figures(table, place):
             refined[place] = "target"
-        elif key == "واحد" and names.count("unit") > 1 and "money_unit" not in names:
+        elif key == "واحد" and (follows_amount or names.count("unit") > 1) and "money_unit" not in names:
             refined[place] = "money_unit"
         elif names[place] == "plan_weight" and not table.columns.is_own(head) and varies(table, names, place):
             refined[place] = None
@@ -43,10 +44,10 @@ def refine_measured(table: Table, names: list[str | None]) -> list[str | None]:
 
 
 def has_figures(table: Table, place: int) -> bool:
-    """Whether at least half of the column's values are a number, with at most a short unit."""
+    """Whether any of the column's values is a number, with at most a short unit."""
     cells = [unmerged(row[place]) for _number, row in table.rows if place < len(row)]
     texts = [cell_text(cell) for cell in cells if not (says_nothing(cell) or isinstance(cell, Fault))]
-    return 2 * sum(bool(FIGURE.fullmatch(search_key(text))) for text in texts) >= len(texts)
+    return any(FIGURE.fullmatch(search_key(text)) for text in texts)
 
 
 def is_other_percentage(table: Table, head: str) -> bool:

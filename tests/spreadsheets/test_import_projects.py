@@ -184,3 +184,29 @@ def test_dates_come_from_the_sheet_that_has_them(upload):
     wizard = upload([["Project", "Done when"], ["Fair", "Report"]], [[*DATED, *KPI], ["Fair", *SPRING, *VISITS]])
     assert wizard.accept() == [("Fair", "Fair", 100, *SPRING)]
     assert Activity.objects.get().done_when == "Report"
+
+
+def test_one_figure_among_goals_is_a_target(upload):
+    worded = [["Book", "Bank", "Catalogue", "Printed"], ["Site", "Bank", "Shop", "Online"]]
+    upload([["Project", "Lead", "KPI", "هدف", "واحد"], ["Fair", "Bank", *VISITS], *worded]).accept()
+    assert indicators() == [VISITS]
+
+
+def test_unit_after_the_budget_is_the_budgets(upload):
+    heads = [*DATED, "KPI", "Target", "بودجه", "واحد", "Funder"]
+    upload([heads, ["Fair", *SPRING, "Visits", "60 people", 200, "میلیون ریال", "Bank"]]).accept()
+    assert indicators() == [VISITS]
+    assert pledges() == [200_000_000]
+
+
+@pytest.mark.parametrize("title", ["عنوان", "Title", "Project name"])
+def test_plain_title_names_the_plan(upload, title):
+    wizard = upload([[title, "Start", "Finish", *KPI, *MONEY], ["Fair", *SPRING, *VISITS, 200, "Bank"]])
+    assert wizard.accept() == [("Fair", "Fair", 100, *SPRING)]
+    assert indicators() == [VISITS]
+    assert pledges() == [200_000_000]
+
+
+def test_english_deliverable_and_person(upload):
+    upload([[*DATED, "Deliverable", "Responsible person"], ["Fair", *SPRING, "Report", "Sara"]]).accept()
+    assert Activity.objects.values_list("done_when", "responsible").get() == ("Report", "Sara")
