@@ -146,6 +146,27 @@ def test_yes_explains_a_refusal(client, firm, course):
     enrol(client, course, OWNER)
     page = submit_form(client, enrol(client, course).url, button=YES)
     assert f"{OWNER} is already on this course" in page.text
+    assert "six-digit" not in page.text
+
+
+def test_other_refusal_blames_no_address(client, course):
+    build_trainings.enrolment(course, build_trainings.learner(OWNER, email=ADDRESS))
+    page = enrol(client, course, OWNER)
+    enter_code(page)
+    text = client.get(next(link for link in page.links if "?from=" in link)).text
+    assert OWNER in text
+    assert "Each person needs their own" not in text
+
+
+def test_no_leads_visitor_to_colleagues(client, owner, firm, course):
+    client.logout()
+    question = enter_code(enrol(client, course))
+    page = question.browser.open(no_url(question))
+    [sign_in] = page.tree.xpath("//main//a[contains(., 'sign in to enrol colleagues')]/@href")
+    client.force_login(owner)
+    page = page.browser.open(sign_in)
+    assert colleagues_url(firm, course) in page.links
+    assert "sign in to enrol colleagues" not in page.text
 
 
 @pytest.mark.parametrize(("known", "typed"), [("علیرضا آذری", "علي رضا اذري"), (OWNER, "mina rad")])
@@ -235,7 +256,9 @@ def test_closed_vacancy_shows_the_text(client, firm, vacancy):
     page = apply(client, vacancy)
     vacancy.last_day = build.APPROVAL_DAY
     vacancy.save()
-    assert "I weld." in client.get(page.url).text
+    text = client.get(page.url).text
+    assert "I weld." in text
+    assert "Submit application" not in text
 
 
 @pytest.mark.parametrize("shows_courses", ["on", None])
@@ -243,3 +266,21 @@ def test_anothers_courses_need_a_yes(client, firm, shows_courses):
     build_jobs.graduate(name=OWNER, email=ADDRESS)
     page = apply(client, build_jobs.vacancy(), shows_courses=shows_courses)
     assert (QUESTION in page.text) == bool(shows_courses)
+
+
+def test_addition_asks_about_courses(client, firm):
+    build_jobs.graduate(name=OWNER, email=ADDRESS)
+    vacancy = build_jobs.vacancy()
+    apply(client, vacancy)
+    assert f"This address belongs to <bdi>{OWNER}</bdi>" in apply(client, vacancy, shows_courses="on").response.text
+    assert Application.objects.sent().count() == 1
+
+
+def test_refused_application_asks_no_code(client, firm, vacancy):
+    question = apply(client, vacancy)
+    vacancy.firm.representatives.all().delete()
+    page = submit_form(client, question.url, button=YES)
+    assert "The employer cannot be contacted" in page.text
+    assert "Submit application" in page.text
+    assert "six-digit" not in page.text
+    assert "Enter the code" not in page.text

@@ -19,8 +19,9 @@ def find_other_learner(asked: EnrolmentRequest, user: User | None = None) -> str
 def find_other_applicant(application: Application) -> str:
     """The applicant under whom it would be filed, or else the learner whose courses it would show."""
     earlier = application.vacancy.applications.originals().filter(contact=application.contact).first()
-    if earlier or not application.shows_courses:
-        return _other_name(earlier, application.full_name)
+    name = _other_name(earlier, application.full_name)
+    if name or not application.shows_courses:
+        return name
     return _other_name(Learner.objects.filter(**canonical(application.contact)).first(), application.full_name)
 
 

@@ -99,7 +99,8 @@ def enrol(request, slug):
     if request.method != "POST":
         begun = begun_request(request, course)
         form = EnrolForm(user=request.user, initial=typed_before(request, begun))
-        return form_page(request, course, form, is_for_another=bool(begun and begun.confirmed_at))
+        is_for_another = bool(begun and begun.confirmed_at and find_other_learner(begun, own_account(request, begun)))
+        return form_page(request, course, form, is_for_another=is_for_another)
     form = EnrolForm(request.POST, user=request.user)
     if form.is_valid():
         with refusal_in(form, at_fields=True):
@@ -114,6 +115,11 @@ def begun_request(request, course):
     key = uuid_of(request.GET.get("from"))
     asked = course.requests.filter(pk=key, enrolment=None).first() if key else None
     return asked if asked and (asked.confirmed_at is None or door.is_remembered(request, asked)) else None
+
+
+def own_account(request, asked):
+    """The signed-in user, if the request's address is one that they verified."""
+    return request.user if asked.contact in confirmed_addresses(request.user) else None
 
 
 def typed_before(request, begun):
@@ -189,7 +195,7 @@ def enrol_code(request, slug, pk):
         return result_page(request, asked)
     form = door.CodeForm(request.POST if request.method == "POST" else None)
     is_proved = asked.confirmed_at and door.is_remembered(request, asked)
-    user = request.user if asked.contact in confirmed_addresses(request.user) else None
+    user = own_account(request, asked)
     if request.method != "POST":
         holder = find_other_learner(asked, user) if is_proved else ""
         return name_page(request, asked, holder) if holder else code_page(request, asked, form)
@@ -203,7 +209,7 @@ def enrol_code(request, slug, pk):
             return redirect("trainings:enrol_code", slug, pk)
         except ValidationError as refusal:
             asked.refresh_from_db()
-            return code_page(request, asked, form, refusals=refusal.messages, status=REFUSED)
+            return code_page(request, asked, door.CodeForm(), refusals=refusal.messages, status=REFUSED)
     return code_page(request, asked, form, status=REFUSED)
 
 

@@ -140,7 +140,7 @@ def job_apply_code(request: HttpRequest, number: int, pk: uuid.UUID) -> HttpResp
                 send_application(application=application)
             return redirect("trainings:job_apply_code", number, pk)
         except ValidationError as refusal:
-            return code_page(request, application, form, refusals=refusal.messages, status=REFUSED)
+            return code_page(request, application, door.CodeForm(), refusals=refusal.messages, status=REFUSED)
     return code_page(request, application, form, status=REFUSED)
 
 
@@ -165,6 +165,7 @@ def code_page(
         "application": application,
         "contact": contact(application.contact),
         "form": form,
+        "needs_code": not (application.confirmed_at and door.is_remembered(request, application)),
         "shows_text": not application.vacancy.is_offered and draft_is_open(request, application),
         "sent": request.GET.get("sent", ""),
     }
