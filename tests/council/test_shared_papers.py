@@ -85,6 +85,14 @@ def test_invitation_opens_uploaded_paper(desk, meeting, token):
     assert "sandbox" in response["Content-Security-Policy"]
 
 
+def test_office_without_messages_is_told(desk, meeting, request):
+    assert "invitees receive no link" not in desk.get(files_url(meeting)).text
+    request.getfixturevalue("no_messages")
+    assert "invitees receive no link" in desk.get(files_url(meeting)).text
+    Meeting.objects.update(state="confirmed")
+    assert "invitees receive no link" not in desk.get(files_url(meeting)).text
+
+
 def test_unticked_paper_stays_closed(desk, meeting, token):
     submit_form(desk, files_url(meeting), {"upload": upload(), "is_shared": None})
     assert_closed(token, MeetingFile.objects.get())
