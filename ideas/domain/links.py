@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from accounts.domain.links import Claim, Holder, PersonalLink
 from accounts.registries.address_changes import AddressChange
 from ideas.models import CODE_GROUPS, Idea, IdeaDraft
-from members.domain.recipients import Topic, recipients_of
+from members.domain.recipients import Topic, link_holders, recipients_of
 from persian.codes import canonical_code
 from persian.digits import sent_number
 
@@ -47,7 +47,7 @@ TRACK = PersonalLink(
     purpose="idea",
     lifetime=dt.timedelta(days=365),
     find=find_idea,
-    holders=submitters,
+    holders=lambda idea: link_holders(idea.firm) if idea.firm_id else submitters(idea),
     legacy=claim_of_code,
     refusal=_("Only the submitter or the firm’s current representatives can track this idea."),
 )

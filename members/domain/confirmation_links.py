@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.domain.links import Claim, PersonalLink, read_legacy
 from accounts.models import User
-from members.domain.recipients import Topic, recipients_of
+from members.domain.recipients import link_holders
 from members.models import Firm
 
 KEPT_FOR = dt.timedelta(days=30)
@@ -44,7 +44,7 @@ CONFIRMATION_LINK = PersonalLink(
     purpose="confirm",
     lifetime=KEPT_FOR,
     find=find_confirmation,
-    holders=lambda subject: recipients_of(subject.firm, Topic.MEMBERSHIP),
+    holders=lambda subject: link_holders(subject.firm),
     refusal=_("You no longer represent this firm."),
     legacy=legacy_claim,
 )

@@ -112,6 +112,12 @@ def recipients_of(
     return audience_of([firm], topic, acted={firm.pk: acted}, members_only=members_only).of(firm)
 
 
+def link_holders(firm: Firm) -> list[Recipient]:
+    """Whose links for the firm open. Includes representatives whom no message reaches: their account has links too."""
+    current = firm.representatives.current().select_related("user")
+    return [*recipients_of(firm, Topic.MEMBERSHIP), *(recipient_for(row.user) for row in current)]
+
+
 def is_reachable(firm: Firm) -> bool:
     """Whether a message about its membership would reach anybody."""
     return bool(recipients_of(firm, Topic.MEMBERSHIP))

@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from accounts.domain.links import Claim, PersonalLink, PlainLink, read_legacy
-from members.domain.recipients import Recipient, Topic, recipient_for, recipients_of
+from members.domain.recipients import Recipient, Topic, link_holders, recipients_of
 from members.models import Firm
 from notices.domain.audience import eligible_firms
 from notices.models import Notice
@@ -23,12 +23,8 @@ def find_notice(key: str) -> tuple[Notice, Firm] | None:
 
 
 def readers_of(subject: tuple[Notice, Firm]) -> list[Recipient]:
-    """Includes representatives whom no message reaches, because their account's page has the link too."""
     notice, firm = subject
-    if not eligible_firms(notice).filter(pk=firm.pk).exists():
-        return []
-    current = firm.representatives.current().select_related("user")
-    return [*recipients_of(firm, Topic.MEMBERSHIP), *(recipient_for(row.user) for row in current)]
+    return link_holders(firm) if eligible_firms(notice).filter(pk=firm.pk).exists() else []
 
 
 def legacy_claim(token: str) -> Claim | None:
