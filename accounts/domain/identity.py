@@ -61,7 +61,7 @@ class Question:
         )
         labels = {Answer.YES: yes, Answer.NO: self.describe_no()}
         if self.for_staff and self.address:
-            labels[Answer.WRONG_ADDRESS] = _("The address is wrong. Change nothing.")
+            labels[Answer.WRONG_ADDRESS] = _("The address is wrong")
         return [(self.value(answer), label) for answer, label in labels.items()]
 
     def describe_no(self) -> str:

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
 
 from accounts.domain import roles
 from accounts.models import User
 from accounts.registries import address_changes, affiliations, role_terms, waiting
 from accounts.registries.affiliations import Affiliation
+from core.governance import gettext as _
 from council.domain.vacancies import vacant_seats
 from council.domain.voters import open_papers
 from council.hooks import data_checks, erasing

@@ -314,7 +314,7 @@ def test_first_address_waits_for_an_invitation(office, administrator, one_channe
 def test_staff_are_told_to_invite(office, one_channel, off):
     user = add_user(office, {off: NEW[off]})
     one_channel.enable(off)
-    assert "No invitation has been sent" in edit(office, user, {"full_name": "Sara K."}).text
+    assert "No invitation has been sent" in edit(office, user, {"language": "en"}).text
     resend(office, user)
     assert "No invitation has been sent" not in edit(office, user, {"full_name": "Sara"}).text
 

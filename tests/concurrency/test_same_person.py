@@ -29,7 +29,7 @@ def wait_for_a_blocked_request():
     with connection.cursor() as cursor:
         while not cursor.execute(query).fetchone():
             assert time.monotonic() < deadline, "The second request does not wait for the first."
-            time.sleep(0.05)
+            time.sleep(0.05)  # PostgreSQL has no event for a request that begins to wait
 
 
 @pytest.mark.parametrize(

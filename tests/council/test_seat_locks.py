@@ -20,6 +20,7 @@ from tests.support.close_vote import DECISION, MINUTES, adopt_plans, find_seat, 
 from tests.support.ending import profile_url
 from tests.support.forms import submit_form
 from tests.support.public_pages import read_public
+from tests.support.succession import answer
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 DAY = dt.timedelta(days=1)
@@ -83,7 +84,7 @@ def test_editable_fields_change_no_past_page(staff_client, meeting, decision, co
         "is_abolished": "on",
     }
 
-    submit_form(staff_client, seat_url(find_seat("Sara")), values).accepted()
+    answer(submit_form(staff_client, seat_url(find_seat("Sara")), values), "yes").accepted()
 
     assert find_seat("Sara").person == "Dr Sara Ahmady"
     assert read_public(MINUTES, DECISION) == before

@@ -118,7 +118,7 @@ def test_role_is_not_offered(client, firm):
 def test_editing_keeps_the_role(client, firm):
     create(client, firm)
     user = firm.representatives.get().user
-    submit_form(client, reverse("admin:accounts_user_change", args=[user.pk]), {"full_name": "Reza A."}).accepted()
+    submit_form(client, reverse("admin:accounts_user_change", args=[user.pk]), {"language": "en"}).accepted()
     assert Group.objects.get(user=user).name == FIRM_REPRESENTATIVE
 
 

@@ -21,7 +21,6 @@ from tests.accounts.links import confirm_by_code
 from tests.market.people import set_state
 from tests.members import build_firms
 from tests.support import build
-from tests.support.forms import submit_form
 from tests.support.outbox import last_message
 from tests.trainings import build_jobs, enrolling
 from tests.trainings import build_trainings as make
@@ -177,7 +176,7 @@ def test_an_invitation_follows_a_new_address_that_the_firm_does_not_see(client, 
     client.force_login(boss)
     assert NEW not in client.get(reverse("trainings:firm_course", args=[firm.tracking_code, course.slug])).text
     link = re.search(r"https://portal.example(/\S+)", Message.objects.about(asked).get(to=NEW).body)[1]
-    submit_form(Client(), link, button="holder")
+    Client().post(link)
     assert course.enrolments.get().learner.email == NEW
 
 
