@@ -50,8 +50,10 @@ class AddressChange:
 
     def is_own_name(self, name: str) -> bool:
         """A successor may have put her name on the account; then only its other names count."""
-        names = [own for own in self.names if not is_same_name(own, self.successor)] or self.names
-        return any(is_compatible_name(own, name) for own in names)
+        names = [own for own in self.names if not is_same_name(own, self.successor)]
+        if names and self.successor and is_same_name(self.successor, name):
+            return False
+        return any(is_compatible_name(own, name) for own in names or self.names)
 
     def select(self, rows: QuerySet[Any], is_own: Callable[[Any], bool]) -> QuerySet[Any]:
         """The user's own among ``rows``, which are at the old address."""

@@ -119,6 +119,7 @@ def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
 
 def confirm(user: User, contact: str) -> None:
     """Mark this address of the account as verified."""
+    before = proved_addresses(user)
     if "@" in contact:
         EmailAddress.objects.filter(user=user).exclude(email=contact).delete()
         facts = {"verified": True, "primary": True}
@@ -126,7 +127,7 @@ def confirm(user: User, contact: str) -> None:
     else:
         user.is_mobile_verified = True
         user.save(update_fields=["is_mobile_verified"])
-    settle_addresses(user)
+    settle_addresses(user, before)
 
 
 @transaction.atomic

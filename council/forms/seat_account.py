@@ -14,5 +14,6 @@ class SeatAccountForm(SamePersonForm):
             return
         is_renamed = not is_same_name(self.initial.get("person", ""), data["person"], max_letters=1)
         if is_renamed or "user" in self.changed_data:
-            name = data["person_en"] if user.is_named(data["person_en"]) else data["person"]
+            is_english_current = not is_renamed or "person_en" in self.changed_data
+            name = data["person_en"] if is_english_current and user.is_named(data["person_en"]) else data["person"]
             require_same_person(user, name, data[FIELD])

@@ -188,6 +188,7 @@ def test_his_records_leave_an_address_that_passes_on(make):
     answer(office.institution("Mina"), "no").accepted()
 
     edit(office.admin, office.reza, {"language": "fa"})
+    sign_in_by_code(MOBILE)
     for row in rows:
         row.refresh_from_db()
     assert [contact(row.contact) for row in rows] == ["–", EMAIL]
@@ -232,3 +233,12 @@ def test_no_reply_to_his_unsent_message_goes_to_her(office):
 
     message.refresh_from_db()
     assert message.reply_to == ""
+
+
+def test_her_full_name_outweighs_a_surname_on_his_account(office):
+    describe_oneself(user=office.reza, full_name="Ahmadi", language="en")
+    job_application(office, "Mina Ahmadi")
+
+    answer(office.institution("Mina Ahmadi"), "no").accepted()
+
+    assert Application.objects.get().contact == EMAIL

@@ -265,3 +265,9 @@ def test_another_name_on_a_seat_with_an_account_asks(office, values, is_asked):
     url = reverse("admin:council_seat_change", args=[build.seat("Reza", user=office.reza).pk])
 
     assert bool(choices(submit_form(office.admin, url, values))) == is_asked
+
+
+def test_an_outdated_english_name_does_not_avoid_the_question(office):
+    url = reverse("admin:council_seat_change", args=[build.seat("رضا", person_en="Reza", user=office.reza).pk])
+
+    assert choices(submit_form(office.admin, url, {"person": "مینا"}))

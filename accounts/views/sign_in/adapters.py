@@ -76,12 +76,13 @@ class AccountAdapter(DefaultAccountAdapter):
     @transaction.atomic
     def set_phone(self, user, phone, verified):
         """The owner of the earlier number is told that it opens the account no more."""
+        before = proved_addresses(user)
         lost = [user.mobile] if user.mobile and user.is_mobile_verified and user.mobile != phone else []
         if lost:
             letters.write("notice", user.mobile, text=_("The mobile number on your account was changed."))
         user.mobile, user.is_mobile_verified = phone, verified
         user.save(update_fields=["mobile", "is_mobile_verified"])
-        settle_addresses(user, lost)
+        settle_addresses(user, before)
 
     def get_phone(self, user):
         return (user.mobile, user.is_mobile_verified) if user.mobile else None
