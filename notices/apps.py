@@ -38,7 +38,7 @@ class NoticesConfig(AppConfig):
         waiting.register_own_pages(60, own_pages)
         personal_data.register("answers to notices", erasing.erase_person)
         personal_data.register("what is followed", erasing.erase_follows)
-        address_changes.register("followers", following.move_follower, order=1)  # reads ``left_behind``
+        address_changes.register("followers", following.move_follower)  # must be last: it reads ``left_behind``
         export.register("answers_to_notices", erasing.answers_of)
         export.register("calls_to_buy", erasing.calls_of)
         personal_records.register(erasing.producer_records)

@@ -75,17 +75,15 @@ class AddressChange:
 
 
 _handlers: dict[str, Callable[[AddressChange], object]] = {}
-_order: dict[str, int] = {}
 
 
-def register(name: str, handler: Callable[[AddressChange], object], order: int = 0) -> None:
+def register(name: str, handler: Callable[[AddressChange], object]) -> None:
     """Called in ``AppConfig.ready()``. ``handler(change)`` runs in the transaction of the change and never refuses."""
     _handlers[name] = handler
-    _order[name] = order
 
 
 def handlers() -> dict[str, Callable[[AddressChange], object]]:
-    return dict(sorted(_handlers.items(), key=lambda item: _order.get(item[0], 0)))
+    return dict(_handlers)
 
 
 @transaction.atomic

@@ -78,7 +78,7 @@ def test_a_code_sent_twice_leads_to_an_empty_question(office, client):
     form = submit_form(client, office.invite(), button="This is not my account").form("code")
 
     form.submit({"code": code_sent_to(EMAIL)})
-    page = form.submit({"code": code_sent_to(EMAIL)}).accepted()
+    page = form.submit({"code": f" {code_sent_to(EMAIL)}"}).accepted()  # an identical post would only be replayed
 
     assert set(choices(page)) == {"yes", "no"}
     assert not page.tree.xpath("//input[@name='full_name']/@value")
