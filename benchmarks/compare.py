@@ -109,7 +109,8 @@ def serve() -> None:
     from council.models import Cluster, ProgramYear
 
     call_command("migrate", verbosity=0, stdout=sys.stderr)
-    settings.CACHE_PAGES, year = True, ProgramYear.objects.current()
+    settings.CACHE_PAGES = True
+    year = ProgramYear.objects.current()
     keys = {"year": year.year, "plan": year.plans.get(number=1).pk}
     clients = {role: Client(SERVER_NAME="localhost") for role in ("visitor", "facilitator", "supervisor")}
     for role in clients.keys() - {"visitor"}:

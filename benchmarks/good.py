@@ -16,7 +16,8 @@ from pathlib import Path
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 
 YEAR = "/progress/1403/"
-ROUNDS, REQUESTS = 5, 200
+ROUNDS = 5
+REQUESTS = 200
 RUSHES = 11  # two-second load tests, alternating so that background load affects all targets alike
 STARTS = 3  # nginx restarts, because throughput varies between them
 RESULTS = Path(__file__).with_name("RESULTS.md")
@@ -92,7 +93,8 @@ def measure():
 def costs(hello, web):
     """Processor time of a cache hit and a 304, relative to bare Django, in alternating rounds."""
     tag = web.ask(YEAR)[1]["ETag"]
-    warm, unchanged = [], []
+    warm = []
+    unchanged = []
     for _round in range(ROUNDS):
         empty = hello.cost("/", REQUESTS)
         warm.append(web.cost(YEAR, REQUESTS) / empty)
@@ -134,7 +136,8 @@ def looked_at(url):
         page = browser.new_page(
             viewport={"width": 360, "height": 780}, extra_http_headers={"X-Forwarded-Proto": "https"}
         )
-        network, sizes = page.context.new_cdp_session(page), []
+        network = page.context.new_cdp_session(page)
+        sizes = []
         network.on("Network.loadingFinished", lambda event: sizes.append(event["encodedDataLength"]))
         network.send("Network.enable")
         page.goto(url, wait_until="networkidle")

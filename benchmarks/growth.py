@@ -44,7 +44,8 @@ from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Lea
 
 SAMPLE = "samples/khuzestan/reported.toml"
 TIMES = {"firms": 6_000, "decisions": 3_600, "enrolments": 30_000, "entries": 24_000}  # a hundred times the sample
-ROUNDS, MORE_ROUNDS = int(os.environ.get("ROUNDS", "7")), int(os.environ.get("MORE_ROUNDS", "31"))
+ROUNDS = int(os.environ.get("ROUNDS", "7"))
+MORE_ROUNDS = int(os.environ.get("MORE_ROUNDS", "31"))
 AIM = 2.0
 NEAR_AIM = 1.5  # a page above this ratio is measured again and listed
 FILES = re.compile(r"\.(?:pdf|csv|xlsx|docx|json|ics|zip|svg|toml|xml|txt|png|webmanifest)$|/(?:logout|files|export)/")
@@ -60,7 +61,8 @@ SEARCHES = [
     for more in filters
 ] + ["/trainings/?kind=ict", "/council/decisions/?year=1402", "/members/?size=small"]
 ONLY = re.compile(os.environ.get("ONLY", ""))
-YEAR, PLAN = re.compile(r"\b140[123]\b"), re.compile(r"/plans/(\d+)/")
+YEAR = re.compile(r"\b140[123]\b")
+PLAN = re.compile(r"/plans/(\d+)/")
 NEWS = {"": "warm", "report": "after a report", "course": "after a course"}
 OF_YEARS = re.compile(r"/$|/progress/")
 PEOPLE = os.environ.get("PEOPLE", "everybody facilitator supervisor staff admin").split()
@@ -115,7 +117,8 @@ class Side:
     """A subprocess that serves one database, with one JSON line per request and response."""
 
     def __init__(self, url):
-        command, environment = [sys.executable, "-m", "benchmarks.growth", "serve"], os.environ | {"DATABASE_URL": url}
+        command = [sys.executable, "-m", "benchmarks.growth", "serve"]
+        environment = os.environ | {"DATABASE_URL": url}
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
         self.process = subprocess.Popen(command, env=environment, text=True, **pipes)
 
@@ -151,7 +154,9 @@ def measure(few, many, times, *, news, **page):
 def serve():
     call_command("prepare_database", verbosity=0, stdout=sys.stderr)
     logging.getLogger("django.request").setLevel(logging.ERROR)  # links lead to pages that a role may not open
-    clients, reports, newest_course = {}, [], Course.objects.latest("pk").pk
+    clients = {}
+    reports = []
+    newest_course = Course.objects.latest("pk").pk
     for line in sys.stdin:
         question = json.loads(line)
         person = question["person"]
@@ -173,9 +178,11 @@ def serve():
 
 def report(path, number):
     """Add a verified report to the path's plan (by default plan 1 of 1403), and return its ID."""
-    year, plan = (YEAR.findall(path) or [1403])[0], (PLAN.findall(path) or [1])[0]
+    year = (YEAR.findall(path) or [1403])[0]
+    plan = (PLAN.findall(path) or [1])[0]
     works = list(Activity.objects.filter(plan__year__year=year, plan__number=plan).select_related("plan__year"))
-    work, (by, judge) = works[number % len(works)], get_user_model().objects.order_by("pk")[:2]
+    work = works[number % len(works)]
+    by, judge = get_user_model().objects.order_by("pk")[:2]
     entry = ProgressEntry.objects.create(activity=work, as_of=work.plan.year.end, percent=50, recorded_by=by)
     Verification.objects.create(entry=entry, verdict=Verification.Verdict.VERIFIED, percent=50, by=judge)
     return entry.pk
@@ -221,7 +228,9 @@ def timed(client, question):
 
 def pages(client, start):
     """Crawl from ``start`` and return one URL per view, without downloads."""
-    known, waiting, found = set(), [start], []
+    known = set()
+    waiting = [start]
+    found = []
     while waiting:
         path = waiting.pop(0)
         response = client.get(path)

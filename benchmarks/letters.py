@@ -53,7 +53,8 @@ def main() -> None:
     with MailServer(a_connection=10**9) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-        settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", server.port
+        settings.EMAIL_HOST = "127.0.0.1"
+        settings.EMAIL_PORT = server.port
         settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = ""
         settings.EMAIL_USE_TLS = settings.EMAIL_USE_SSL = False
         written = write(by)
@@ -73,9 +74,11 @@ def write(by: User) -> float:
 
 def send(server: MailServer) -> tuple[list[float], int]:
     """Return the processor seconds for each tenth of the messages, and the most messages sent ahead of a code."""
-    parts, most = [], 0
+    parts = []
+    most = 0
     while Message.objects.filter(state=Message.State.WAITING).exists():
-        start, count = time.process_time(), len(server.letters)
+        start = time.process_time()
+        count = len(server.letters)
         deliver_due(limit=PART)
         parts.append(time.process_time() - start)
         address = f"person{count}@bench.example"

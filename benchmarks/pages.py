@@ -17,7 +17,8 @@ PAGES = {"home": "/", "year": "/progress/1403/", "plan": "/progress/1403/plans/5
 
 def measure_pages():
     """Print a Markdown table of medians."""
-    anonymous, member = Client(SERVER_NAME="localhost"), signed_in(User.objects.create(email="reader@sample.example"))
+    anonymous = Client(SERVER_NAME="localhost")
+    member = signed_in(User.objects.create(email="reader@sample.example"))
     for path in PAGES.values():
         anonymous.get(path)
     gc.collect()

@@ -68,7 +68,8 @@ def make(name):
 def keep():
     content = sys.stdin.buffer.read()
     reencoded(small(), JPEG)  # what is loaded once does not count
-    base, start = peak(), time.process_time()
+    base = peak()
+    start = time.process_time()
     reencoded(content, JPEG)
     print(time.process_time() - start, peak() - base)
 

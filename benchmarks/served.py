@@ -96,7 +96,9 @@ class Kit:
     """The portal with its settings of production, and nginx with the portal's own file."""
 
     def __init__(self, folder):
-        self.folder, self.port, self.https = folder, free_port(), free_port()
+        self.folder = folder
+        self.port = free_port()
+        self.https = free_port()
         self.static = folder / "static"
         self.environment = {
             "ENV_FILE": os.devnull,

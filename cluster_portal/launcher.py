@@ -19,7 +19,8 @@ from ops.backups.second_copy import last_copy_result
 SERVE = "import sys; sys.path[0] = sys.argv[1]; from cluster_portal.command import serve_pages; serve_pages()"
 MANAGE = (sys.executable, str(PROGRAM / "manage.py"))
 SERVICES = {"web server": (sys.executable, "-c", SERVE, str(PROGRAM)), "worker": (*MANAGE, "worker")}
-BACKUP_EVERY, RETRY_AFTER = dt.timedelta(days=1), dt.timedelta(hours=1)
+BACKUP_EVERY = dt.timedelta(days=1)
+RETRY_AFTER = dt.timedelta(hours=1)
 POLL_SECONDS = 0.5
 
 
@@ -27,7 +28,8 @@ class Nightly:
     """Runs the job in a process of its own, at most hourly, while a backup is due."""
 
     def __init__(self, environment: dict[str, str], command: Sequence[str] = (*MANAGE, "nightly")) -> None:
-        self.environment, self.command = environment, command
+        self.environment = environment
+        self.command = command
         self.running: ProcessGroup | None = None
         self.checked_at: dt.datetime | None = None
 
@@ -73,7 +75,8 @@ def run_portal() -> None:
     is_detached = signal.getsignal(signal.SIGHUP) == signal.SIG_IGN  # by nohup
     for number in (signal.SIGINT, signal.SIGTERM, *(() if is_detached else (signal.SIGHUP,))):
         signal.signal(number, lambda received, _frame: signals.append(received))
-    services, nightly = ProcessGroup(environment), Nightly(environment)
+    services = ProcessGroup(environment)
+    nightly = Nightly(environment)
     try:
         names = {services.start(*command): name for name, command in SERVICES.items()}
         while not signals:

@@ -37,7 +37,8 @@ class KindsForm(forms.Form):
 
     def __init__(self, data: Any, choice_list: ChoiceList) -> None:
         super().__init__(data)
-        self.choice_list, self.all_entries = choice_list, choice_list.entries()
+        self.choice_list = choice_list
+        self.all_entries = choice_list.entries()
         listed = [entry for entry in self.all_entries if entry.is_listed]
         self.shown = [entry for entry in listed if data is None or f"row-{entry.key}-name" in data]
         for entry in self.shown:
@@ -101,7 +102,8 @@ class KindsForm(forms.Form):
 
     def new_key(self, name: str) -> str:
         """It is published in the open data, so it is made from the name."""
-        taken, stem = {entry.key for entry in self.all_entries}, latin_slug(name).replace("-", "_")[: KEY_LENGTH - 5]
+        taken = {entry.key for entry in self.all_entries}
+        stem = latin_slug(name).replace("-", "_")[: KEY_LENGTH - 5]
         numbered = (f"{stem or 'type'}_{count}" for count in range(1, len(taken) + 2))
         return stem if stem and stem not in taken else next(key for key in numbered if key not in taken)
 

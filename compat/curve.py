@@ -7,15 +7,20 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-SIDE, TOP, HEIGHT = 4, 24, 275
-LABEL_GAP, EDGE = 18, 15
+SIDE = 4
+TOP = 24
+HEIGHT = 275
+LABEL_GAP = 18
+EDGE = 15
 LAST_LABELLED_SHARE = 0.78  # later in the year there is no space for labels
 
 
 def curve(year: Any, day: dt.date, series: list[Any], month_ends: list[dt.date], words: Any) -> dict[str, Any]:
     axis = resolve_name("reports.domain.wording.charts.Axis")(year, words, inset=SIDE)
-    known, x = [point for point in series if point.verified is not None], axis.end_of(day)
-    verified, anchor = line(axis, known, "verified"), "start" if x < EDGE else "end" if x > 100 - EDGE else "middle"
+    known = [point for point in series if point.verified is not None]
+    x = axis.end_of(day)
+    verified = line(axis, known, "verified")
+    anchor = "start" if x < EDGE else "end" if x > 100 - EDGE else "middle"
     return {
         "planned": line(axis, series, "planned"),
         "reported": line(axis, known, "reported"),
@@ -65,7 +70,8 @@ def months(axis: Any, month_ends: list[dt.date], words: Any) -> list[dict[str, A
 
 
 def labels(axis: Any, x: float, last: Any, words: Any) -> list[dict[str, Any]]:
-    reported, verified = height(last.reported) + 4, height(last.verified) + 4
+    reported = height(last.reported) + 4
+    verified = height(last.verified) + 4
     half = max(abs(reported - verified), LABEL_GAP) / 2
     middle = min((reported + verified) / 2, TOP + HEIGHT - 6 - half)
     offset = half if last.reported >= last.verified else -half

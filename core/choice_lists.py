@@ -33,7 +33,9 @@ class ChoiceList:
     """``key`` names it in ``Cluster.lists``. ``describe(key)`` gives the label of an added entry without a name."""
 
     def __init__(self, key: str, built_in: Sequence[tuple[str, Any]], describe: Callable[[str], str] = str) -> None:
-        self.key, self.built_in, self.describe = key, dict(built_in), describe
+        self.key = key
+        self.built_in = dict(built_in)
+        self.describe = describe
 
     def entries(self) -> list[Entry]:
         return self.entries_of(cluster_settings.cluster())

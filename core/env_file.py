@@ -39,7 +39,8 @@ def tidy(line: str) -> str:
     found = ASSIGNMENT.fullmatch(line)
     if found is None:
         return line.strip()
-    name, value = found["name"], found["value"]
+    name = found["name"]
+    value = found["value"]
     was_readable = line.removeprefix("export ").startswith(f"{name}=")
     if SECRET.search(name) and was_readable:
         return line
@@ -75,7 +76,8 @@ def resolved(name: str) -> str:
 
     The error does not repeat the value, which may be a secret that only looks like a name.
     """
-    value, seen = os.environ.get(name, ""), {name}
+    value = os.environ.get(name, "")
+    seen = {name}
     while reference := REFERENCE.fullmatch(value):
         other = reference[1]
         if other in seen or other not in os.environ or (SECRET.search(name) and not os.environ[other]):
@@ -93,7 +95,8 @@ class Environment(environ.Env):
 
     def __init__(self, path: Path) -> None:
         super().__init__()
-        self.file, text = path, read_text(path)
+        self.file = path
+        text = read_text(path)
         self.lines: dict[str, int] = {}
         values = values_in(text)
         for number, line in enumerate(text.splitlines(), 1):

@@ -45,7 +45,8 @@ def readable(colour: str, backgrounds: Iterable[str], ratio: float = TEXT_CONTRA
     """The nearest shade with this contrast on all the backgrounds, which are either all light or all dark."""
     behind = list(backgrounds)
     step = -STEP if luminance(behind[0]) > luminance("#777777") else STEP
-    found, lightness = colour, colorsys.rgb_to_hls(*channels(colour))[1]
+    found = colour
+    lightness = colorsys.rgb_to_hls(*channels(colour))[1]
     while min(contrast(found, other) for other in behind) < ratio and 0 <= (lightness := lightness + step) <= 1:
         found = shade(colour, lightness)
     return found
@@ -55,7 +56,8 @@ def readable(colour: str, backgrounds: Iterable[str], ratio: float = TEXT_CONTRA
 def light_palette(accent: str) -> dict[str, str]:
     """By the names of the custom properties in tokens.css."""
     wash = shade(accent, 0.94, 0.4)
-    main, deep = readable(accent, [*LIGHT_BACKGROUNDS, wash]), readable(accent, [WHITE], STRONG_CONTRAST)
+    main = readable(accent, [*LIGHT_BACKGROUNDS, wash])
+    deep = readable(accent, [WHITE], STRONG_CONTRAST)
     return {
         "karun": main,
         "karun-ink": deep,
@@ -69,9 +71,11 @@ def light_palette(accent: str) -> dict[str, str]:
 
 @lru_cache(maxsize=8)
 def dark_palette(accent: str) -> dict[str, str]:
-    wash, head = shade(accent, 0.14, 0.4), shade(accent, 0.11, 0.4)
+    wash = shade(accent, 0.14, 0.4)
+    head = shade(accent, 0.11, 0.4)
     behind = [*DARK_BACKGROUNDS, wash, head]
-    main, pale = readable(shade(accent, 0.66, 0.6), behind, 6), readable(shade(accent, 0.82, 0.55), behind)
+    main = readable(shade(accent, 0.66, 0.6), behind, 6)
+    pale = readable(shade(accent, 0.82, 0.55), behind)
     return {
         "karun": main,
         "karun-ink": pale,

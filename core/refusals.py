@@ -25,7 +25,9 @@ def require_reason(why: str, message: Any = "", *, field: str = "why", code: str
     if not reason:
         message = message or _("Enter a reason.")
         error = ValidationError({field: ValidationError(message, code="reason")})
-        error.message, error.code, error.params = message, code, None
+        error.message = message
+        error.code = code
+        error.params = None
         error.error_list = [ValidationError(message, code=code)]
         raise error
     return reason

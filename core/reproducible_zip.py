@@ -14,6 +14,8 @@ def fixed_archive(content: bytes, moment: dt.datetime, compression: int = ZIP_ST
     with ZipFile(BytesIO(content)) as archive, ZipFile(out, "w", compression) as fixed:
         for name in archive.namelist():
             part = ZipInfo(name, moment.timetuple()[:6])
-            part.create_system, part.external_attr, part.compress_type = 3, 0o600 << 16, compression
+            part.create_system = 3
+            part.external_attr = 0o600 << 16
+            part.compress_type = compression
             fixed.writestr(part, archive.read(name))
     return out.getvalue()

@@ -45,10 +45,13 @@ class Rows:
     """Adds attributes to each tag of a table's body, tracking the current column."""
 
     def __init__(self, columns: list[Column]) -> None:
-        self.columns, self.place, self.tables_inside = columns, 0, 0
+        self.columns = columns
+        self.place = 0
+        self.tables_inside = 0
 
     def complete(self, part: Match[str]) -> str:
-        name, attributes = part[1], part[2]
+        name = part[1]
+        attributes = part[2]
         if name.endswith("table"):
             self.tables_inside += 1 if name == "table" else -1
             return part[0]

@@ -51,7 +51,8 @@ class Checks:
     """Order matters: later checks use the cached pages and queued messages of earlier ones."""
 
     def __init__(self, machine: Machine, mail: ExitStack) -> None:
-        self.machine, self.mail = machine, mail
+        self.machine = machine
+        self.mail = mail
         self.anybody = Visitor(machine)
         self.staff = Visitor(machine, "127.0.0.2")
         self.kept_at = 0.0
@@ -329,7 +330,8 @@ def main() -> int:
 
 def said(check: Callable[[], None]) -> bool:
     """Run a check, print its result and return whether it passed."""
-    begun, words = time.monotonic(), " ".join((check.__doc__ or "").split())
+    begun = time.monotonic()
+    words = " ".join((check.__doc__ or "").split())
     try:
         check()
     except UntriedError as reason:

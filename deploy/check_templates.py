@@ -51,9 +51,11 @@ def repeats(templates: Path) -> list[str]:
         name = path.relative_to(templates).as_posix()
         if name.startswith(PROSE):
             continue
-        row, is_repeated = tags(path.read_text(encoding="utf-8")), False
+        row = tags(path.read_text(encoding="utf-8"))
+        is_repeated = False
         for start in range(len(row) - SHORTEST + 1):
-            was_repeated, line = is_repeated, row[start][1]
+            was_repeated = is_repeated
+            line = row[start][1]
             block = tuple(tag for tag, _line in row[start : start + SHORTEST])
             there, place, its_line = first.setdefault(block, (name, start, line))
             is_repeated = there != name or start >= place + SHORTEST

@@ -35,7 +35,8 @@ class Visitor:
     """``address`` is the source address, in 127.0.0.0/8."""
 
     def __init__(self, machine: Machine, address: str = "127.0.0.1") -> None:
-        self.machine, self.address = machine, address
+        self.machine = machine
+        self.address = address
         self.cookies = {"csrftoken": "a" * 32}
         self.tls = ssl.create_default_context(cafile=str(machine.folder / "etc/ssl/cluster-portal/fullchain.pem"))
 
@@ -98,5 +99,6 @@ class Visitor:
 
 def pdf(size: int) -> bytes:
     """A file of this size that no other upload equals."""
-    head, end = b"%PDF-1.7\n1 0 obj<<>>endobj\n%", b"\ntrailer<<>>\n%%EOF\n"
+    head = b"%PDF-1.7\n1 0 obj<<>>endobj\n%"
+    end = b"\ntrailer<<>>\n%%EOF\n"
     return head + secrets.token_hex((size - len(head) - len(end)) // 2).encode() + end

@@ -48,7 +48,8 @@ def receipt_form(request: HttpRequest, account: Account, pending: int) -> Receip
 @own_firm
 def firm_dues(request: HttpRequest, firm: Firm) -> HttpResponse:
     receipts = list(Receipt.objects.filter(charge__firm=firm).exclude(state=Receipt.State.WITHDRAWN))
-    years, dues = [], accounts_of_firms([firm])
+    years = []
+    dues = accounts_of_firms([firm])
     for account in dues:
         own = [receipt for receipt in receipts if receipt.charge_id == account.subject.pk]
         form = receipt_form(request, account, sum(one.amount for one in own if one.state == Receipt.State.PENDING))
@@ -101,7 +102,8 @@ def learner_receipt(request: HttpRequest, link: OpenedLink, pk: int) -> HttpResp
 def receipt_page(request: HttpRequest, payment: Any) -> HttpResponse:
     contact = "" if payment.subject.firm else payment.subject.learner.address
     context = {"room": "members", "payment": payment, "payer_contact": contact}
-    user, firm = request.user, payment.subject.firm_id
+    user = request.user
+    firm = payment.subject.firm_id
     is_payer = payment.group and (firm is None or Firm.objects.of(user).filter(pk=firm).exists())
     if is_payer or user.has_perm("dues.view_payment"):  # a firm's learner sees only their own part
         context["whole"] = group_breakdown(

@@ -52,7 +52,8 @@ class Pieces(io.RawIOBase):
     """An iterable of chunks as a non-seekable file."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
-        self._chunks, self._rest = iter(chunks), memoryview(b"")
+        self._chunks = iter(chunks)
+        self._rest = memoryview(b"")
 
     def readable(self) -> bool:
         return True
@@ -64,7 +65,8 @@ class Pieces(io.RawIOBase):
                 return 0
             self._rest = memoryview(piece)
         size = min(len(buffer), len(self._rest))
-        buffer[:size], self._rest = self._rest[:size], self._rest[size:]
+        buffer[:size] = self._rest[:size]
+        self._rest = self._rest[size:]
         return size
 
 

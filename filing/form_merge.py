@@ -55,7 +55,8 @@ class VersionInput(DrawnField):
         conflicts: list[str] = []
         merged: Inputs = {}
         for field in _mergeable(self.form):
-            stored, before = _stored(field), original.get(field.name, _digest({}))
+            stored = _stored(field)
+            before = original.get(field.name, _digest({}))
             if _digest(stored) == before:
                 continue
             if _digest(_submitted(field)) == before:
@@ -82,7 +83,8 @@ class MergingForm(forms.Form):
         """Not in ``__init__``, because subclasses add fields and initial values after it."""
         if self.is_merged or not self.is_bound:
             return
-        self.is_merged, version = True, self[self.version_field]
+        self.is_merged = True
+        version = self[self.version_field]
         if isinstance(version, VersionInput) and version.initial is not None:
             is_deleting = self.deletion_field in self.fields and self[self.deletion_field].data
             self.conflicting_fields = version.merge(is_deleting=is_deleting)

@@ -14,7 +14,8 @@ from PIL.JpegImagePlugin import JpegImageFile, get_sampling
 
 from persian.digits import localised
 
-PNG, JPEG = "image/png", "image/jpeg"
+PNG = "image/png"
+JPEG = "image/jpeg"
 JPEG_QUALITY = 92  # small print on a photographed paper stays sharp
 MAX_PIXELS = 40_000_000
 MAX_PHOTO_PIXELS = 200_000_000  # the largest that telephones take

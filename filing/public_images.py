@@ -25,7 +25,8 @@ from filing.uploads import checked_content, keep_file, refuse_large, safe_name
 from filing.withholding.notices import notice
 
 BROWSER_CACHE_SECONDS = 24 * 60 * 60
-PNG, JPEG = "image/png", "image/jpeg"
+PNG = "image/png"
+JPEG = "image/jpeg"
 JPEG_QUALITY = 82
 LARGE_PNG_BYTES = 100_000
 LOGO_PIXELS = 256
@@ -47,7 +48,8 @@ def store_image(
 ) -> StoredFile:
     """Store a PNG or JPEG, re-encoded and no larger than ``longest_side`` pixels. Raises ValidationError."""
     refuse_large(upload)
-    content, name = upload.read(), safe_name(upload.name)
+    content = upload.read()
+    name = safe_name(upload.name)
     refusal = ValidationError(_("Upload a PNG or JPEG image."), code="forbidden_type")
     try:
         content_type = true_type(content, name)
@@ -86,7 +88,8 @@ def compressed(png: bytes) -> tuple[bytes, str]:
 
     from core.images import to_rgba  # noqa: PLC0415  (imports Pillow)
 
-    image, out = to_rgba(Image.open(io.BytesIO(png), formats=["PNG"])), io.BytesIO()
+    image = to_rgba(Image.open(io.BytesIO(png), formats=["PNG"]))
+    out = io.BytesIO()
     is_opaque = image.getchannel("A").getextrema() == (255, 255)
     if is_opaque:
         image.convert("RGB").save(out, "JPEG", quality=JPEG_QUALITY, optimize=True)

@@ -60,7 +60,8 @@ class Match:
 
 def is_same(entry: Entry, parts: Sequence[Entry]) -> bool:
     """``parts``: entries of one day that add up to the amount."""
-    codes, debts = {part.code for part in parts}, {part.debt for part in parts}
+    codes = {part.code for part in parts}
+    debts = {part.debt for part in parts}
     if entry.code and codes == {entry.code}:
         return abs(parts[0].paid_on - entry.paid_on) <= CLOSE
     debts_agree = len(debts) == len(parts) and (entry.debt is None or bool({entry.debt, None} & debts))

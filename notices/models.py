@@ -31,7 +31,8 @@ from persian.fields import (
 )
 from persian.jalali import today
 
-SEND, READ = "notices.send_notice", "notices.view_notice"
+SEND = "notices.send_notice"
+READ = "notices.view_notice"
 MOST_PEOPLE = 50  # of one firm at one gathering
 
 

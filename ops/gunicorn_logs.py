@@ -20,7 +20,8 @@ class WebLogger(Logger):
         """Omit headers, which hold cookies, and log the URL pattern instead of the path."""
         found = super().atoms(resp, req, environ, request_time)
         atoms = {name: value for name, value in found.items() if not name.startswith("{")}
-        page, referer = page_of(environ.get("PATH_INFO", "")), environ.get("HTTP_REFERER")
+        page = page_of(environ.get("PATH_INFO", ""))
+        referer = environ.get("HTTP_REFERER")
         line = f"{environ['REQUEST_METHOD']} {page} {environ['SERVER_PROTOCOL']}"
         return atoms | {"r": line, "U": page, "q": "", "u": "-", "f": clean_url(referer) if referer else "-"}
 

@@ -95,7 +95,8 @@ def is_personal(word: str) -> bool:
     """Whether the word looks like an address, a personal number, non-Latin text or a token."""
     if "@" in word or NUMBER.fullmatch(word) or any(letter > "\x7f" and letter.isalnum() for letter in word):
         return True
-    letters, digits = sum(map(str.isalpha, word)), sum(map(str.isdigit, word))
+    letters = sum(map(str.isalpha, word))
+    digits = sum(map(str.isdigit, word))
     return len(word) >= 20 and letters > 3 and digits > 0 and ("_" not in word or not word.islower())
 
 

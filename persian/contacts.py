@@ -73,7 +73,8 @@ def read_website(text: str) -> str:
         raise ValidationError(_("Enter only one website address."), code="several")
     scheme, rest = address.split("://", 1) if re.match(r"[A-Za-z]+://", address) else ("https", address)
     host = re.split("[/?#]", rest, maxsplit=1)[0]
-    tail, host = rest[len(host) :], plain(host).lower()
+    tail = rest[len(host) :]
+    host = plain(host).lower()
     address = f"{scheme.lower()}://{host}{tail}"
     try:
         URLValidator(schemes=["http", "https"])(address)

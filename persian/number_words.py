@@ -21,15 +21,19 @@ def spelled_out(value: int) -> str:
     if value < 0:
         raise ValueError("A negative number cannot be spelled out.")
     language = "fa" if get_language() == "fa" else "en"
-    small, scales = SMALL[language].split(), SCALES[language]
+    small = SMALL[language].split()
+    scales = SCALES[language]
     if value < len(small):
         return small[value]
     if unit := next((unit for unit in scales if value >= unit), 0):
-        head, rest = f"{spelled_out(value // unit)} {scales[unit]}", value % unit
+        head = f"{spelled_out(value // unit)} {scales[unit]}"
+        rest = value % unit
     elif value >= HUNDRED:
-        head, rest = PERSIAN_HUNDREDS[value // HUNDRED - 1], value % HUNDRED
+        head = PERSIAN_HUNDREDS[value // HUNDRED - 1]
+        rest = value % HUNDRED
     else:
-        head, rest = TENS[language].split()[value // 10 - 2], value % 10
+        head = TENS[language].split()[value // 10 - 2]
+        rest = value % 10
     if not rest:
         return head
     english = "-" if value < HUNDRED else " and " if rest < HUNDRED else " "

@@ -58,7 +58,8 @@ def names_of(table: str, column: str, pk: str = "id") -> dict[str, str]:
 
 def make_trigrams(table: str, column: str, pk: str = "id", *, using: str = "default") -> bool:
     """Create the index if it is missing and return whether it exists. A failure is logged."""
-    connection, names = connections[using], names_of(table, column, pk)
+    connection = connections[using]
+    names = names_of(table, column, pk)
     if connection.vendor == "sqlite" and is_there(connection, names):
         return True
     if connection.vendor == "sqlite":
@@ -76,7 +77,8 @@ def make_trigrams(table: str, column: str, pk: str = "id", *, using: str = "defa
 
 
 def drop_trigrams(table: str, column: str, *, using: str = "default") -> None:
-    connection, names = connections[using], names_of(table, column)
+    connection = connections[using]
+    names = names_of(table, column)
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
             cursor.execute("DROP INDEX IF EXISTS {index}".format(**names))
@@ -111,7 +113,8 @@ def looked_up(rows: Any, words: Iterable[str], column: str) -> tuple[Any, list[s
 
     Trigrams are matched in sequence, so index matches are exact. ``words`` are normalised search keys.
     """
-    connection, model = connections[rows.db], rows.model
+    connection = connections[rows.db]
+    model = rows.model
     words = list(words)
     asked = [word for word in words if len(word) >= LETTERS]
     if connection.vendor != "sqlite" or not asked:

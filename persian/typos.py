@@ -80,7 +80,8 @@ def stems(word: str, prefixes: tuple[str, ...]) -> set[str]:
 
 def can_translate(original: str, english: str) -> bool:
     """False if there is nothing to translate, or the English has other figures. Years differ by calendar."""
-    stated, translated = figures(original), figures(english)
+    stated = figures(original)
+    translated = figures(english)
     is_spelled_out = not stated and bool(NUMBERS.intersection(WORD.findall(original)))
     return bool(original) and (translated <= stated or is_spelled_out)
 

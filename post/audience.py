@@ -16,7 +16,8 @@ from post.models import Message, MessageQuerySet, reference_to
 from post.outcome import Outcome, best_address, queue
 from post.services import written
 
-State, Reason = Message.State, Message.DropReason
+State = Message.State
+Reason = Message.DropReason
 
 
 class Contactable(Protocol):
@@ -57,7 +58,8 @@ def audience(about: Any, kinds: Iterable[Kind], *, legacy: Q | None = None, per:
     accounts = accounts_at({row.to for row in found if row.owner is None})
     people: dict[str, Addressee] = {}
     for row in found:
-        user, facts = row.owner or accounts.get(row.to), row.facts or {}
+        user = row.owner or accounts.get(row.to)
+        facts = row.facts or {}
         if user is not None and not user.is_active:
             continue
         identity = f"{user.pk if user else row.to}/{facts.get(per, '')}"

@@ -14,7 +14,9 @@ STATUS = re.compile(r"(?<![\d.])[45]\.(\d{1,3}\.\d{1,3})(?!\.?\d)")  # the enhan
 TOO_LARGE = 552
 OF_THE_SENDER = {"1.7", "1.8", "2.252", "7.60"}  # the last two are Exchange's "may not send as"
 OF_THE_SERVER = {"3.1", "3.2"}  # its disk is full; it accepts no mail
-DISABLED, OF_THE_MAILBOX, OF_THE_CONTENT = "2.1", {"2.0", "2.1", "2.2"}, {"2.3", "3.4", "6.0", "6.1"}
+DISABLED = "2.1"
+OF_THE_MAILBOX = {"2.0", "2.1", "2.2"}
+OF_THE_CONTENT = {"2.3", "3.4", "6.0", "6.1"}
 ABOUT_US = re.compile(r"\b(sender|relay\w*|authenticat\w+|client host)\b(?! recipient table)", re.IGNORECASE)
 UNKNOWN_USER = re.compile(
     r"(unknown|no such|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|not found|does not exist)"
@@ -74,7 +76,8 @@ def fault_of_sender(code: int, text: str) -> Fault:
 
 def fault_of_recipient(code: int, text: str) -> Fault:
     """Of a reply to RCPT TO. Postfix also reports there that it refuses the sender, the client or relaying."""
-    status, words = status_in(text), ADDRESS.sub("", text)
+    status = status_in(text)
+    words = ADDRESS.sub("", text)
     if GREYLISTED.search(words):
         return Fault.TEMPORARY
     if is_about_content(code, words):

@@ -39,7 +39,8 @@ def write(letter: Message) -> Message | None:
     if maintenance.is_resting():
         return letter
     now = timezone.now()
-    letter.attempts, letter.next_try_at = 1, now + LEASE
+    letter.attempts = 1
+    letter.next_try_at = now + LEASE
     try:
         row = put(letter)
         is_ours = row.next_try_at == letter.next_try_at or (row.next_try_at <= now and claim(row))

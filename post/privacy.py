@@ -15,5 +15,6 @@ def error_for_staff(message: Message) -> str:
     error = message.last_error
     if message.is_staff_readable or own_sentence(error):
         return hide_links(in_words_of_the_reader(error))
-    name, status = ERROR_NAME.match(error), SMTP_STATUS.search(error)
+    name = ERROR_NAME.match(error)
+    status = SMTP_STATUS.search(error)
     return " ".join(filter(None, [name and name[0], status and (status[1] or status[2])]))

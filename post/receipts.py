@@ -25,7 +25,8 @@ def look_now_and_then() -> None:
 
 def read_reports(gateway: Any) -> None:
     """Fetch a limited batch of due reports, oldest first."""
-    name, at_once = type(gateway).__name__, getattr(gateway, "reports_at_once", 1)
+    name = type(gateway).__name__
+    at_once = getattr(gateway, "reports_at_once", 1)
     forget_strangers(name)
     due = list(Message.objects.filter(ask_at__lte=timezone.now()).order_by("ask_at", "pk")[: at_once * CALLS])
     for start in range(0, len(due), at_once):

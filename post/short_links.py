@@ -23,7 +23,8 @@ def shorten(text: str) -> str:
 
 def short_address(link: str) -> str:
     """The short URL of a portal link. External and already short links are unchanged."""
-    address, rest = link.rstrip(AFTER_A_LINK), ""
+    address = link.rstrip(AFTER_A_LINK)
+    rest = ""
     rest = link[len(address) :]
     path = address.removeprefix(settings.SITE_URL)
     code = code_of(path)

@@ -9,7 +9,8 @@ from django.utils.translation import gettext_noop as _
 from post.gateways.responses import own_sentence
 from post.models import Message, SetAside
 
-CODES, TEXTS = _("One-time codes by SMS"), _("SMS")
+CODES = _("One-time codes by SMS")
+TEXTS = _("SMS")
 KEPT = dt.timedelta(days=1)  # after the last failure
 
 
@@ -22,7 +23,9 @@ def ask_for_help(message: Message, error: Exception) -> None:
     problem = own_sentence(str(error)) or type(error).__name__
     row = settings.SMS_GATEWAY.rpartition(".")[2]
     aside, _is_new = SetAside.objects.get_or_create(job=job_of(message), row=row)
-    aside.problem, aside.tries, aside.next_try_at = problem, aside.tries + 1, timezone.now() + KEPT
+    aside.problem = problem
+    aside.tries = aside.tries + 1
+    aside.next_try_at = timezone.now() + KEPT
     aside.save(update_fields=["problem", "tries", "next_try_at"])
 
 

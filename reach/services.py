@@ -68,7 +68,9 @@ def add_attendees(*, notice: Notice, firms: Iterable[Firm]) -> None:
         new = {"is_coming": True, "answered_at": clock.now()}
         reply, _is_new = NoticeReply.objects.get_or_create(notice=notice, firm=firm, defaults=new)
         if not reply.came:
-            reply.is_coming, reply.people, reply.came = True, max(reply.people, 1), 1
+            reply.is_coming = True
+            reply.people = max(reply.people, 1)
+            reply.came = 1
             reply.save(update_fields=["is_coming", "people", "came"])
 
 

@@ -41,7 +41,8 @@ def known_pages() -> Iterator[KnownPage]:
 
 def refresh_pages() -> None:
     """Write the rows whose page changed, and take out those whose page is gone. One query where nothing changed."""
-    rows, known = {row.name: row for row in PortalPage.objects.all()}, set()
+    rows = {row.name: row for row in PortalPage.objects.all()}
+    known = set()
     for page in known_pages():
         known.add(page.name)
         row = rows.get(page.name) or PortalPage(name=page.name)

@@ -22,15 +22,19 @@ from post.outcome import can_reach
 @for_who_may("accounts.change_user")
 def invitation_link(request: HttpRequest, object_id: int) -> HttpResponse:
     """Only a POST reveals the link, so that every copy is logged."""
-    person, by = get_object_or_404(User, pk=object_id), signed_in_user(request)
+    person = get_object_or_404(User, pk=object_id)
+    by = signed_in_user(request)
     if not may_control(by, person):
         raise PermissionDenied
-    link, obstacle, status = "", copy_obstacle(person), 200
+    link = ""
+    obstacle = copy_obstacle(person)
+    status = 200
     if request.method == "POST":
         try:
             link = copy_invitation(user=person, by=by)
         except ValidationError as refusal:
-            obstacle, status = refusal.messages[0], REFUSED
+            obstacle = refusal.messages[0]
+            status = REFUSED
     context = framed(User)(request, title=_("Invitation link"), person=person, link=link, obstacle=obstacle)
     return render(request, "admin/accounts/invitation_link.html", context, status=status)
 

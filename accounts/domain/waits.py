@@ -41,7 +41,8 @@ def seconds_left(
     request: HttpRequest, *, app: str, action: str, config: dict[str, str] | None = None, key: str | None = None
 ) -> int:
     """Until the next try is within all rates of this action; 0 when it is already."""
-    now, longest = time.time(), 0.0
+    now = time.time()
+    longest = 0.0
     for rate in ratelimit.get_rates(app=app, action=action, config=config):
         if (rate.per == "key" and key is None) or (rate.per == "user" and not request.user.is_authenticated):
             continue
@@ -102,7 +103,8 @@ def states(begun: dict[str, Any] | None) -> Iterator[dict[str, Any]]:
 def words_of(seconds: int) -> str:
     """«40 seconds», «7 minutes», «5 hours»."""
     if seconds <= LONG:
-        text, count = ngettext("%(count)s second", "%(count)s seconds", seconds), seconds
+        text = ngettext("%(count)s second", "%(count)s seconds", seconds)
+        count = seconds
     elif seconds <= LONG * 60:
         count = math.ceil(seconds / 60)
         text = ngettext("%(count)s minute", "%(count)s minutes", count)

@@ -45,7 +45,8 @@ def tell(user: User) -> None:
         has_more = any(count > note.counts.get(title, 0) for title, count in counts.items())
         if items and (has_more or note.told_on is None or is_weekly_due(note, counts, day)):
             write(user, items, day)
-            note.told_on, note.told_counts = day, counts
+            note.told_on = day
+            note.told_counts = counts
     values = {"counts": counts, "checked_on": day, "told_on": note.told_on, "told_counts": note.told_counts}
     WaitingNote.objects.update_or_create(user=user, defaults=values)
 
@@ -72,7 +73,8 @@ def write(user: User, items: list[WaitingItem], day: dt.date) -> None:
         "site": settings.SITE_URL,
         "desk": reverse("admin:index" if user.is_staff else "accounts:home"),
     }
-    subject, key = _("Your pending tasks in the admin"), message_key(user, day)
+    subject = _("Your pending tasks in the admin")
+    key = message_key(user, day)
     send_letter(
         user.email,
         "accounts/email/waiting",

@@ -123,7 +123,8 @@ def move_messages(earlier: EarlierAddress, new: str, *, is_shared: bool = False)
     Security notices stay with the old address, and a code that was to verify it is dropped. ``is_shared``:
     somebody else uses the old address, so a message that names no account may be theirs.
     """
-    old, then = earlier.address, Q(created_at__lte=earlier.until)
+    old = earlier.address
+    then = Q(created_at__lte=earlier.until)
     written = Message.objects.filter(then, author_address=old)
     to_old = Message.objects.filter(to=old).exclude(kind_name=NOTICE.name)
     if not is_shared:

@@ -84,7 +84,9 @@ class Deletion(Consequences):
     protected: Any
 
     def __init__(self, row: Model, *, lock: bool = False) -> None:
-        self.row, self.lock, self.has_sealed = row, lock, False
+        self.row = row
+        self.lock = lock
+        self.has_sealed = False
         self.obstacles: set[Any] = set()
         self.pending: deque[list[Any]] = deque()
         self.found: list[tuple[Delete, list[Any]]] = []

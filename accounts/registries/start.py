@@ -18,7 +18,8 @@ from accounts.registries.waiting import Desk, Kind, items_for, own_pages_for
 from core import modules
 from persian.jalali import today
 
-WAYS, WAITING_SHOWN = "accounts/start_ways.html", 6
+WAYS = "accounts/start_ways.html"
+WAITING_SHOWN = 6
 HASTE = [Kind.WARNING, Kind.PERSON, Kind.LATE, Kind.MEETING, Kind.REST]
 
 

@@ -40,7 +40,8 @@ class AlreadySent(ValidationError):  # noqa: N818  (what happened, not a fault)
 
 def draft_token(draft: Any, *, proves_contact: bool = False) -> str:
     """``proves_contact`` only for what is sent to the contact itself."""
-    key, model = base64.urlsafe_b64encode(draft.pk.bytes).decode()[:ID_LENGTH], type(draft)
+    key = base64.urlsafe_b64encode(draft.pk.bytes).decode()[:ID_LENGTH]
+    model = type(draft)
     if proves_contact:
         return personal_link_to(model.objects.all()).token(key, address=draft.contact)
     return link_of(model).token(key)

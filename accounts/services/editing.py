@@ -54,7 +54,8 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> Message | None:
     user.save(update_fields=["former_names", "closed_at"])
     follow_roles(user)
     after = facts_of(user)
-    given, taken = sorted(after["groups"] - before["groups"]), sorted(before["groups"] - after["groups"])
+    given = sorted(after["groups"] - before["groups"])
+    taken = sorted(before["groups"] - after["groups"])
     for role in taken:
         record_change(user, by=by, old=role, new=ROLE_TAKEN)
     for role in given:
@@ -116,7 +117,8 @@ def tell(user: User, before: dict[str, Any], new: list[str], given: list[str], *
             )
         if before["is_active"] and not user.is_active and proved:
             letters.write("notice", message_address(user, proved), text=_("Your account was closed."))
-    is_readdressed, is_added = bool(new or lost), "proved" not in before
+    is_readdressed = bool(new or lost)
+    is_added = "proved" not in before
     if given or is_opened:
         page = "admin:index" if user.is_staff else "accounts:home"
         return tell_appointed(user, lambda: role_words(given), page, is_address_checked=is_readdressed)

@@ -87,8 +87,11 @@ def can_open(request: HttpRequest, url: str) -> bool:
 
 
 def get_page(request: HttpRequest, url: str) -> HttpResponse:
-    parts, probe = urlsplit(url), copy(request)
-    probe.method, probe.GET, probe.POST = "GET", QueryDict(parts.query), QueryDict()
+    parts = urlsplit(url)
+    probe = copy(request)
+    probe.method = "GET"
+    probe.GET = QueryDict(parts.query)
+    probe.POST = QueryDict()
     probe.META = request.META | {"QUERY_STRING": parts.query}
     probe.path = probe.path_info = unquote(parts.path)
     probe.resolver_match = match = resolve(probe.path)

@@ -19,7 +19,8 @@ from core.governance import gettext_lazy as _
 from core.proxies import is_proxied
 from filing.models import StateChange
 
-DEMO_CREATED, DEMO_REMOVED = "demo created", "demo removed"
+DEMO_CREATED = "demo created"
+DEMO_REMOVED = "demo removed"
 ROLES = {
     "facilitator": (roles.WORDS[roles.FACILITATOR], _("Edits plans, reports progress")),
     "supervisor": (roles.WORDS[roles.SUPERVISOR], _("Verifies reported progress")),

@@ -28,7 +28,9 @@ from persian.jalali import format_day, today
 from persian.numbers import rial
 from post.outcome import if_sent
 
-CLOSED, GOES_ON, ENDS = ProgramYear.State.CLOSED, Activity.AfterYear.GOES_ON, Activity.AfterYear.ENDS
+CLOSED = ProgramYear.State.CLOSED
+GOES_ON = Activity.AfterYear.GOES_ON
+ENDS = Activity.AfterYear.ENDS
 
 
 @dataclass(frozen=True)
@@ -125,7 +127,8 @@ def without_final_report(year: ProgramYear, request: HttpRequest) -> Kind:
 
 def page(request: HttpRequest, year: ProgramYear, ending: Iterable[Activity] = ()) -> HttpResponse:
     """``ending``: the ticked activities, when the form is shown again."""
-    found, is_closed = open_in(year), year.state == CLOSED
+    found = open_in(year)
+    is_closed = year.state == CLOSED
     visits = visits_url(year, request.user.has_perm("actionplans.record_visit"))
     taken = [] if is_closed else list(taken_along(year))
     gone = {row.continues_id for row in taken}

@@ -67,7 +67,8 @@ def withdraw_report(request: HttpRequest, object_id: int, model: Any) -> HttpRes
 
 @for_who_may("actionplans.verify_progress")
 def change_verdict(request: HttpRequest, object_id: int, model: Any) -> HttpResponse:
-    row, by = get_object_or_404(model, pk=object_id), signed_in_user(request)
+    row = get_object_or_404(model, pk=object_id)
+    by = signed_in_user(request)
     return confirm_step(
         request,
         model=model,
@@ -86,7 +87,8 @@ def change_verdict(request: HttpRequest, object_id: int, model: Any) -> HttpResp
 
 @for_who_may("actionplans.verify_progress")
 def return_import(request: HttpRequest, pk: int) -> HttpResponse:
-    batch, by = get_object_or_404(ImportBatch, pk=pk, kind__in=list(returns.IMPORTED)), signed_in_user(request)
+    batch = get_object_or_404(ImportBatch, pk=pk, kind__in=list(returns.IMPORTED))
+    by = signed_in_user(request)
     rows = returns.counting_rows(batch)
     counts = {"count": number(len(rows)), "verified": number(sum(bool(row.verdict) for row in rows))}
     return confirm_step(

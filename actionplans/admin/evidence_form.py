@@ -30,7 +30,8 @@ class EvidenceForm(VersionedModelForm):
 
     def clean_is_photo(self) -> bool:
         """Withdrawing evidence takes its photo with it, without a second untick."""
-        evidence, is_public = self.instance, self.cleaned_data.get("is_public")
+        evidence = self.instance
+        is_public = self.cleaned_data.get("is_public")
         if not self.cleaned_data["is_photo"] or (evidence.thumbnail_id and not is_public):
             return False
         if not is_public:

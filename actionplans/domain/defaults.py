@@ -38,7 +38,8 @@ def set_values(row: Any, values: dict[str, Any]) -> None:
 def fill_blanks(row: Any, year: ProgramYear) -> None:
     """Make a plan or activity storable. ``share_weights`` and ``share_activities`` then work out blank weights."""
     if row.weight is None:
-        row.weight, row.is_weight_blank = Decimal(0), True
+        row.weight = Decimal(0)
+        row.is_weight_blank = True
     if isinstance(row, Activity):
         row.finish = row.finish or year.end
         if not row.start:

@@ -58,7 +58,8 @@ def dependents(decision: Decision) -> Iterator[tuple[ActionPlan, Decision]]:
     standing = standing.filter(paper_minutes=None)  # corrections of a paper entry are revoked with it
     for plan in plans_of(decision):
         named = Q(pk__in=plan.proposals.values("decision")) | Q(pk__in=plan.fundings.approved().values("decision"))
-        own, is_approval = parts_changed(decision, plan), plan.approved_by_id == decision.pk
+        own = parts_changed(decision, plan)
+        is_approval = plan.approved_by_id == decision.pk
         for other in standing.filter(named):
             if is_approval or (own & parts_changed(other, plan) and sequence(other) > sequence(decision)):
                 yield plan, other

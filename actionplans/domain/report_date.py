@@ -19,7 +19,8 @@ class ReportDate:
     """A year's approved activities on one date, each with the reported percentages ``before`` and ``after`` it."""
 
     def __init__(self, year: ProgramYear, day: dt.date) -> None:
-        self.year, self.day = year, day
+        self.year = year
+        self.day = day
         self.plans = {plan.pk: plan for plan in year.plans.approved().order_by("number").prefetch_related("baselines")}
         baselines = [baseline_in_force(plan.baselines.all(), day, year.approved_on) for plan in self.plans.values()]
         frozen = BaselineActivity.objects.filter(baseline__in=list(filter(None, baselines)))

@@ -37,7 +37,8 @@ def scaled(weights: Sequence[Decimal], total: Decimal) -> list[Decimal]:
 
 def filled(weights: Sequence[Decimal | None]) -> list[Decimal]:
     """Blanks share what the others leave of 100. If nothing is left, each gets 100 divided by the number of all."""
-    count, left = weights.count(None), FULL - sum_of(weights)
+    count = weights.count(None)
+    left = FULL - sum_of(weights)
     parts = iter(scaled([FULL] * count, left) if left * 100 >= count else equal(len(weights))[::-1])
     return [next(parts) if weight is None else weight for weight in weights]
 

@@ -44,7 +44,8 @@ def missed_since(year: ProgramYear) -> list[dt.date]:
     After the year's last day nothing more falls due: visits belong to the implementation. What was due then stays due
     until somebody makes the visit or closes the year.
     """
-    since, now = counted_from(year), min(today(), year.end)
+    since = counted_from(year)
+    now = min(today(), year.end)
     missed: list[dt.date] = []
     while (due := months_after(since, EVERY * (len(missed) + 1))) <= now:
         missed.append(due)

@@ -25,7 +25,8 @@ def differing_budgets() -> Iterator[Finding]:
     text = _("The budget from %(line)s is %(amount)s, but decision %(number)s set it to %(decided)s.")
     for plan in ActionPlan.objects.filter(pk__in=touched).select_related("year"):
         rows = list(plan.fundings.approved().select_related("institution").order_by("-pk"))
-        amounts, lines = line_amounts(rows), {line_key(row): row for row in rows}
+        amounts = line_amounts(rows)
+        lines = {line_key(row): row for row in rows}
         for key, (decision, decided) in decided_amounts(plan).items():
             if key in lines and amounts[key] != decided:
                 words = {"line": line_name(lines[key]), "number": reference(decision.number)}
@@ -52,7 +53,8 @@ def decided_amounts(plan: ActionPlan) -> dict[LineKey, tuple[Decision, int]]:
     totals: Counter[LineKey] = Counter()
     decided: dict[LineKey, tuple[Decision, int]] = {}
     for record in records:
-        key, was = line_key(record), amounts.get(record.id)
+        key = line_key(record)
+        was = amounts.get(record.id)
         now = amounts[record.id] = None if record.history_type == "-" else record.approved
         difference = (now or 0) - (was or 0)
         totals[key] += difference
@@ -60,7 +62,8 @@ def decided_amounts(plan: ActionPlan) -> dict[LineKey, tuple[Decision, int]]:
         if decision and decision.recorded_at and record.history_date < decision.recorded_at:
             continue  # the same cut, by a decision that was revoked
         if was is None and now is not None:
-            decision, is_whole = standing.get(record.decision_id), record.decision_id in amending
+            decision = standing.get(record.decision_id)
+            is_whole = record.decision_id in amending
         if decision:
             earlier = decided[key][1] if key in decided else 0
             decided[key] = decision, totals[key] if is_whole else earlier + difference

@@ -69,7 +69,8 @@ def changed_during_ballots() -> Iterator[Finding]:
     """Ballots that stored no subject are from 0.2.0, which did not lock what they acted on."""
     unlocked = Decision.objects.adopted().filter(ballot__isnull=False, ballot__subject__isnull=True)
     for decision in unlocked.select_related("ballot"):
-        sent, reference = sent_at(decision), localised(decision.number)
+        sent = sent_at(decision)
+        reference = localised(decision.number)
         for pledge in decision.fundings.approved().select_related("plan__year"):
             then = pledge.history.filter(history_date__lte=sent).order_by("history_date", "history_id").last()
             if then and then.pledged != pledge.pledged:

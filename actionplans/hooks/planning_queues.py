@@ -41,9 +41,11 @@ def meeting_panel(meeting: Meeting, user: User) -> dict[str, Any] | None:
 
 def next_step(year: ProgramYear) -> WaitingItem:
     if year.state == ProgramYear.State.PLANNING:
-        title, hint = _("Approve the year %(year)s"), _("The council has approved the year’s plans.")
+        title = _("Approve the year %(year)s")
+        hint = _("The council has approved the year’s plans.")
     else:
-        title, hint = _("Start the year %(year)s"), _("Progress cannot be recorded until then.")
+        title = _("Start the year %(year)s")
+        hint = _("Progress cannot be recorded until then.")
     return WaitingItem(
         1,
         title % {"year": localised(year.year)},

@@ -14,7 +14,8 @@ from spreadsheets.export.labels import export_label
 from spreadsheets.importing.blank_file import BlankColumn, BlankSheet, blank_file
 
 BETWEEN = "؛ "  # list separator; names may contain commas
-WIDE, LONG = 28, 44
+WIDE = 28
+LONG = 44
 
 
 @released()

@@ -22,8 +22,10 @@ WHOLE_YEAR = "year"  # an answer that ``period_of`` reads
 NO_MARK = re.compile(r"0 ?[%٪]?|false|خیر|no", re.IGNORECASE)
 LIKE_A_DATE = re.compile(r"\d{4}|\d[-/.]\d")
 YEAR_LAST = re.compile(r"(?<![\d/.])(\d\d?)[-/.](\d\d?)[-/.](20\d\d)\b")
-ORDER, ORDERS = question_key("date_order"), {"day": r"\3/\2/\1", "month": r"\3/\1/\2"}
-SERIAL, SERIAL_EPOCH = re.compile(r"[45]\d{4}"), dt.date(1899, 12, 30)  # a date that lost its cell format
+ORDER = question_key("date_order")
+ORDERS = {"day": r"\3/\2/\1", "month": r"\3/\1/\2"}
+SERIAL = re.compile(r"[45]\d{4}")  # a date that lost its cell format
+SERIAL_EPOCH = dt.date(1899, 12, 30)
 
 
 def row_period(line: Line, year: int) -> Period:

@@ -31,7 +31,8 @@ from spreadsheets.reading.sheets import Sheet
 
 NOBODY = "-"
 EXISTING = "existing"  # key of the question about existing drafts
-REPLACE, KEEP = "replace", "keep"
+REPLACE = "replace"
+KEEP = "keep"
 COLUMN_OF = {"title": "plan_title", "title_en": "plan_title_en", "weight": "plan_weight"}
 COLUMN_OF_ACTIVITY = {"title": "activity", "title_en": "activity_en"}
 COLUMN_OF_INDICATOR = {"title": "indicator", "baseline_value": "from_value"}
@@ -119,7 +120,8 @@ def settle_payer(file: PlansOfFile, checked: Checked, answers: Answers) -> None:
 def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, checked: Checked) -> list[ReadPlan]:
     """The plans to write. A draft with the same title is replaced only if the user agrees."""
     olds = list(year.plans.all())
-    there, by_number = {head_key(plan.title): plan for plan in olds}, {plan.number: plan for plan in olds}
+    there = {head_key(plan.title): plan for plan in olds}
+    by_number = {plan.number: plan for plan in olds}
     for plan in plans:
         if not plan.title:
             complete(plan, by_number)
@@ -131,7 +133,8 @@ def settle_existing(plans: list[ReadPlan], year: ProgramYear, answers: Answers, 
         choices = ((REPLACE, _("replace them with the versions in the file")), (KEEP, _("leave them as they are")))
         more = " …" if len(drafts) > 3 else ""
         checked.missing.append(Missing(EXISTING, title % {"names": names, "more": more}, choices))
-    taken, replaced = [], set()
+    taken = []
+    replaced = set()
     for plan in plans:
         old = plan.there or there.get(head_key(plan.title))
         if old in replaced:
@@ -166,7 +169,8 @@ def complete(plan: ReadPlan, by_number: dict[int, ActionPlan]) -> None:
         text = _("The year has no plan numbered %(number)s. Enter the titles, or import the list of plans first.")
         plan.line.refuse("plan_title", text % {"number": localised(plan.number or "—")})
         return
-    plan.title, plan.weight = plan.there.title, typed_weight(plan.there)
+    plan.title = plan.there.title
+    plan.weight = typed_weight(plan.there)
 
 
 def is_draft(plan: ActionPlan | None) -> bool:
@@ -194,7 +198,8 @@ def preview_weights(drafts: list[Draft], year: ProgramYear) -> None:
     there = [typed_weight(plan) if plan.is_draft else plan.weight for plan in others]
     shares = filled([*there, *(draft.plan.weight for draft in drafts)])[len(there) :]
     for draft, share in zip(drafts, shares, strict=True):
-        draft.plan.is_weight_blank, draft.plan.weight = draft.plan.weight is None, share
+        draft.plan.is_weight_blank = draft.plan.weight is None
+        draft.plan.weight = share
 
 
 def refuse_values(plan: ReadPlan, draft: Draft) -> None:

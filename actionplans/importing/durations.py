@@ -26,7 +26,8 @@ CHOICES = (
     ("week", pgettext_lazy("unit of a duration", "weeks")),
     ("month", pgettext_lazy("unit of a duration", "months")),
 )
-MONTH_DAYS, MOST_MONTHS = 30, 120
+MONTH_DAYS = 30
+MOST_MONTHS = 120
 
 
 def with_duration(line: Line, start: dt.date | None, finish: dt.date | None) -> Period:

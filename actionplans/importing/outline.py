@@ -18,8 +18,10 @@ NUMBER = re.compile(r"(\d{1,3}(?: ?[-–./٫_] ?\d{1,3}){0,7})[-.)]?")
 NUMBERED_TITLE = re.compile(rf"{NUMBER.pattern} ?[^\W\d].*")
 NUMBER_HEADING = re.compile("|".join([*map(head_key, NUMBERING), "کد|شماره|.*(?:wbs|ساختارشکست).*|outlinenumber"]))
 LEVEL_HEADING = re.compile("سطح(?:فعالیت|wbs|(?:ساختار)?شکست(?:کار)?)?|(?:outline|wbs|task)?level")
-SUMMARIES, PLAIN = "summaries", "plain"
-TOTAL, PLAN = "total", "plan"
+SUMMARIES = "summaries"
+PLAIN = "plain"
+TOTAL = "total"
+PLAN = "plan"
 Numbers = dict[int, tuple[int, ...]]
 
 

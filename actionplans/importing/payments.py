@@ -79,7 +79,8 @@ class Commitments:
     """Finds the commitment that a row pays. One that fits none, or several, is asked about."""
 
     def __init__(self) -> None:
-        self.by_key, self.institutions = open_fundings(), Institutions()
+        self.by_key = open_fundings()
+        self.institutions = Institutions()
         self.titles = {key: title_of(funding) for key, funding in self.by_key.items()}
         self.plans = PlanIndex(funding.plan for funding in self.by_key.values())
         self.by_plan: dict[int, list[Funding]] = defaultdict(list)
@@ -96,7 +97,8 @@ class Commitments:
         self, line: Line, day: dt.date | None, named_year: int | None = None, *, is_from_bank: bool = False
     ) -> Funding | None:
         said, number, payer = (line.text(name) for name in ("funding", "plan_number", "institution"))
-        title, year = line.text("plan_title") or line.group, year_said(line) or named_year
+        title = line.text("plan_title") or line.group
+        year = year_said(line) or named_year
         if not (said or number or title):
             if is_from_bank:
                 return self.suggested(line, year)
@@ -120,7 +122,8 @@ class Commitments:
         """A bank's row has no column for the plan, but may mention the plan or the institution."""
         facts = [line.quiet().text(name) for name in ("paid_on", "amount", "institution")]
         text = reference_text(place_of(line.sheet.name, [line.row]), *facts, description_of(line))
-        key, fundings = head_key(text), [one for one in self.by_key.values() if year in (None, one.plan.year.year)]
+        key = head_key(text)
+        fundings = [one for one in self.by_key.values() if year in (None, one.plan.year.year)]
         by_plan = [one for one in fundings if head_key(one.plan.title) in key]
         by_payer = [one for one in fundings if head_key(one.institution.name) in key]
         fitting = [one for one in by_plan if one in by_payer] or by_plan + by_payer
@@ -141,7 +144,8 @@ class Payments(PaymentRecords):
 
     def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
-        self.by, self.commitments = by, Commitments()
+        self.by = by
+        self.commitments = Commitments()
         fundings: list[Any] = list(self.commitments.by_key.values())  # approved, and annotated with what is paid
         self.ledgers.update(ledgers_of(fundings).items())
         self.balances = {funding.pk: funding.approved - funding.paid for funding in fundings}
@@ -168,7 +172,8 @@ class Payments(PaymentRecords):
         return [funding.plan.title, str(funding.plan), funding.subject, "برنامه طرح پروژه سهم plan project"]
 
     def validate(self, line: Line, record: Transfer) -> None:
-        funding, amount = record.payer, record.entry.amount
+        funding = record.payer
+        amount = record.entry.amount
         record.payments = [
             Payment(funding=funding, amount=amount, paid_on=record.entry.paid_on, note=line.text("note"))
         ]
@@ -186,7 +191,8 @@ class Payments(PaymentRecords):
             line.warn(_("The amount is less than a thousandth of the budget line. Check the unit."))
 
     def shown(self, record: Transfer) -> list[str]:
-        payment, text = record.payments[0], self.statement(record.line).description(record.line)
+        payment = record.payments[0]
+        text = self.statement(record.line).description(record.line)
         return [self.commitments.label(record.payer), rial(payment.amount), format_day(payment.paid_on), text]
 
     def write_all(self, records: list[Transfer]) -> list[Payment]:

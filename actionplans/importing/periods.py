@@ -114,7 +114,8 @@ def gregorian_period(text: str) -> Period | None:
     months = found and GREGORIAN_PARTS.get((found["before"] or "") + (found["after"] or ""))
     if not found or not months:
         return None
-    year, (first, last) = int(found["year"]), months
+    year = int(found["year"])
+    first, last = months
     return dt.date(year, first, 1), dt.date(year, last, calendar.monthrange(year, last)[1])
 
 

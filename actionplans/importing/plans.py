@@ -66,7 +66,10 @@ class PlansOfFile:
     """
 
     def __init__(self, checked: Checked, answers: Answers, year: int) -> None:
-        self.checked, self.answers, self.words, self.year = checked, answers, Words(), year
+        self.checked = checked
+        self.answers = answers
+        self.words = Words()
+        self.year = year
         self.plans: list[ReadPlan] = []
         self.by_title: dict[str, ReadPlan] = {}
         self.by_number: dict[int, ReadPlan] = {}
@@ -79,7 +82,8 @@ class PlansOfFile:
         self.year, in_year = lines_in_year([row.line for row in rows], self.year)
         amounts = Amounts(sheets, "amount", self.checked, self.answers)
         for row in (row for row in rows if row.line in in_year):
-            line, plan = row.line, self.plan_of(row)
+            line = row.line
+            plan = self.plan_of(row)
             self.add(row, plan)
             has_own_unit = line.has(MONEY_UNIT.name) or line.has("indicator")
             if amount := amounts.read(line, unit_column=MONEY_UNIT.name if has_own_unit else "unit"):

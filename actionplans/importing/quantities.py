@@ -36,7 +36,8 @@ def figure_in(line: Line, name: str, unit: str, *, other_names: tuple[str, ...] 
     if currency_of(unit) and names_new_currency(own, line.text("unit"), line.head(name), *titles):
         line.refuse(name, NEW_RIALS)
         return None
-    cell, around = line.cells.get(name), unit_around(line, name, unit)
+    cell = line.cells.get(name)
+    around = unit_around(line, name, unit)
     if isinstance(cell, Figure) and cell.scale > 1 and not SCALE.search(own or around):
         value *= cell.scale  # the format shortens the number, and nothing names its scale
     said = f"{own} {SCALE.sub('', around)}" if own and not SCALE.sub("", own).strip() else own or around

@@ -115,7 +115,8 @@ class Readings(Records):
 
     def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
-        self.by, self.indicators = by, Indicators()
+        self.by = by
+        self.indicators = Indicators()
         recorded = IndicatorReading.objects.counting().filter(indicator__in=self.indicators.by_key)
         self.recorded = set(recorded.values_list("indicator_id", "as_of", "value"))
         checked.note(str(VALUE_HINT))
@@ -132,7 +133,8 @@ class Readings(Records):
         indicator = self.indicators.of(line, day)
         if indicator is None:
             raise PassedOver
-        value, subject = figure_in(line, "value", indicator.unit, other_names=(indicator.unit_en,)), (indicator.pk, day)
+        value = figure_in(line, "value", indicator.unit, other_names=(indicator.unit_en,))
+        subject = (indicator.pk, day)
         if (*subject, value) in self.recorded:
             raise PassedOver(_("This reading is already recorded."))
         if subject in self.seen and self.seen[subject] == value:
@@ -145,7 +147,8 @@ class Readings(Records):
 
     def validate(self, line: Line, record: IndicatorReading) -> None:
         record.full_clean(exclude=["indicator", "recorded_by"], validate_unique=False)
-        value, target = abs(record.value), abs(record.indicator.target)
+        value = abs(record.value)
+        target = abs(record.indicator.target)
         if value and target and (value >= target * FAR_OFF or value * FAR_OFF <= target):
             text = _("The value is far from the target for “%(indicator)s” (%(target)s). Check the unit.")
             line.warn(text % {"indicator": record.indicator, "target": with_unit(record.indicator, target)})

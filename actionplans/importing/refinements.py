@@ -71,7 +71,8 @@ def is_actual_beside_planned(table: Table, names: list[str | None], place: int) 
 def varies(table: Table, names: list[str | None], place: int) -> bool:
     """Whether the rows of one plan differ in the column. A plan's title holds until the next title or band."""
     of_plan = [at for at, name in enumerate(names) if name in ("plan_title", "plan_number", "year")]
-    bands, plan = [number for number, _text in table.bands], ""
+    bands = [number for number, _text in table.bands]
+    plan = ""
     values = defaultdict(set)
     for number, row in table.rows:
         cells = {at: unmerged(row[at]) for at in (place, *of_plan) if at < len(row)}

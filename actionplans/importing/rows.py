@@ -60,7 +60,9 @@ def plan_rows(sheets: list[Sheet], checked: Checked, answers: Answers) -> list[P
 
 def sheet_rows(sheet: Sheet, checked: Checked, answers: Answers, originals: dict[int, PlanRow]) -> dict[int, PlanRow]:
     """By row number. ``originals``: how the sheet reads if no row is skipped."""
-    outline, above, first = read_outline(sheet, checked, answers), None, None
+    outline = read_outline(sheet, checked, answers)
+    above = None
+    first = None
     by_row: dict[int, PlanRow] = {}
     for line in lines_of(sheet, checked, answers):
         if is_total(line) or line.row in outline.totals:
@@ -92,7 +94,8 @@ def is_total(line: Line) -> bool:
 def plan_row(line: Line, outline: Outline, above: PlanRow | None, original: PlanRow | None = None) -> PlanRow | None:
     """None, with a refusal or question, for a row that belongs to no plan. A year holds until another is named."""
     earlier = original or above
-    year, activity = year_said(line) or (earlier.year if earlier else None), line.text("activity")
+    year = year_said(line) or (earlier.year if earlier else None)
+    activity = line.text("activity")
     number, title = named(line.text("plan_number"), line.text("plan_title"))
     label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
     if line.sheet.kind == "outline" and not line.has("activity_number"):

@@ -43,7 +43,8 @@ def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str
             [None] * len(weights) if is_unsaid else with_blanks(weights, of_a_plan(weights, plan))
         )
         for activity, weight, share in zip(activities, typed, filled(typed), strict=True):
-            activity.weight, activity.is_weight_blank = share, weight is None
+            activity.weight = share
+            activity.is_weight_blank = weight is None
     if alike:
         text = ngettext(
             "%(count)s plan has no activity weights, so its activities are weighted equally.",

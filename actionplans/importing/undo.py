@@ -87,7 +87,8 @@ class UndoReports(Undo[User]):
 
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         """Unlike a supervisor's verdict, this may be given by whoever recorded the rows: it confirms nothing."""
-        rows, why = self.rows(batch), _("The import was undone: %(reason)s") % {"reason": reason}
+        rows = self.rows(batch)
+        why = _("The import was undone: %(reason)s") % {"reason": reason}
         facts = {"verdict": Verdict.RETURNED, "is_undo": True, "reason": why, "by": by}
         Verification.objects.bulk_create([Verification(**{rows.verification_field: row}, **facts) for row in rows])
         for verdict in dict.fromkeys(row.verdict for row in rows):
@@ -99,7 +100,8 @@ class UndoReports(Undo[User]):
 
 class UndoReadings(UndoReports):
     kind = "readings"
-    model, year_path = IndicatorReading, "indicator__plan__year"
+    model = IndicatorReading
+    year_path = "indicator__plan__year"
     effect = gettext_lazy(
         "Each reading will be marked as returned and excluded from all calculations. Your reason will be public."
     )
@@ -107,7 +109,8 @@ class UndoReadings(UndoReports):
 
 class UndoProgress(UndoReports):
     kind = "progress"
-    model, year_path = ProgressEntry, "activity__plan__year"
+    model = ProgressEntry
+    year_path = "activity__plan__year"
     effect = gettext_lazy(
         "Each report will be labelled “Import undone” and excluded from all calculations. Your reason will be public."
     )
@@ -176,7 +179,8 @@ class UndoPlans(Undo[User]):
 def restore(text: str) -> None:
     """Raises ValidationError if something that the draft referred to is gone."""
     for stored in stored_in(text):
-        row, model = stored.object, type(stored.object)
+        row = stored.object
+        model = type(stored.object)
         version = model.objects.filter(pk=row.pk).values_list("row_version", flat=True).first()
         row.row_version = max(row.row_version, version or 0) + 1
         try:

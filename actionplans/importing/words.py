@@ -42,7 +42,8 @@ class Words:
 
     def profile(self, line: Line) -> str:
         """Also a column that only marks the milestones."""
-        milestone, linear = Activity.Profile.MILESTONE.value, Activity.Profile.LINEAR.value
+        milestone = Activity.Profile.MILESTONE.value
+        linear = Activity.Profile.LINEAR.value
         marks: dict[str, str] = dict.fromkeys(map(head_key, YES), milestone) | dict.fromkeys(map(head_key, NO), linear)
         marks |= {head_key(text): milestone for text in (str(_("Milestone")), as_released(_("Milestone")))}
         return one_of(line, "profile", Activity.Profile, marks) or linear

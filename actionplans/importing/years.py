@@ -65,7 +65,8 @@ def file_year(lines: list[Line], spans: list[Span], year: int) -> int:
             return year
     elif len(spans) * 2 >= sum(any(map(line.has, DATE_COLUMNS)) for line in lines):
         return other
-    key, years = question_key("year", str(other)), {"year": localised(year), "other": localised(other)}
+    key = question_key("year", str(other))
+    years = {"year": localised(year), "other": localised(other)}
     choices = {
         str(year): _("%(year)s: use only the work that falls in this year") % years,
         str(other): _("%(other)s: move its dates to %(year)s") % years,

@@ -16,7 +16,9 @@ from council.models import ProgramYear
 from council.registries import subjects
 from persian.jalali import format_day, today
 
-APPROVED, RUNNING, STOPPED = "approved", "running", "stopped"
+APPROVED = "approved"
+RUNNING = "running"
+STOPPED = "stopped"
 NOT_BEGUN = (ProgramYear.State.PLANNING, ProgramYear.State.APPROVED)
 
 

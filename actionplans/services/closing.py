@@ -19,7 +19,9 @@ from filing.services import record_change
 from persian import jalali
 from persian.digits import localised
 
-State, AfterYear, Plan = ProgramYear.State, Activity.AfterYear, ActionPlan.State
+State = ProgramYear.State
+AfterYear = Activity.AfterYear
+Plan = ActionPlan.State
 
 
 @transaction.atomic
@@ -112,7 +114,8 @@ def decide_leftover(*, activity: Activity, after: str, by: User) -> None:
 def say_after(activity: Activity, after: str, *, by: User, why: str = "") -> None:
     """Set ``after_year`` and write an audit entry, unless it is unchanged."""
     if activity.after_year != after:
-        old, activity.after_year = activity.after_year, after
+        old = activity.after_year
+        activity.after_year = after
         activity.row_version += 1
         activity.save(update_fields=["after_year", "row_version"])
         record_change(activity, by=by, old=old, new=after or "open", why=why)

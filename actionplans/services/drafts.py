@@ -115,7 +115,8 @@ def replace_draft(plan: ActionPlan, draft: Draft, by: User) -> ActionPlan:
     for name, rows in (("sections", draft.sections), ("partners", draft.partners)):
         if rows:
             getattr(plan, name).set(rows)
-    rest, remove = Draft(plan), partial(drop_row, by=by)
+    rest = Draft(plan)
+    remove = partial(drop_row, by=by)
     rest.activities = merged(plan.activities.all(), draft.activities, lambda row: head_key(row.title), remove=remove)
     rest.indicators = merged(plan.indicators.all(), draft.indicators, lambda row: head_key(row.title), remove=remove)
     pledges = plan.fundings.filter(decision=None)

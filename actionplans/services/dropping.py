@@ -26,7 +26,8 @@ from filing.services import record_change
 
 
 def register_rules() -> None:
-    listed, unlisted = mistakes.Delete(), mistakes.Delete(is_listed=False)
+    listed = mistakes.Delete()
+    unlisted = mistakes.Delete(is_listed=False)
     of_revoked_version = mistakes.Delete(unless=Q(baseline__decision__revocation=None), is_listed=False)
     rules = {
         "Activity.plan": listed,

@@ -61,7 +61,8 @@ def _submit(report: LeadReport, by: User) -> LeadReport:
     if plan.current_state != ActionPlan.State.RUNNING:
         text = _("%(plan)s is %(state)s, so the facilitator is no longer collecting reports on it.")
         raise ValidationError(text % {"plan": plan, "state": plan.get_state_display()}, code="not running")
-    report.institution, report.sent_by = plan.lead, by
+    report.institution = plan.lead
+    report.sent_by = by
     report.full_clean()
     report.save(force_insert=True)
     record_change(report, by=by, old="", new=State.SENT)

@@ -35,7 +35,8 @@ def pay_line(
         Payment(funding=(unpaid or rows)[0], amount=amount).clean()
     oldest = next(row for row in rows if row.ended_on is None)
     check_without_balance(Payment(funding=oldest, amount=amount, paid_on=paid_on))
-    parts, rest = [], amount
+    parts = []
+    rest = amount
     for row in payable:
         if rest and row.decision.adopted_on <= paid_on:
             share = min(rest, balances[row.pk])

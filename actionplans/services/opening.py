@@ -41,7 +41,8 @@ def open_year(*, by: User, expected: int | None = None, extend: bool = False) ->
     if year is None:
         raise ValidationError(_("%(year)s is not one of this cluster’s programme years.") % {"year": localised(number)})
     if extend and not cluster.allows_year(year.ordinal):
-        old, cluster.years = cluster.years, year.ordinal
+        old = cluster.years
+        cluster.years = year.ordinal
         cluster.validate_constraints()
         cluster.save(update_fields=["years"])
         record_length(cluster=cluster, old=old, by=by)
@@ -86,7 +87,8 @@ def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activi
 def copied_into(year: ProgramYear) -> Callable[[ActionPlan], bool]:
     """A test for whether the year already has a plan: as a copy, however it was renamed, or under the same title."""
     rows = list(year.plans.values_list("copied_from", "title"))
-    sources, titles = {source for source, _title in rows}, {title for _source, title in rows}
+    sources = {source for source, _title in rows}
+    titles = {title for _source, title in rows}
     return lambda plan: plan.pk in sources or plan.title in titles
 
 

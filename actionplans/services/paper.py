@@ -44,7 +44,8 @@ from filing.services import record_change
 from persian import clock
 from persian.text import normalise
 
-Kind, State = PaperCorrection.Kind, PaperCorrection.State
+Kind = PaperCorrection.Kind
+State = PaperCorrection.State
 
 
 def hold_approval(year: ProgramYear) -> Decision:
@@ -67,7 +68,8 @@ def submit_correction(
     """Apply it at once, or leave it for the supervisor. Raises ValidationError if it could not be applied now."""
     if not by.has_perm(PERMISSION):
         raise PermissionDenied
-    original, year = hold_approval(year), hold_open_year(year)
+    original = hold_approval(year)
+    year = hold_open_year(year)
     if year.paper_corrections.pending().filter(plan=plan).exists():
         raise ValidationError(_("A correction is awaiting confirmation. Withdraw it first."), code="pending")
     correction = PaperCorrection(
@@ -105,7 +107,8 @@ def confirm_correction(*, correction: PaperCorrection, by: User) -> None:
     if [part["digest"] for part in changes] != [part["digest"] for part in correction.changes]:
         text = _("The plans have changed since this correction was entered. Reject it, so that it is entered again.")
         raise ValidationError(text, code="changed")
-    correction.changes, correction.reviewed_by = changes, by
+    correction.changes = changes
+    correction.reviewed_by = by
     apply(correction)
     record_change(correction, by=by, old=State.PENDING, new=correction.state)
 
@@ -125,7 +128,9 @@ def withdraw_correction(*, correction: PaperCorrection, by: User, why: str) -> N
 
 
 def close(correction: PaperCorrection, state: str, *, by: User, why: str) -> None:
-    correction.state, correction.reviewed_by, correction.note = state, by, normalise(why)
+    correction.state = state
+    correction.reviewed_by = by
+    correction.note = normalise(why)
     correction.save()
     record_change(correction, by=by, old=State.PENDING, new=state, why=why)
 
@@ -208,7 +213,8 @@ def record_entry(correction: PaperCorrection) -> None:
 
 
 def link(correction: PaperCorrection, decision: Decision) -> None:
-    plan, by = correction.plan, correction.recorded_by
+    plan = correction.plan
+    by = correction.recorded_by
     if plan is None:
         return
     if correction.kind == Kind.AMEND:
@@ -260,7 +266,8 @@ def correct_pledges(correction: PaperCorrection) -> None:
 
 def move_date(correction: PaperCorrection) -> None:
     """All entries of the paper get the date first, so that they are never out of order."""
-    original, by = correction.original, correction.recorded_by
+    original = correction.original
+    by = correction.recorded_by
     old, new = original.decided_on, dt.date.fromisoformat(correction.payload["decided_on"])
     entries = [original, *Decision.objects.adopted().filter(paper_correction__original=original).order_by("pk")]
     for decision in entries:

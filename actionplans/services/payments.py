@@ -20,7 +20,8 @@ from persian import clock
 
 def ledgers_of(fundings: Collection[Funding]) -> dict[Funding, Ledger]:
     """The given rows of one budget line share a ledger, in which a spread payment counts as its sum. One query."""
-    keys, entries = {funding.pk: line_key(funding) for funding in fundings}, defaultdict(list)
+    keys = {funding.pk: line_key(funding) for funding in fundings}
+    entries = defaultdict(list)
     rows = Payment.objects.counting().filter(funding__in=fundings).order_by("pk")
     for funding, amount, day in rows.values_list("funding", "amount", "paid_on"):
         entries[keys[funding]].append(Entry(amount, day, debt=funding))
@@ -48,7 +49,8 @@ def check_without_balance(payment: Payment) -> None:
 
 def audit(payments: list[Payment], fundings: Iterable[Funding], **entry: Any) -> None:
     """``Payment.key`` costs two queries, so the keys are counted here."""
-    prefixes, keys = {funding.pk: funding.key for funding in fundings}, {}
+    prefixes = {funding.pk: funding.key for funding in fundings}
+    keys = {}
     counts: Counter[int] = Counter()
     for pk, funding in Payment.objects.filter(funding__in=prefixes).order_by("pk").values_list("pk", "funding"):
         counts[funding] += 1
@@ -59,7 +61,8 @@ def audit(payments: list[Payment], fundings: Iterable[Funding], **entry: Any) ->
 @transaction.atomic
 def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by: User) -> None:
     """Save all or none. ``balances``: what the caller saw as left of each pledge; a change since is refused."""
-    groups, now = defaultdict(list), clock.now()
+    groups = defaultdict(list)
+    now = clock.now()
     for payment in payments:
         groups[payment.funding_id].append(payment)
     fundings = held_all(pk__in=list(groups))
@@ -68,7 +71,9 @@ def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by:
             raise ValidationError(_("A balance has just changed. Check the preview and import again."))
         Payment(funding=funding, amount=sum(payment.amount for payment in groups[funding.pk])).clean()
         for payment in groups[funding.pk]:
-            payment.funding, payment.recorded_by, payment.recorded_at = funding, by, now
+            payment.funding = funding
+            payment.recorded_by = by
+            payment.recorded_at = now
             check_without_balance(payment)
     Payment.objects.bulk_create(payments)
     audit(payments, fundings, by=by, old="", new=RECORDED)

@@ -31,11 +31,14 @@ def record_entries(
     Raises ValidationError, and saves none, if one is refused.
     """
     hold_year(year.pk)
-    date, now = ReportDate(ProgramYear.objects.get(pk=year.pk), as_of), clock.now()
+    date = ReportDate(ProgramYear.objects.get(pk=year.pk), as_of)
+    now = clock.now()
     ProgressEntry(as_of=as_of).check_date(date.year)
     new = [entry for entry in entries if not date.repetition(entry)]
     for entry in new:
-        entry.as_of, entry.recorded_by, entry.recorded_at = as_of, by, now
+        entry.as_of = as_of
+        entry.recorded_by = by
+        entry.recorded_at = now
         entry.clean_fields(exclude=["activity", "recorded_by"])
         if refusal := date.refusal(entry.activity_id):
             raise ValidationError(f"{entry.activity}: {refusal}")
@@ -54,7 +57,8 @@ def verify_import(*, batch: ImportBatch, ids: Collection[int], by: User) -> list
     """
     hold_year(ProgramYear.objects.get(year=batch.subject).pk)
     waiting = ProgressEntry.objects.waiting().filter(pk__in=set(ids) & set(batch.created))
-    entries, now = list(waiting.select_related("activity__plan__year").order_by("pk")), clock.now()
+    entries = list(waiting.select_related("activity__plan__year").order_by("pk"))
+    now = clock.now()
     verifications = [
         Verification(entry=entry, verdict=VERIFIED, percent=entry.percent, by=by, at=now) for entry in entries
     ]

@@ -118,7 +118,8 @@ def require_sign_off_order(change: DateChange) -> None:
 
 def require_budget_order(change: DateChange) -> None:
     """An increase or a cut is a difference, so in another order a line would show amounts that nobody decided."""
-    own, meeting = change.decision, change.decision.agenda_item.meeting
+    own = change.decision
+    meeting = change.decision.agenda_item.meeting
     for funding in Funding.objects.approved().filter(plan__in=plans_of(own)):
         decisions = decisions_on(funding)
         for other in decisions - {own} if own in decisions else ():

@@ -111,7 +111,8 @@ def return_import(*, batch: ImportBatch, reason: str, by: User) -> None:
 
 def require_withdrawable(row: Report) -> None:
     """A returned row counts nowhere, so withdrawing it changes no figure of a closed month or year."""
-    last, year = row.verifications.order_by("pk").last(), row.plan.year
+    last = row.verifications.order_by("pk").last()
+    year = row.plan.year
     if last and last.is_undo:
         raise ValidationError(_("This has already been withdrawn."), code="undone")
     if last and last.verdict != RETURNED:
@@ -128,7 +129,8 @@ def withdraw_report(*, row: Report, reason: str, by: User) -> None:
 
     Lead institutions' reports that it accepted await an answer again, unless the year is closed.
     """
-    held, reason = hold(type(row), row), required_reason(reason)
+    held = hold(type(row), row)
+    reason = required_reason(reason)
     require_withdrawable(held)
     held.verifications.create(verdict=RETURNED, is_undo=True, is_withdrawal=True, reason=reason, by=by, at=clock.now())
     record_change(held, by=by, old=RETURNED if held.is_seen else RECORDED, new="withdrawn", why=reason)

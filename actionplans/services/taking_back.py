@@ -19,7 +19,8 @@ from persian import clock
 from persian.digits import localised
 from persian.text import normalise
 
-State, Plan = ProgramYear.State, ActionPlan.State
+State = ProgramYear.State
+Plan = ActionPlan.State
 
 
 @transaction.atomic

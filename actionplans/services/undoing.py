@@ -44,7 +44,8 @@ from council.registries import subjects
 from filing.services import move_row, record_change
 from persian.digits import localised
 
-State, Act = ActionPlan.State, PlanProposal.Act
+State = ActionPlan.State
+Act = PlanProposal.Act
 FROZEN = ("title", "title_en", "weight", "start", "finish", "profile")
 
 
@@ -118,7 +119,8 @@ def undo_change(plan: ActionPlan, decision: Decision, by: User, why: str) -> Non
         text = _("Progress has already been recorded for “%(activity)s”, which this decision added.")
         refuse_records(added.entries.not_undone(), text % {"activity": added})
     proposal = decision.plan_proposals.get(plan=plan)
-    payload, replaced = proposal.payload, proposal.before or {}
+    payload = proposal.payload
+    replaced = proposal.before or {}
     restore_plan(plan, decision, payload, baseline)
     if "lead" in payload and replaced:
         save_changed(plan, {"lead_id": replaced[PLAN]["lead"]})
@@ -131,7 +133,8 @@ def undo_change(plan: ActionPlan, decision: Decision, by: User, why: str) -> Non
     for target in baseline.targets.select_related("indicator"):
         if str(target.indicator.number) in map(str, payload.get("targets", {})):
             save_changed(target.indicator, {"target": target.target})
-    old, now = f"baseline {mine.version}", f"baseline {baseline.version}"
+    old = f"baseline {mine.version}"
+    now = f"baseline {baseline.version}"
     record_change(plan, by=by, old=old, new=now, why=why)
 
 
@@ -148,7 +151,8 @@ def restore_plan(plan: ActionPlan, decision: Decision, payload: dict[str, Any], 
     for short in [f"short_{name}" for name in names if name in TITLES]:
         setattr(plan, short, getattr(then, short, ""))
         names.append(short)
-    plan.weight, plan.is_weight_blank = baseline.weight, getattr(then, "is_weight_blank", False)
+    plan.weight = baseline.weight
+    plan.is_weight_blank = getattr(then, "is_weight_blank", False)
     plan.row_version += 1
     plan.save(update_fields=["weight", "is_weight_blank", "row_version", *names])
 

@@ -42,7 +42,8 @@ def move_year(year: ProgramYear, state: str, *, by: User, **fields: Any) -> None
 
 
 def write_year(year: ProgramYear, state: str, *, by: User, why: str = "", **fields: Any) -> None:
-    old, year.state = year.state, state
+    old = year.state
+    year.state = state
     for name, value in fields.items():
         setattr(year, name, value)
     year.save(update_fields=["state", *fields])

@@ -37,7 +37,8 @@ class Ending:
     """The steps as one user sees them."""
 
     def __init__(self, cluster: Cluster, user: User) -> None:
-        self.cluster, self.user = cluster, user
+        self.cluster = cluster
+        self.user = user
         year = ProgramYear.objects.select_related("price_index").filter(year=cluster.last_year)
         reports = YearEdition.objects.defer("document").select_related("taken_back").order_by("-number")
         found = year.prefetch_related(Prefetch("editions", reports)).first()
@@ -105,16 +106,19 @@ class Ending:
         hint = _("The meeting that publishes the annual report can do this too.")
         if not earlier_handover.obstacle(self.cluster):
             url = reverse("admin:earlier_decision", query={"subject": "handover"})
-            button, hint = self.link(_("Record the handover"), url, PAPER), _("From the paper minutes")
+            button = self.link(_("Record the handover"), url, PAPER)
+            hint = _("From the paper minutes")
         return Step("sign-off", _("Sign off the handover"), hint, self.cluster.handed_over_on is not None, [button])
 
     def closing_report(self) -> Step:
         report = ClosingReport.objects.first()
         version = ClosingVersion.objects.first() if report and report.is_published else None
         if report:
-            label, url = _("Edit the text"), reverse("admin:editions_closingreport_change", args=[report.pk])
+            label = _("Edit the text")
+            url = reverse("admin:editions_closingreport_change", args=[report.pk])
         else:
-            label, url = _("Write the text"), reverse("admin:editions_closingreport_add")
+            label = _("Write the text")
+            url = reverse("admin:editions_closingreport_add")
         hint = _("It must include the last annual report and any sign-off, so publish it after them.")
         if version:
             hint = _("The published version is out of date. Publish a new one.")
@@ -163,7 +167,8 @@ def pending_track(cluster: Cluster | None, user: User) -> Track | None:
 @read_or_write
 def ending(request: HttpRequest) -> HttpResponse:
     """POST hides the steps from everybody's dashboard, or shows them again."""
-    cluster, user = cluster_of(request), signed_in_user(request)
+    cluster = cluster_of(request)
+    user = signed_in_user(request)
     if not any(map(user.has_perm, [PROFILE] if request.method == "POST" else PERMISSIONS)):
         raise PermissionDenied
     if cluster is None:

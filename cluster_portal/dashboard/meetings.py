@@ -38,7 +38,8 @@ def meeting_card(user: User, waiting: Sequence[WaitingItem] = ()) -> MeetingCard
     """None for a user who may not read meetings. ``waiting``: the user's pending tasks, if already read."""
     if not user.has_perm("council.view_meeting"):
         return None
-    meeting, calls = next_meeting(), user.has_perm("council.call_meeting")
+    meeting = next_meeting()
+    calls = user.has_perm("council.call_meeting")
     return coming_card(meeting, calls=calls, waiting=waiting) if meeting else no_meeting_card(calls=calls)
 
 
@@ -63,7 +64,8 @@ def no_meeting_card(*, calls: bool) -> MeetingCard:
 
 def what_goes_on_its_agenda() -> list[str]:
     """Open action items and shortlisted ideas, in words; an empty list without any. Two queries."""
-    items, ideas = ActionItem.objects.open().count(), Idea.objects.to_decide().count() if modules.is_on("ideas") else 0
+    items = ActionItem.objects.open().count()
+    ideas = Idea.objects.to_decide().count() if modules.is_on("ideas") else 0
     words = []
     if items:
         words.append(ngettext("%(count)s open action item", "%(count)s open action items", items))
@@ -74,7 +76,8 @@ def what_goes_on_its_agenda() -> list[str]:
 
 
 def coming_card(meeting: Meeting, *, calls: bool, waiting: Sequence[WaitingItem] = ()) -> MeetingCard:
-    is_today, items = meeting.held_on == today(), meeting.agenda.count()
+    is_today = meeting.held_on == today()
+    items = meeting.agenda.count()
     name = _("Meeting %(number)s") % {"number": localised(meeting.number)}
     agenda = ngettext("%(count)s item on the agenda", "%(count)s items on the agenda", items) % {"count": number(items)}
     return MeetingCard(

@@ -104,9 +104,11 @@ def found_rows(request: HttpRequest, menu: Menu, asked: str) -> Iterator[FoundIn
         owner = admin.site.get_model_admin(apps.get_model(tab.page.model))
         visible = owner.get_queryset(request)
         if match := numbered.get(tab.page.model):
-            rows, more = _with_number(visible, match), ""
+            rows = _with_number(visible, match)
+            more = ""
         else:
-            rows, more = owner.get_search_results(request, visible, asked)[0], f"{tab.url}?{urlencode({'q': asked})}"
+            rows = owner.get_search_results(request, visible, asked)[0]
+            more = f"{tab.url}?{urlencode({'q': asked})}"
         # The search runs once and for keys only; few lists then have rows to read with all their joins.
         if keys := list(rows.values_list("pk", flat=True)[: SHOWN + 1]):
             first = sorted(with_related(owner, visible.filter(pk__in=keys)), key=lambda row: keys.index(row.pk))
@@ -123,9 +125,12 @@ def _listed(request: HttpRequest, tab: Tab, owner: Any, first: list[Any], *, mor
     if name_found := getattr(owner, "name_found", None):
         name_found(first)
     page = f"admin:{tab.page.model.replace('.', '_')}_change"
-    title_of, found = title_reader(owner, request), []
+    title_of = title_reader(owner, request)
+    found = []
     for row in first[:SHOWN]:
-        title, name, url = title_of(row), str(row), reverse(page, args=[row.pk])
+        title = title_of(row)
+        name = str(row)
+        url = reverse(page, args=[row.pk])
         if search_key(title) in search_key(name):
             found.append(FoundRow(name, url, localised(row.year.year) if has_year else ""))
         else:  # a code, a number or a day tells rows of the same title apart

@@ -26,7 +26,8 @@ from post.outcome import if_sent
 from trainings.admin.acts import ANNOUNCE
 from trainings.models import Course
 
-PAPER, PROFILE = "council.add_paperminutes", "council.change_cluster"
+PAPER = "council.add_paperminutes"
+PROFILE = "council.change_cluster"
 
 
 @dataclass(frozen=True)
@@ -74,7 +75,9 @@ class Start:
     """The steps as one user sees them. A finished track is left out, and costs no query of its own."""
 
     def __init__(self, request: HttpRequest) -> None:
-        self.user, self.cluster, self.facts = request.user, cluster_of(request), read_facts()
+        self.user = request.user
+        self.cluster = cluster_of(request)
+        self.facts = read_facts()
         self.main = self.plans(self.facts) if self.facts else self.naming()
         others = [self.members(self.facts), self.courses(self.facts)] if self.facts else []
         self.others = [track for track in others if track.current]
@@ -109,7 +112,8 @@ class Start:
         return Track(_("Publish your plans"), "plans", steps)
 
     def entry_step(self, facts: Facts, year: ProgramYear | None, count: int) -> Step:
-        hint, permission = _("Type them in, or import your spreadsheet."), "actionplans.add_actionplan"
+        hint = _("Type them in, or import your spreadsheet.")
+        permission = "actionplans.add_actionplan"
         if year is None:
             button = self.link(_("Start planning"), permission, reverse("admin:actionplans_planning"))
             return Step("plans", _("Enter a year’s plans"), hint, facts.has_plans, [button])
@@ -129,7 +133,8 @@ class Start:
         title = _("Record the council’s approval")
         if facts.has_started:
             return Step("approval", title, _("The plans are on the public site."), is_done=True)
-        paper_url, meeting = "", Link("", "")
+        paper_url = ""
+        meeting = Link("", "")
         if year and facts.has_plans:
             paper_url = reverse("admin:earlier_decision", query={"subject": year.year})
             meeting = self.meeting_link(facts, year)
@@ -168,7 +173,9 @@ class Start:
         return self.link(_("Run the meeting"), "council.call_meeting", url)
 
     def progress_step(self, facts: Facts, year: ProgramYear | None) -> Step:
-        title, permission, buttons = _("Record progress"), "actionplans.record_progress", []
+        title = _("Record progress")
+        permission = "actionplans.record_progress"
+        buttons = []
         if year and year.state == ProgramYear.State.RUNNING and year.start <= today():
             buttons = [
                 self.link(_("Import progress"), permission, year_url("progress_import", year)),
@@ -198,7 +205,8 @@ class Start:
 
     def phone_step(self) -> Step:
         url = reverse("admin:council_cluster_change", args=[self.cluster.pk], fragment="id_office_phone")
-        title, hint = _("Enter the secretariat’s phone number"), _("Visitors call it to enrol or to get an account.")
+        title = _("Enter the secretariat’s phone number")
+        hint = _("Visitors call it to enrol or to get an account.")
         return Step(
             "phone", title, hint, bool(self.cluster.office_phone), [self.link(_("Add the number"), PROFILE, url)]
         )
@@ -242,7 +250,8 @@ class Start:
     def later(self) -> list[Link]:
         if self.facts is None:
             return []
-        cluster, profile = self.cluster, reverse("admin:council_cluster_changelist")
+        cluster = self.cluster
+        profile = reverse("admin:council_cluster_changelist")
         has_modules = any(map(modules.is_on, modules.registered()))
         return self.needed_later + unfinished(
             (

@@ -33,9 +33,11 @@ DAILY_WORK = [
 
 def context_of(request: HttpRequest) -> dict[str, Any]:
     """``waiting`` holds every queue; the page shows those that are not empty."""
-    user, menu = signed_in_user(request), Menu(request)
+    user = signed_in_user(request)
+    menu = Menu(request)
     items = waiting.items_for(user, pin_data_version(request))
-    years, start = year_summaries(user), Start(request)
+    years = year_summaries(user)
+    start = Start(request)
     pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
     shows_start = start.is_pending and not request.session.get(HIDDEN)
     is_setup = shows_start and not years and not (start.facts and start.facts.has_started)

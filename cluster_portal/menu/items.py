@@ -79,7 +79,9 @@ class Group:
     """A heading of the sidebar, or without a title a single link. ``icon``: see ``core.templatetags.admin_ui``."""
 
     def __init__(self, title: Text, icon: str, *entries: Entry) -> None:
-        self.title, self.icon, self.entries = title, icon, entries
+        self.title = title
+        self.icon = icon
+        self.entries = entries
 
 
 def rows(title: Text, model: str, hint: Text = "", **options: Any) -> Page:

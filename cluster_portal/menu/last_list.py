@@ -48,7 +48,8 @@ def remembering_lists(request: HttpRequest, respond: Callable[[], HttpResponse])
     view = request.resolver_match.view_name if request.resolver_match else ""
     if request.method != "GET" or IS_POPUP_VAR in request.GET:
         return respond()
-    (last_view, last_query), query = last_list(request), request.GET.urlencode()
+    last_view, last_query = last_list(request)
+    query = request.GET.urlencode()
     if view == last_view and last_query and not query and previous_view(request) not in menu_views():
         return HttpResponseRedirect(f"{request.path}?{last_query}", headers={"Cache-Control": "no-store"})
     response = respond()

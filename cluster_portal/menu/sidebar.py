@@ -124,7 +124,8 @@ class Menu:
         """The breadcrumb before a page that is neither in the sidebar nor a tab."""
         if self.here is None or self.here.tab in self.here.link.tabs:
             return None
-        link, under = self.here.link, self.here.tab.page.under
+        link = self.here.link
+        under = self.here.tab.page.under
         return next((tab for tab in link.tabs if tab.page.view == under), link)
 
     @property

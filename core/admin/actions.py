@@ -47,7 +47,8 @@ class BoundAction:
     """An action with its form."""
 
     def __init__(self, action: Action, **posted: Any) -> None:
-        self.action, self.form = action, action.form_class(**posted)
+        self.action = action
+        self.form = action.form_class(**posted)
         if not self.form.prefix:
             self.form.auto_id = f"id_{action.name}_%s"  # a page's forms may share field names
 
@@ -60,7 +61,8 @@ class Actions:
     """The actions of one request. ``admin/base.html`` renders them if the context has them as ``page_actions``."""
 
     def __init__(self, request: HttpRequest, actions: Iterable[Action], *, default: str = "") -> None:
-        self.request, self.default = request, default
+        self.request = request
+        self.default = default
         self.actions: dict[str, Action] = {}
         for action in actions:
             self.actions.setdefault(action.name, action)  # so a record's own “edit” replaces the standard one

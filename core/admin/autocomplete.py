@@ -28,7 +28,8 @@ class NewestOrFound(AutocompleteSelect):
     def __init__(self, link: Any, request: HttpRequest) -> None:
         """``link`` is the relation field."""
         super().__init__(link, admin.site)
-        self.asked, self.is_cut = request.GET, False
+        self.asked = request.GET
+        self.is_cut = False
         self.may_search = admin.site.get_model_admin(link.related_model).has_view_permission(request)
 
     def build_attrs(self, base_attrs: Any, extra_attrs: Any = None) -> dict[str, Any]:

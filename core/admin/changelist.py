@@ -53,7 +53,8 @@ class DeclaredList(ChangeList):
 
     def apply_default(self) -> None:
         """Open on the open rows of every year; if there are none, on the current year."""
-        tabs, years = self.tab_spec, self.year_spec
+        tabs = self.tab_spec
+        years = self.year_spec
         has_tab = tabs is not None and tabs.default != ALL
         if self.model_admin.opens_on_all or not (has_tab or (years and years.default)) or self.is_short:
             return
@@ -67,7 +68,8 @@ class DeclaredList(ChangeList):
 
     def add_default(self, name: str, value: str) -> None:
         """The list's own links name the default, because a URL with any other filter covers all rows."""
-        self.params[name], self.filter_params[name] = value, [value]
+        self.params[name] = value
+        self.filter_params[name] = [value]
         self.defaults.append(name)
 
     @cached_property
@@ -116,7 +118,8 @@ class DeclaredList(ChangeList):
         default = self.model_admin.ordering or self.opts.ordering or ()
         if self.params.get(ORDER_VAR) or list(default[:1]) != ["sort_text"]:
             return None
-        names, field = [column_name(column) for column in self.list_display], sorted_field(self.model)
+        names = [column_name(column) for column in self.list_display]
+        field = sorted_field(self.model)
         return names.index(field) if field in names else None
 
     def get_ordering(self, request: HttpRequest, queryset: Any) -> list[Any]:

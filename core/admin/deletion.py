@@ -52,7 +52,8 @@ class Consequences(NestedObjects):
             rows = rows.exclude(pk__in=self.parts[related_model].values("pk"))
         if any(field.remote_field.on_delete is not PROTECT for field in related_fields):
             return rows
-        first, kind = rows[:NAMED], str(related_model._meta.verbose_name_plural)
+        first = rows[:NAMED]
+        kind = str(related_model._meta.verbose_name_plural)
         if len(first) == NAMED and (more := rows.count() - NAMED):
             self.unnamed[kind] = max(more, self.unnamed.get(kind, 0))  # a row may point to it twice
         return first
@@ -78,7 +79,8 @@ def consequences_of(
 
 def named(row: Model, site: AdminSite) -> str:
     """The row's model and name, linked to its admin page if it has one."""
-    kind, meta = capfirst(row._meta.verbose_name), row._meta
+    kind = capfirst(row._meta.verbose_name)
+    meta = row._meta
     if not site.is_registered(type(row)):
         return f"{kind}: {row}"
     page = reverse(f"{site.name}:{meta.app_label}_{meta.model_name}_change", args=[quote(row.pk)])

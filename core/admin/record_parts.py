@@ -116,7 +116,8 @@ def read_only_fact(admin: Any, request: HttpRequest, row: Model, name: str) -> F
 
 def facts_of(admin: Any, request: HttpRequest, row: Model, names: Iterable[str]) -> list[Fact]:
     """The values that are not empty, in the reader's language. Inputs that only a form has are skipped."""
-    columns, facts = {field.name for field in row._meta.fields}, []
+    columns = {field.name for field in row._meta.fields}
+    facts = []
     for name in names:
         is_translation = name.endswith(ENGLISH) and name.removesuffix(ENGLISH) in columns
         if is_translation or not (hasattr(type(row), name) or hasattr(admin, name)):

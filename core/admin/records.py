@@ -102,7 +102,8 @@ class RecordAdmin(admin.ModelAdmin):
             return response
         obj = self.get_object(request, unquote(object_id)) or obj  # the refusal may be due to another user's change
         context = self.admin_site.each_context(request) | self.record_context(request, obj)
-        context["page_actions"].posted, context["page_actions"].status = posted.posted, posted.status
+        context["page_actions"].posted = posted.posted
+        context["page_actions"].status = posted.status
         template = self.change_form_template or "admin/change_form.html"
         return TemplateResponse(request, template, context, status=posted.status)
 
@@ -158,7 +159,8 @@ class RecordAdmin(admin.ModelAdmin):
 
     def row_context(self, request: HttpRequest, obj: Any, actions: list[Action]) -> dict[str, Any]:
         """What the record and the form of a stored row share."""
-        site_url, can_delete = self.get_view_on_site_url(obj) or "", self.can_be_deleted(request, obj)
+        site_url = self.get_view_on_site_url(obj) or ""
+        can_delete = self.can_be_deleted(request, obj)
         delete_url = self.with_list_filters(request, admin_url(obj, "delete"))
         standard = [
             Action("site", _("View on site"), url=site_url, is_offered=bool(site_url)),

@@ -48,7 +48,9 @@ def matches_words(typed: str, having: Callable[[str], Q]) -> Q:
 
 def matches_translation(model: type[Model], paths: Iterable[str], typed: str) -> Q:
     """Match what a list shows in English but stores in Persian: cities, and a demo's names and texts."""
-    names, texts, found = stored_names(typed), stored_texts(typed), Q()
+    names = stored_names(typed)
+    texts = stored_texts(typed)
+    found = Q()
     for path in (path for path in paths if typed and is_text_field(model, path)):
         if path == "city":
             found |= Q(city__in=city_spellings(typed))

@@ -66,7 +66,8 @@ def cell_html(admin: Any, column: Any, row: Model, *, is_linked: bool) -> Any:
 
 class Table:
     def __init__(self, changelist: Any, request: HttpRequest) -> None:
-        self.changelist, self.request = changelist, request
+        self.changelist = changelist
+        self.request = request
         self.admin = admin = changelist.model_admin
         columns = {column_name(column): column for column in changelist.list_display}
         self.headers: dict[str, Any] = dict(zip(columns, result_headers(changelist), strict=True))

@@ -52,7 +52,8 @@ class Tabs:
     def tabs(self, changelist: Any) -> list[Tab]:
         labels = {key: label for key, (label, _condition) in self.conditions.items()}
         everything = {ALL: _("All")}
-        counts, url = changelist.tab_counts, changelist.get_query_string
+        counts = changelist.tab_counts
+        url = changelist.get_query_string
         return [
             Tab(key, capfirst(label), url({self.parameter_name: key}), counts[key], key in self.selected)
             for key, label in (everything | labels if self.default == ALL else labels | everything).items()
@@ -101,7 +102,8 @@ class ChoiceTabs(Tabs, admin.ChoicesFieldListFilter):
 
     def __init__(self, field: Any, request: Any, params: Any, model: Any, model_admin: Any, field_path: str) -> None:
         super().__init__(field, request, params, model, model_admin, field_path)
-        self.parameter_name, self.selected = self.lookup_kwarg, list(self.lookup_val or [ALL])
+        self.parameter_name = self.lookup_kwarg
+        self.selected = list(self.lookup_val or [ALL])
         states = [str(state) for state in model_admin.open_states]
         together = {CURRENT: (_("Current"), self.condition(states))} if len(states) > 1 else {}
         self.conditions = together | {str(key): (label, self.condition([key])) for key, label in field.flatchoices}

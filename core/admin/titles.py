@@ -32,13 +32,15 @@ def with_related(admin: Any, rows: Any) -> Any:
 
 def matches_title(admin: Any, request: HttpRequest, typed: str) -> Q:
     """Render one title for each value of the admin's ``title_key``, in every language, and compare its words."""
-    key, words = admin.get_title_key(request), WORD.findall(search_key(typed))
+    key = admin.get_title_key(request)
+    words = WORD.findall(search_key(typed))
     if not (key and words):
         return Q()
     rows = admin.get_queryset(request).order_by()
     if key != "pk":
         rows = rows.filter(pk__in=rows.values(key).annotate(one=Min("pk")).values("one"))
-    rows, found = list(with_related(admin, rows)), set[Any]()
+    rows = list(with_related(admin, rows))
+    found = set[Any]()
     for language, _name in settings.LANGUAGES:
         with translation.override(language):
             title = title_reader(admin, request)

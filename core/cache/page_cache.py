@@ -24,7 +24,8 @@ Application = Callable[[dict[str, Any], Start], Iterable[bytes]]
 MOST_BYTES = 16 * 1024 * 1024  # per process; the oldest entry is evicted first
 LARGEST = MOST_BYTES // 16  # per response, so that a few files cannot evict all pages
 WHERE = ("wsgi.url_scheme", "HTTP_X_FORWARDED_PROTO", "HTTP_HOST", "SCRIPT_NAME", "PATH_INFO")
-TAG, ASKED_TAG = "ETag", "HTTP_IF_NONE_MATCH"
+TAG = "ETag"
+ASKED_TAG = "HTTP_IF_NONE_MATCH"
 OWN = {"Content-Length", "Vary", TAG}  # headers that the cache sets itself
 ALSO_OF_304 = {"Cache-Control", "Content-Location", "Date", "Expires", "Last-Modified", "Set-Cookie", "Vary", TAG}
 ALSO_OF_304 |= {"Age", "X-Accel-Expires"}
@@ -46,7 +47,9 @@ class Answer:
 
     def __init__(self, headers: Headers, body: bytes, lifetime: int) -> None:
         named = dict(headers)
-        self.made_at, self.lifetime, self.tag = time.monotonic(), lifetime, weak(named[TAG])
+        self.made_at = time.monotonic()
+        self.lifetime = lifetime
+        self.tag = weak(named[TAG])
         self.is_text = len(body) > SHORT and TEXTS.match(named.get("Content-Type", "")) is not None
         self.headers = [pair for pair in headers if pair[0] not in OWN]
         self.headers += [(TAG, self.tag), ("Vary", "Cookie, Accept-Encoding")]
@@ -73,7 +76,8 @@ class PageCache:
     """WSGI middleware that caches responses to anonymous requests."""
 
     def __init__(self, portal: Application) -> None:
-        self.portal, self.lock = portal, Lock()
+        self.portal = portal
+        self.lock = Lock()
         self.answers: dict[tuple[str, ...], Answer] = {}  # the oldest first
         self.size = 0
         self.personal = (f"{settings.SESSION_COOKIE_NAME}=", "messages=")

@@ -95,7 +95,8 @@ def shared_between_pages(read: Callable[..., list[T]]) -> Callable[..., list[T]]
 
 def current_version() -> str | None:
     """The data version, and the moment at which it expires."""
-    version, now = data_version(), timezone.now()
+    version = data_version()
+    now = timezone.now()
     if version is None:
         return None
     since, until = caches[CACHE_ALIAS].get(digest(version), (now, now))
@@ -138,7 +139,9 @@ def digest(*parts: object) -> str:
 
 def observed(request: Any, render: Callable[[], Any]) -> tuple[Any, bool]:
     """The response, and whether rendering it used anything personal, or a table that the data version ignores."""
-    user, session, identified = request.user, request.session, []
+    user = request.user
+    session = request.session
+    identified = []
     untracked: list[str] = []
 
     def identify() -> Any:
@@ -150,7 +153,8 @@ def observed(request: Any, render: Callable[[], Any]) -> tuple[Any, bool]:
         return execute(sql, *arguments)
 
     token = _rendering.set(request.data_version)
-    was_accessed, session.accessed = session.accessed, False
+    was_accessed = session.accessed
+    session.accessed = False
     if user.is_authenticated:
         request.user = Reader(user, identify)
     try:
@@ -160,7 +164,8 @@ def observed(request: Any, render: Callable[[], Any]) -> tuple[Any, bool]:
         return response, bool(identified or untracked or session.accessed or has_token or get_messages(request))
     finally:
         _rendering.reset(token)
-        request.user, session.accessed = user, was_accessed or session.accessed
+        request.user = user
+        session.accessed = was_accessed or session.accessed
 
 
 def is_storable(response: Any) -> bool:

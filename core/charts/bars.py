@@ -49,7 +49,9 @@ def segments(parts: Sequence[tuple[str, int]]) -> SafeString:
     total = sum(count for _css, count in parts)
     if total <= MOST_SEGMENTS:
         parts = [(css, 1) for css, count in parts for _item in range(count)]
-    gap, start, drawn = min(total / 80, 0.4), 0, []
+    gap = min(total / 80, 0.4)
+    start = 0
+    drawn = []
     for css, count in parts:
         if count:
             drawn.append((css, length(start, total - gap), length(count - gap, total - gap)))
@@ -61,10 +63,13 @@ def segments(parts: Sequence[tuple[str, int]]) -> SafeString:
 def stacked_bar(parts: Iterable[tuple[str, Number, str]]) -> SafeString:
     """The parts of a whole, each as (CSS class that sets ``--fill``, amount, label). Narrow parts show no label."""
     shown = [(css, float(amount), label) for css, amount, label in parts if amount]
-    total, start, drawn = sum(amount for _css, amount, _label in shown), 0.0, []
+    total = sum(amount for _css, amount, _label in shown)
+    start = 0.0
+    drawn = []
     for css, amount, label in shown:
         x = total - start - amount if get_language_bidi() else start
-        middle, text = length(x + amount / 2, total), label if amount >= total / 8 else ""
+        middle = length(x + amount / 2, total)
+        text = label if amount >= total / 8 else ""
         drawn.append((css, length(x, total), length(amount, total), middle, text))
         start += amount
     part = (

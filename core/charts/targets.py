@@ -28,7 +28,9 @@ class Column:
 def target_chart(columns: Sequence[Column], description: str) -> SafeString:
     """Amounts below zero get their labels but no column."""
     largest = max(float(amount or 0) for column in columns for amount in (column.value, column.target))
-    scale, slot, plot = TALLEST / largest if largest > 0 else 0, 100 / len(columns), Plot()
+    scale = TALLEST / largest if largest > 0 else 0
+    slot = 100 / len(columns)
+    plot = Plot()
     for index, column in enumerate(columns):
         x = slot * (index + 0.5)
         if column.target is None:
@@ -47,7 +49,8 @@ def add_column(plot: Plot, column: Column, x: float, scale: float) -> None:
     plot.column(x, 18, target, "whole")
     plot.column(x, 18, value)
     plot.horizontal(x - 11, x + 11, target, "goal")
-    top, lift = max(value, target), 0
+    top = max(value, target)
+    lift = 0
     inside = value if value - target >= LABEL_HEIGHT else min(value, target)
     if inside >= LABEL_HEIGHT and len(column.value_text) <= INSIDE_CHARACTERS:
         plot.text(x, inside, column.value_text, dy=21, css="inside")

@@ -71,7 +71,8 @@ def column_chart(
 
 def _axes(title: str, periods: Sequence[Period], values: Values, label: Label) -> tuple[Plot, list[float]]:
     ticks = axis_values(max((float(value) for value in values if value is not None), default=0))
-    plot, count = Plot(ticks[-1]), len(periods)
+    plot = Plot(ticks[-1])
+    count = len(periods)
     plot.y_axis(title, ticks, label)
     places = [100 * (index + 0.5) / count for index in range(count)]
     every = -(-count // ROOMY)

@@ -66,7 +66,8 @@ def read_toml(text: str) -> Reading:
     try:
         read_statements(reading)
     except RecursionError:
-        reading.table, reading.is_too_deep = {}, True
+        reading.table = {}
+        reading.is_too_deep = True
     return reading
 
 

@@ -41,7 +41,8 @@ class ChangeTracker:
         result = execute(sql, params, many, context)
         if (settings.TESTING and not settings.CACHE_PAGES) or NO_WRITE.match(str(sql)):
             return result
-        write, cursor = WRITE.match(str(sql)), context["cursor"]
+        write = WRITE.match(str(sql))
+        cursor = context["cursor"]
         if write is None:
             self.has_table = False  # the schema may have changed
         # With RETURNING, SQLite counts the rows only once they are fetched.

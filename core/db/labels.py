@@ -24,7 +24,9 @@ class AlterLabels(Operation):
     def __init__(
         self, fields: Labels | None = None, options: Labels | None = None, constraints: dict[str, str] | None = None
     ) -> None:
-        self.fields, self.options, self.constraints = fields or {}, options or {}, constraints or {}
+        self.fields = fields or {}
+        self.options = options or {}
+        self.constraints = constraints or {}
         for changes, allowed in ((self.fields, FIELD_LABELS), (self.options, MODEL_LABELS)):
             if others := {name for labels in changes.values() for name in labels} - allowed:
                 raise ValueError(f"AlterLabels cannot change {', '.join(sorted(others))}.")

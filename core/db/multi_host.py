@@ -45,7 +45,8 @@ class EitherServer(psycopg.Connection[Any]):
     @classmethod
     def learn(cls, only_to_read: dict[str, Any]) -> None:
         if cls.only_to_read != only_to_read:
-            cls.only_to_read, cls.stale = only_to_read, 2
+            cls.only_to_read = only_to_read
+            cls.stale = 2
 
     @classmethod
     def begin_to_watch(cls, conninfo: str, wanted: dict[str, Any]) -> None:

@@ -10,7 +10,8 @@ M = TypeVar("M", bound=Model)
 
 def attach(rows: Iterable[M], field: str, targets: Iterable[Model]) -> list[M]:
     """Like ``select_related(field)``, without the join. A target that is not given loads on access, as usual."""
-    found, by_key = list(rows), {target.pk: target for target in targets}
+    found = list(rows)
+    by_key = {target.pk: target for target in targets}
     for row in found:
         if target := by_key.get(getattr(row, f"{field}_id")):
             setattr(row, field, target)

@@ -48,7 +48,8 @@ def has_text(field: DrawnField) -> bool:
 def field_groups(form: Any, fieldsets: Iterable[Any], read_only: Mapping[str, Any]) -> list[FieldGroup]:
     """The groups that have something to show. ``read_only`` has a fact, or None, for each name that is no input."""
     shown = {field.name: field for field in form.visible_fields() if is_asked(field)} | dict(read_only)
-    groups, english = [], []
+    groups = []
+    english = []
     for title, options in fieldsets:
         lines = []
         for names in options["fields"]:

@@ -22,7 +22,8 @@ class Part(LayoutObject):
     template = ""
 
     def __init__(self, *fields: Any, **words: str | Promise) -> None:
-        self.fields, self.words = list(fields), words
+        self.fields = list(fields)
+        self.words = words
 
     def render(self, form: BaseForm, context: Context, template_pack: str = TEMPLATE_PACK, **_named: Any) -> SafeString:
         offered = [one for one in self.fields if not isinstance(one, str) or one in form.fields]
@@ -57,7 +58,9 @@ class Drawn(LayoutObject):
     """A field with its own template, or one shown ``only`` for a given value of another field."""
 
     def __init__(self, field: str, *, template: str | None = None, only: str = "") -> None:
-        self.fields, self.template, self.only = [field], template, only
+        self.fields = [field]
+        self.template = template
+        self.only = only
 
     def render(self, form: BaseForm, context: Context, template_pack: str = TEMPLATE_PACK, **_named: Any) -> SafeString:
         if self.fields[0] not in form.fields:

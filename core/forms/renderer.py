@@ -112,7 +112,8 @@ class DrawnField(BoundField):
 
         A form's ``about`` tells it apart from similar forms on the page.
         """
-        label, errors = capfirst(bare(str(self.label))), " ".join(map(str, self.errors))
+        label = capfirst(bare(str(self.label)))
+        errors = " ".join(map(str, self.errors))
         words = errors if label in errors else f"{label}: {errors}"
         return f"{self.form.about}: {words}" if hasattr(self.form, "about") else words
 

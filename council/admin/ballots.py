@@ -177,7 +177,8 @@ def take_step(request: HttpRequest, decision: Decision, step: str | None, form: 
 
 def progress_of(ballot: Ballot, user: User) -> dict[str, Any]:
     """Who has voted, and what staff can do next."""
-    decision, voters = ballot.decision, voters_of(ballot)
+    decision = ballot.decision
+    voters = voters_of(ballot)
     papers = [voter.paper for voter in voters]
     awaited = [voter for voter in voters if voter.is_awaited]
     may_close = ballot.is_running and (not awaited or not ballot.takes_answers)

@@ -48,7 +48,8 @@ class NamesForm(forms.Form):
 
 @for_who_may("council.change_cluster")
 def governance_names(request: HttpRequest) -> HttpResponse:
-    cluster, user = get_object_or_404(Cluster), cast("User", request.user)
+    cluster = get_object_or_404(Cluster)
+    user = cast("User", request.user)
     periods = {dt.date.fromisoformat(day): names for day, names in sorted((cluster.governance_names or {}).items())}
     if "remove" in request.POST:
         for day in periods:

@@ -26,7 +26,8 @@ class DateForm(forms.Form):
 @for_who_may("council.add_correction")
 def meeting_date(request: HttpRequest, object_id: int) -> HttpResponse:
     """The date is saved only by the button under its own preview."""
-    meeting, form = find_meeting(object_id), DateForm(request.POST or None)
+    meeting = find_meeting(object_id)
+    form = DateForm(request.POST or None)
     context = frame(request, Meeting, title=_("Correct the date"), meeting=meeting, form=form)
     try:
         require_correctable(meeting)

@@ -43,7 +43,8 @@ class MoveForm(forms.Form):
         field.queryset = meetings.select_related("year").order_by("held_on", "pk")
         field.label_from_instance = lambda one: f"{one} · {format_day(one.held_on)} · {one.get_state_display()}"
         if not may_add_meeting:
-            field.required, field.empty_label = True, None
+            field.required = True
+            field.empty_label = None
             del self.fields["held_on"]
 
     def clean(self) -> dict[str, Any]:

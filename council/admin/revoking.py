@@ -40,7 +40,8 @@ def decision_revoke(request: HttpRequest, object_id: int) -> HttpResponse:
             raise BlockedError(" ".join(found.refusals), url=found.url, code="refused")
 
     if decision.paper:
-        back, done = reverse("admin:earlier_decision"), _("Decision %(number)s was revoked.")
+        back = reverse("admin:earlier_decision")
+        done = _("Decision %(number)s was revoked.")
     else:
         back = reverse("admin:council_meeting_board", args=[decision.agenda_item.meeting_id])
         done = _("Decision %(number)s was revoked. Enter the correct proposal and record the council’s decision on it.")

@@ -21,8 +21,10 @@ class MissingAccess:
 
 def missing_access(seat: Seat, viewer: Any) -> MissingAccess | None:
     """None if the holder can open the admin and, on the supervisor's seat, can verify progress."""
-    is_supervisor, holder = seat.role == Seat.Role.SUPERVISOR, seat.user
-    role, url = roles.SUPERVISOR if is_supervisor else roles.COUNCIL_MEMBER, ""
+    is_supervisor = seat.role == Seat.Role.SUPERVISOR
+    holder = seat.user
+    role = roles.SUPERVISOR if is_supervisor else roles.COUNCIL_MEMBER
+    url = ""
     if holder is None:
         if viewer.has_perm("accounts.add_user"):
             initial = {"full_name": seat.person, "groups": Group.objects.filter(name=role).values_list("pk", flat=True)}

@@ -47,7 +47,8 @@ def _without_italics(tokens: list["Token"]) -> list["Token"]:
     joined: list[Token] = []
     for token in tokens:
         if token.tag == "em":
-            token.type, token.content = "text", token.markup
+            token.type = "text"
+            token.content = token.markup
         if joined and joined[-1].type == token.type == "text":
             joined[-1].content += token.content
         else:

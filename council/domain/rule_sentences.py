@@ -54,7 +54,8 @@ class Sentence:
         return str(self.text).format(share=self.words(rule))
 
 
-OTHER_AT_LEAST, OTHER_MORE_THAN = _("at least %(parts)s/%(whole)s"), _("more than %(parts)s/%(whole)s")
+OTHER_AT_LEAST = _("at least %(parts)s/%(whole)s")
+OTHER_MORE_THAN = _("more than %(parts)s/%(whole)s")
 QUORUM = Sentence(
     "quorum",
     _("quorum"),

@@ -27,7 +27,8 @@ def succession_rank(old: Seat, new: Seat) -> tuple[bool, bool, bool, dt.timedelt
     if old.valid_to is None or new.valid_from <= old.valid_from or (new.valid_to or dt.date.max) <= old.valid_to:
         return None
     gap = new.valid_from - old.valid_to
-    same_role, same_person = old.role == new.role, old.is_of(new.person, new.user_id)
+    same_role = old.role == new.role
+    same_person = old.is_of(new.person, new.user_id)
     same_institution = old.institution_id is not None and old.institution_id == new.institution_id
     is_reserved = old.role == Seat.Role.SUPPORT and old.institution_id is not None
     is_renewal = same_role and same_person

@@ -99,7 +99,8 @@ class BackdatedChanges:
 
 
 def backdated_changes(ballot: Ballot, papers: Sequence[BallotPaper]) -> BackdatedChanges:
-    seats, day = voting_seats(ballot.sent_on), format_day(ballot.sent_on)
+    seats = voting_seats(ballot.sent_on)
+    day = format_day(ballot.sent_on)
     asked = {seat for paper in papers for seat in own_seats(paper, seats)}
     removed = [paper for paper in papers if not own_seats(paper, seats)]
     added = [guest.seats[0] for guest in people_on(seats) if not asked.intersection(guest.seats)]

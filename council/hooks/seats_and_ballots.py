@@ -37,7 +37,8 @@ def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
     if not seats:
         return []
     url = f"{reverse('admin:council_seat_changelist')}?held=vacant"
-    title, names = _("Seats that ended without a successor"), _(", ").join(map(str, seats))
+    title = _("Seats that ended without a successor")
+    names = _(", ").join(map(str, seats))
     return [waiting.WaitingItem(len(seats), title, url, names, kind=waiting.Kind.LATE)]
 
 

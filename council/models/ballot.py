@@ -186,4 +186,6 @@ class BallotPaper(models.Model):
     def note(self, choice: str, by: User | None = None) -> None:
         if choice not in Vote.Choice.values:
             raise ValidationError({"choice": _("Choose one of the three options.")})
-        self.choice, self.answered_at, self.recorded_by = choice, timezone.now(), by
+        self.choice = choice
+        self.answered_at = timezone.now()
+        self.recorded_by = by

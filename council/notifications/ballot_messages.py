@@ -21,7 +21,9 @@ from post.models import Message
 from post.outcome import Outcome, can_reach
 from post.services import letter, send_letter
 
-FIRST, AGAIN, EXTENDED = "first", "again", "extended"
+FIRST = "first"
+AGAIN = "again"
+EXTENDED = "extended"
 
 
 def shown_subject(ballot: Ballot) -> list[subjects.ShownItem]:
@@ -48,7 +50,8 @@ def ask(voters: Iterable[Voter], occasion: str) -> Outcome:
 
 def write_to(guest: Guest, paper: BallotPaper, occasion: str = FIRST) -> Message:
     """An SMS, or the email about a confidential proposal, carries only the title and the link."""
-    ballot, decision = paper.ballot, paper.ballot.decision
+    ballot = paper.ballot
+    decision = paper.ballot.decision
     with translation.override(guest.language):
         context = {
             "person": guest.seats[0].shown_person,

@@ -90,7 +90,8 @@ def send_ballot(*, decision: Decision, last_day: dt.date, by: User) -> Ballot:
         raise ValidationError(_("This proposal is on a meeting’s agenda, so the council will decide on it there."))
     if Ballot.objects.filter(decision=decision).exists():
         raise ValidationError(_("This proposal has already been sent."), code="sent")
-    rule, day = MailRule.objects.in_force(today()), today()
+    rule = MailRule.objects.in_force(today())
+    day = today()
     if rule is None:
         raise ValidationError(_("No rule for voting by correspondence is in force. Add one first."), code="rule")
     if meeting.year.end < day:
@@ -117,7 +118,8 @@ def send_ballot(*, decision: Decision, last_day: dt.date, by: User) -> Ballot:
 def move_to_this_year(item: AgendaItem) -> Meeting:
     """A proposal that was prepared last year gets its number in the year in which it is sent."""
     meeting = hold_meeting(row_between(today()))
-    item.meeting, item.order = meeting, next_order(meeting)
+    item.meeting = meeting
+    item.order = next_order(meeting)
     item.save(update_fields=["meeting", "order"])
     return meeting
 
@@ -245,7 +247,8 @@ def remove_recorded_vote(*, paper: BallotPaper, why: str, by: User) -> None:
     require_recorded_vote(paper)
     entries = StateChange.objects.filter(model=paper._meta.label_lower, object_key=paper.key, by=None)
     own = entries.filter(new__in=Choice.values).order_by("pk").values_list("new", "at").last()
-    old, paper.recorded_by = paper.choice, None
+    old = paper.choice
+    paper.recorded_by = None
     paper.choice, paper.answered_at = own or ("", None)
     paper.save(update_fields=["choice", "answered_at", "recorded_by"])
     record_change(paper, by=by, old=old, new=paper.choice or "vote removed", why=why)
@@ -259,7 +262,8 @@ def close_ballot(*, decision: Decision, by: User, seen_changes: str | None = Non
     are awaited, if there are other such changes, if the linked items have changed, or when an effect refuses.
     """
     meeting, ballot = lock_running(decision)
-    decision, voters = ballot.decision, voters_of(ballot)
+    decision = ballot.decision
+    voters = voters_of(ballot)
     papers = [voter.paper for voter in voters]
     answered = [paper for paper in papers if paper.choice]
     awaited = sum(voter.is_awaited for voter in voters)
@@ -291,7 +295,8 @@ def count(decision: Decision, ballot: Ballot, papers: list[BallotPaper]) -> dict
     """Set the vote counts and return the ballot's snapshot: rule, members and votes."""
     given = [paper.choice for paper in papers]
     decision.votes_for, decision.votes_against, decision.votes_abstain = map(given.count, Choice.values)
-    rule, answered = ballot.rule, sum(map(bool, given))
+    rule = ballot.rule
+    answered = sum(map(bool, given))
     share = rule.answers * len(papers)
     return {
         "by_mail": {"sent_on": ballot.sent_on.isoformat(), "last_day": ballot.last_day.isoformat()},

@@ -29,7 +29,9 @@ def hold_today(*, meeting: Meeting, by: User) -> Meeting:
     if not can_hold_today(meeting):
         raise ValidationError(_("Only a meeting planned for a later day of this year can be moved to today."))
     why = f"{meeting.held_on} → {today()}"
-    meeting.held_on, meeting.ends_at, meeting.ended_at = today(), None, None
+    meeting.held_on = today()
+    meeting.ends_at = None
+    meeting.ended_at = None
     meeting.starts_at = timezone.localtime(clock.now()).time().replace(second=0, microsecond=0)
     meeting.save(update_fields=["held_on", "starts_at", "ends_at", "ended_at"])
     if meeting.state == Meeting.State.CALLED:

@@ -7,7 +7,8 @@ from council.models import Cluster
 from filing.models import StateChange
 from filing.services import record_change
 
-HIDDEN, SHOWN = "ending hidden", "ending shown"
+HIDDEN = "ending hidden"
+SHOWN = "ending shown"
 
 
 def is_ending_hidden(cluster: Cluster) -> bool:

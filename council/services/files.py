@@ -12,7 +12,8 @@ from council.services.locks import SETTLED, hold_meeting, raise_version, require
 from filing.services import record_change
 from filing.uploads import store_file
 
-ADDED, REMOVED = "file added", "file removed"
+ADDED = "file added"
+REMOVED = "file removed"
 SHARED = "file shared"
 UNSHARED = "file unshared"
 

@@ -13,7 +13,8 @@ from filing.services import record_change
 def set_names(*, since: dt.date, names: dict[str, str] | None, by: User) -> None:
     """Add or replace the names that apply from a day; None removes them. Idempotent."""
     cluster = Cluster.objects.select_for_update().get()
-    periods, key = dict(cluster.governance_names or {}), since.isoformat()
+    periods = dict(cluster.governance_names or {})
+    key = since.isoformat()
     if periods.pop(key, None) == names:
         return
     cluster.governance_names = periods | ({key: names} if names else {})

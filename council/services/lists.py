@@ -22,7 +22,8 @@ def save_list(
     Other entries stay, since records may use them; with ``is_whole`` they are no longer offered.
     """
     cluster = Cluster.objects.select_for_update().get()
-    before, keys = choice_list.entries_of(cluster), {entry.key for entry in entries}
+    before = choice_list.entries_of(cluster)
+    keys = {entry.key for entry in entries}
     others = [replace(entry, is_offered=False) if is_whole else entry for entry in before if entry.key not in keys]
     after = [*entries, *others]
     if len(keys) < len(entries):

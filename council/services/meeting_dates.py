@@ -33,7 +33,8 @@ def correct_meeting_date(*, meeting: Meeting, held_on: dt.date, reason: str, by:
 
     Raises ValidationError, also if a decision that can still be revoked would be left without its quorum.
     """
-    meeting, reason = hold_meeting(meeting), normalise(reason)
+    meeting = hold_meeting(meeting)
+    reason = normalise(reason)
     require_correctable(meeting)
     require_possible(meeting, held_on)
     require_reason(reason, _("Give a reason for the correction."), field="reason")
@@ -53,7 +54,8 @@ def follow_date(meeting: Meeting, old: dt.date, reason: str, by: User) -> list[s
     """Save the locked meeting's new date and update what follows from it. Returns a sentence for each consequence."""
     earlier = copy.copy(meeting)
     earlier.held_on = old
-    before, seats_before = quorum_of(earlier), set(Seat.objects.in_force(old))
+    before = quorum_of(earlier)
+    seats_before = set(Seat.objects.in_force(old))
     decisions = Decision.objects.adopted().filter(agenda_item__meeting=meeting).select_related("agenda_item")
     had_quorum = [decision for decision in decisions.order_by("pk") if has_quorum(earlier, decision)]
     lines = list(move_to_its_year(meeting))
@@ -119,7 +121,8 @@ def date_decisions(meeting: Meeting, reason: str, by: User) -> list[str]:
     decisions = Decision.objects.select_for_update(of=("self",)).filter(agenda_item__meeting=meeting)
     for decision in decisions.filter(state=Decision.State.ADOPTED).order_by("pk"):
         write(decision, "adopted_on", meeting.held_on, reason, by)
-        old, decision.adopted_on = decision.adopted_on, meeting.held_on
+        old = decision.adopted_on
+        decision.adopted_on = meeting.held_on
         decision.save(update_fields=["adopted_on"])
         text = _("Decision %(number)s will be dated %(day)s, with a public note about the correction.")
         lines.append(text % {"number": reference(decision.number), "day": format_day(meeting.held_on)})

@@ -14,7 +14,8 @@ from council.services.meetings import require_recorded
 from council.services.moving import NOT_VOTED_ON, copy_papers, move_to_meeting
 from council.services.tabling import add_meeting
 
-FIRST, SECOND = 1, 2
+FIRST = 1
+SECOND = 2
 UNTAKEN = NOT_VOTED_ON  # released name
 
 
@@ -30,7 +31,9 @@ def call_second_time(*, meeting: Meeting, held_on: dt.date, by: User) -> Meeting
     if held_on <= meeting.held_on:
         raise ValidationError({"held_on": _("The second call must be on a later date than the first.")})
     second = add_meeting(held_on=held_on)
-    second.call, second.place, second.place_en = SECOND, meeting.place, meeting.place_en
+    second.call = SECOND
+    second.place = meeting.place
+    second.place_en = meeting.place_en
     second.starts_at, second.ends_at = meeting.starts_at, meeting.ends_at
     second.save()
     left = meeting.agenda.unfinished().exclude(state=AgendaItem.State.WITHDRAWN)

@@ -60,7 +60,8 @@ def add_proposal(*, meeting: Meeting, title: str, text: str, title_en: str = "",
     meeting = hold_meeting(meeting)
     require_open(meeting)
     item = AgendaItem(meeting=meeting, order=next_order(meeting), kind=AgendaItem.Kind.DECISION)
-    item.title, item.title_en = title, title_en
+    item.title = title
+    item.title_en = title_en
     item.full_clean()
     item.save(force_insert=True)
     decision = Decision(agenda_item=item, text=text, text_en=text_en)

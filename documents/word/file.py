@@ -24,7 +24,8 @@ from documents.word.texts import Run, lines_of
 from documents.word.widths import Cells
 from persian.wording import gettext as _
 
-PAGE, MARGIN = (Cm(21), Cm(29.7)), Cm(2)
+PAGE = (Cm(21), Cm(29.7))
+MARGIN = Cm(2)
 TEXT_WIDTH = Emu(PAGE[0] - 2 * MARGIN)
 BOTTOM_MARGIN = Cm(2.3)  # room for a footer of three lines
 LOGO_SIDE = Cm(2)
@@ -54,12 +55,16 @@ class WordFile:
         for setting in self.document.settings.element.xpath("w:compat/w:compatSetting[@w:name='compatibilityMode']"):
             setting.set(qn("w:val"), CURRENT_WORD)
         facts = self.document.core_properties
-        facts.title, facts.author, facts.language, facts.comments = title, author, language, ""
+        facts.title = title
+        facts.author = author
+        facts.language = language
+        facts.comments = ""
         facts.created = facts.modified = self.moment
         section = self.document.sections[0]
         section.page_width, section.page_height = PAGE
         section.left_margin = section.right_margin = section.top_margin = MARGIN
-        section.bottom_margin, section.footer_distance = BOTTOM_MARGIN, Cm(0.8)
+        section.bottom_margin = BOTTOM_MARGIN
+        section.footer_distance = Cm(0.8)
         self.last = self.document.element.body[-1]  # the section properties must stay last
         if self.is_rtl:
             self.last.find(qn("w:cols")).addnext(markup.made("w:bidi"))
@@ -72,7 +77,8 @@ class WordFile:
 
     def logo(self, content: bytes, name: str) -> None:
         """Fitted into a square, as a paragraph of its own that is easy to delete under a letterhead."""
-        image, png = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"]), io.BytesIO()
+        image = Image.open(io.BytesIO(content), formats=["PNG", "JPEG"])
+        png = io.BytesIO()
         to_rgba(image).save(png, "PNG")  # python-docx refuses a JPEG without a JFIF or Exif header
         self.picture(png.getvalue(), name, Emu(LOGO_SIDE * image.width // max(image.width, image.height)))
 
@@ -157,7 +163,8 @@ class WordFile:
     def text_and_picture(self, cell: Cell, content: bytes, words: str) -> None:
         """Side by side, in a table without lines."""
         self.picture(content, words, Emu(TEXT_WIDTH * 46 // 100))
-        text, picture = self.paragraphs(cell, "TableText"), self.last.getprevious()
+        text = self.paragraphs(cell, "TableText")
+        picture = self.last.getprevious()
         self.write([tables.side_by_side(text, [picture], TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl)])
 
     def content(self) -> bytes:

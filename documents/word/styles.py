@@ -58,7 +58,8 @@ def set_styles(document: Document, accent: str = "") -> None:
     for border in document.styles["Table Grid"].element.xpath("w:tblPr/w:tblBorders/*"):
         border.set(qn("w:color"), HAIRLINE)
     opening = document.styles.add_style("Opening", WD_STYLE_TYPE.PARAGRAPH)
-    opening.base_style, opening.paragraph_format.alignment = document.styles["Normal"], WD_ALIGN_PARAGRAPH.CENTER
+    opening.base_style = document.styles["Normal"]
+    opening.paragraph_format.alignment = WD_ALIGN_PARAGRAPH.CENTER
     document.styles["Decision"].paragraph_format.left_indent = Pt(14)  # of the side where lines begin
     set_bold(document.styles["Table Head"])
     for name, colour in (("Quiet", MUTED), ("Mark", SUN)):

@@ -6,7 +6,8 @@ from documents.word.markup import Element, made, paragraph
 from documents.word.texts import Line
 from documents.word.widths import Cells, column_widths
 
-PLAIN, RULED = "TableNormal", "TableGrid"  # styles
+PLAIN = "TableNormal"  # a table style
+RULED = "TableGrid"  # a table style
 MOST_ON_ONE_PAGE = 15  # rows with room to sign
 SHORT_TABLE = 6  # rows
 

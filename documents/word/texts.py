@@ -65,7 +65,8 @@ def joined(cells: list[Cell], *, is_rtl: bool) -> Line:
 
 def runs_of(text: str, *, is_rtl: bool) -> Line:
     """Split a line into runs at its directional isolates."""
-    found, place = [], 0
+    found = []
+    place = 0
     for held in HELD.finditer(text):
         found.append(run_of(text[place : held.start()], is_rtl=is_rtl))
         direction = HOLDS[held[1]]

@@ -4,8 +4,11 @@ from collections.abc import Iterable, Sequence
 
 from documents.word.texts import Line
 
-LETTER, SIGN, PADDING = 112, 66, 230  # twentieths of a point: of a letter or digit, a dot or dash, both sides of a cell
-WIDEST_WORD, WIDEST_LINE = 12 * LETTER, 18 * LETTER  # for which a column gets room before the rest is shared
+LETTER = 112  # width of a letter or digit, in twentieths of a point
+SIGN = 66  # of a dot or dash
+PADDING = 230  # of both sides of a cell
+WIDEST_WORD = 12 * LETTER  # for which a column gets room before the rest is shared
+WIDEST_LINE = 18 * LETTER  # likewise
 
 Cells = Sequence[list[Line]]
 
@@ -21,7 +24,8 @@ def column_widths(shares: Sequence[float], head: Cells, rows: Sequence[Cells], t
         named = widest(words_of(head[place])) + LETTER if head else 0  # heads are bold
         words = min(max(named, widest(words_of(lines))), WIDEST_WORD)
         needs.append(PADDING + max(words, 0 if share else min(widest(map(signs_of, lines)), WIDEST_LINE)))
-    left, shared = total - sum(needs), sum(shares)
+    left = total - sum(needs)
+    shared = sum(shares)
     if left < 0 or not shared:
         return [need * total // sum(needs) for need in needs]
     return [need + int(left * share / shared) for need, share in zip(needs, shares, strict=True)]

@@ -47,7 +47,8 @@ class AccountPage:
     """One account with its actions. The template places and labels their buttons."""
 
     def __init__(self, request: HttpRequest, subject: Subject) -> None:
-        self.request, self.account = request, account_of(subject)
+        self.request = request
+        self.account = account_of(subject)
         self.posted = request.POST.get("act", "")
         self.receipts = list(subject.receipts.select_related("file")) if isinstance(subject, Charge) else []
         self.names_learners = request.user.has_perm("trainings.view_enrolment")
@@ -57,15 +58,18 @@ class AccountPage:
         self.dispatcher = Actions(request, self.actions)
 
     def add_actions(self, account: Account) -> None:
-        subject, amount = account.subject, {"amount": account.outstanding or None}
-        pay, waive = partial(services.record_transfer, subject=subject), partial(services.waive, subject=subject)
+        subject = account.subject
+        amount = {"amount": account.outstanding or None}
+        pay = partial(services.record_transfer, subject=subject)
+        waive = partial(services.waive, subject=subject)
         user = signed_in_user(self.request)
         transfer_form = partial(TransferForm, account=account, user=user)
         self.add("pay", transfer_form, pay, _("The payment was recorded."), amount | {"paid_on": today()})
         self.add(
             "waive", WaiverForm, waive, _("The amount was waived."), {"amount": account.outstanding or account.waivable}
         )
-        refund, due = partial(services.record_refund, subject=subject), {"amount": account.credit, "paid_on": today()}
+        refund = partial(services.record_refund, subject=subject)
+        due = {"amount": account.credit, "paid_on": today()}
         self.add("refund", RefundForm, refund, _("The refund was recorded."), due)
         use_credit = partial(services.use_credit, subject=subject, shown=self.request.POST.get("shown", ""))
         self.add("credit", forms.Form, use_credit, _("The credit was used."))
@@ -81,7 +85,8 @@ class AccountPage:
                 self.add(f"{name}{receipt.pk}", forms.Form, service, _("The receipt was confirmed."))
             if receipt.state == Receipt.State.PENDING or self.posted == f"split{receipt.pk}":
                 splits = offered_splits(account, amount=receipt.amount, paid_on=receipt.paid_on, user=user)
-                form, service = partial(SplitForm, splits=splits, user=user), partial(confirm, is_separate=True)
+                form = partial(SplitForm, splits=splits, user=user)
+                service = partial(confirm, is_separate=True)
                 self.add(f"split{receipt.pk}", form, service, _("The receipt was confirmed."))
         if isinstance(subject, Charge):
             resize = partial(services.use_current_size, charge=subject)
@@ -89,11 +94,13 @@ class AccountPage:
             change = partial(services.change_charge, charge=subject)
             self.add("fee", ChangeFeeForm, change, _("The fee was changed."), {"amount": account.fee})
         else:
-            retain, retained = partial(services.retain_fee, enrolment=subject), account.retained or account.paid
+            retain = partial(services.retain_fee, enrolment=subject)
+            retained = account.retained or account.paid
             self.add("retain", RetainForm, retain, _("The non-refundable amount was saved."), {"amount": retained})
 
     def add(self, name: str, form: Any, service: Any, done: str, initial: dict[str, Any] | None = None) -> None:
-        form_class, perform = partial(form, prefix=name, initial=initial), partial(self.run_once, service, done)
+        form_class = partial(form, prefix=name, initial=initial)
+        perform = partial(self.run_once, service, done)
         self.actions.append(Action(name, "", form_class=form_class, perform=perform))
 
     @transaction.atomic
@@ -129,7 +136,8 @@ class AccountPage:
     def payer_context(self) -> dict[str, Any]:
         """The payer's other debts, and the credit that can be used here."""
         accounts = payer_accounts(self.account.subject)
-        debts, moves = next_debts(self.account.subject, outstanding(accounts)), offered_moves(self.account, accounts)
+        debts = next_debts(self.account.subject, outstanding(accounts))
+        moves = offered_moves(self.account, accounts)
         return {
             "other_debts": breakdown(list(debts.items()), names_learners=False),
             "credit": breakdown(net_changes(moves), names_learners=self.names_learners),
@@ -141,7 +149,8 @@ class AccountPage:
             return response
         if self.posted == "pay" and (form := self.form("pay", is_possible=True)).has_error("split", "unconfirmed"):
             context["pay_question"] = form.errors.pop("split")[0]  # nothing is wrong with the sum
-        is_owed, can_waive = self.account.waivable > 0, may_waive(self.account.subject, signed_in_user(self.request))
+        is_owed = self.account.waivable > 0
+        can_waive = may_waive(self.account.subject, signed_in_user(self.request))
         context |= self.payer_context() | {
             "account": self.account,
             "may_record": bool(self.actions),

@@ -32,7 +32,8 @@ class FeeScheduleForm(FeeChangeForm, VersionedModelForm):
     def clean(self) -> dict[str, Any]:
         super().clean()
         if self.instance.pk:
-            self.former, changed = copy(self.instance), copy(self.instance)
+            self.former = copy(self.instance)
+            changed = copy(self.instance)
             for name in self.cleaned_data.keys() & {*Firm.Size.values, "newcomers_pay"}:
                 setattr(changed, name, self.cleaned_data[name])
             if members := len(recalculated(changed, self.former)):
@@ -71,14 +72,16 @@ class TransferForm(PaymentForm):
 
     def __init__(self, *args: Any, account: Account, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.account, self.user = account, user
+        self.account = account
+        self.user = user
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
         if self.errors:
             return data
         if splits := offered_splits(self.account, amount=data["amount"], paid_on=data["paid_on"], user=self.user):
-            data["split"], self.hides_optional = ask_split(self, splits, self.user), True
+            data["split"] = ask_split(self, splits, self.user)
+            self.hides_optional = True
             if data["split"] not in splits:  # the form comes back with the rule's result selected
                 self.data = dict(self.data.items()) | {self.add_prefix("split"): proposed_split(splits)}
         return data

@@ -226,7 +226,8 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
         return [Link(label, reverse("admin:dues_feeschedule_change", args=[row.pk]))]
 
     def record_actions(self, request: HttpRequest, obj: FeeSchedule) -> list[Action]:
-        label, url = _("Delete: entered by mistake"), reverse("admin:dues_feeschedule_mistake", args=[obj.pk])
+        label = _("Delete: entered by mistake")
+        url = reverse("admin:dues_feeschedule_mistake", args=[obj.pk])
         return [Action("mistake", label, url=url, permission="dues.add_feeschedule", is_destructive=True)]
 
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
@@ -242,7 +243,8 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
 
     def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
         """The next year without fees, with the latest year's amounts."""
-        current, latest = year_of(today()), FeeSchedule.objects.first()
+        current = year_of(today())
+        latest = FeeSchedule.objects.first()
         if latest is None:
             return {"year": current, "network": Network.objects.filter(kind=Network.Kind.INCLUSIVE).first()}
         copied = ("network", *Firm.Size.values, "newcomers_pay", "instructions", "instructions_en")

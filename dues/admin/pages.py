@@ -120,11 +120,13 @@ def delete_schedule(request: HttpRequest, pk: int) -> HttpResponse:
 
 @for_who_may("dues.change_feeschedule")
 def delete_charge(request: HttpRequest, pk: int) -> HttpResponse:
-    back, listing = reverse("admin:dues_charge_change", args=[pk]), reverse("admin:dues_charge_changelist")
+    back = reverse("admin:dues_charge_change", args=[pk])
+    listing = reverse("admin:dues_charge_changelist")
     return deletion_page(request, get_object_or_404(Charge, pk=pk, merged_into=None), back=back, success_url=listing)
 
 
 def deletion_page(request: HttpRequest, row: FeeSchedule | Charge, *, back: str, success_url: str) -> HttpResponse:
     user = signed_in_user(request)
-    check, perform = partial(check_deletion, row, user), partial(delete_dues, row=row, by=user)
+    check = partial(check_deletion, row, user)
+    perform = partial(delete_dues, row=row, by=user)
     return confirm_deletion(request, row, back=back, success_url=success_url, check=check, perform=perform)

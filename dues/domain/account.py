@@ -45,6 +45,7 @@ def amounts_owed(firms: list[Firm], _user: User) -> list[Panel]:
         if total := sum(charge.balance for charge in dues) + sum(course.outstanding for course in courses):
             credit = sum(amount for debt, amount in covered.items() if debt.firm_id == firm.pk)
             context = {"credit": credit, "firm": firm, "charges": dues, "courses": courses, "total": total}
-            place, template = firm.tracking_code, "dues/to_pay.html"
+            place = firm.tracking_code
+            template = "dues/to_pay.html"
             panels.append(Panel(title=_("To pay"), template=template, context=context, place=place, is_first=True))
     return panels

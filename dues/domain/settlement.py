@@ -58,7 +58,8 @@ def outstanding(accounts: Iterable[Account]) -> dict[Subject, int]:
 
 def credit_moves(sources: Iterable[Account], targets: Iterable[Account]) -> list[Move]:
     """How the credit of some of a payer's accounts would pay others."""
-    owed, moves = outstanding(targets), []
+    owed = outstanding(targets)
+    moves = []
     for source in sorted((one for one in sources if one.usable_credit), key=lambda one: age(one.subject)):
         left = source.usable_credit
         for target, balance in next_debts(source.subject, owed).items():

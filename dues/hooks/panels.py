@@ -26,7 +26,8 @@ def waiting_items(user: User) -> list[WaitingItem]:
     refunds, overdue = unsettled_counts()
     title = _("Refunds of membership dues")
     if user.has_perm("trainings.view_enrolment"):
-        refunds, title = refunds + overpaid_enrolments().count(), _("Refunds due")
+        refunds = refunds + overpaid_enrolments().count()
+        title = _("Refunds due")
     undecided = Enrolment.objects.awaiting_fee_decision().count() if user.has_perm("trainings.enrol_learner") else 0
     return [
         WaitingItem(Receipt.objects.pending().count(), _("Bank receipts to confirm"), receipts, kind=Kind.PERSON),

@@ -72,7 +72,8 @@ class Debts:
         accounts = self.other_purpose(transfer, statement)
         if accounts is None:
             accounts = self.dues_for(transfer, statement)
-        entry, split = transfer.entry, self.split(transfer, accounts) if accounts else None
+        entry = transfer.entry
+        split = self.split(transfer, accounts) if accounts else None
         if split is None:
             return
         own = {one.subject: one for one in (*self.dues[transfer.payer], *self.courses[transfer.payer])}
@@ -89,7 +90,8 @@ class Debts:
 
     def split(self, transfer: Transfer, accounts: list[Account]) -> Split | None:
         """None if it is skipped or asked about. A surplus may be a mistake of unit, so it has no answer for all."""
-        entry, left = transfer.entry, {account.subject: self.left[account.subject] for account in accounts}
+        entry = transfer.entry
+        left = {account.subject: self.left[account.subject] for account in accounts}
         named = [row for row in left if isinstance(row, Enrolment) or row.schedule.year in transfer.years]
         own = {row: left[row] for row in named or [accounts[0].subject]}
         if entry.amount <= sum(own.values()):
@@ -97,7 +99,8 @@ class Debts:
         check_payment(accounts[0], amount=entry.amount, paid_on=entry.paid_on, allows_surplus=True)
         owed = {one.subject: self.left[one.subject] for one in self.dues[transfer.payer] + self.courses[transfer.payer]}
         splits = splits_by_rule(entry.amount, entry.paid_on, own, owed)
-        proposed, result = proposed_split(splits), next(iter(splits.values()))
+        proposed = proposed_split(splits)
+        result = next(iter(splits.values()))
         if proposed and result.parts.keys() <= left.keys():  # only dues, which the preview shows
             return result
         text = _("“%(member)s” paid %(amount)s, but owes only %(balance)s after the other rows.")
@@ -114,9 +117,11 @@ class Debts:
 
     def other_purpose(self, transfer: Transfer, statement: Statement) -> list[Account] | None:
         """None for dues. If it could be something else, the course fees that the user chose; empty to skip it."""
-        line, amount = transfer.line, transfer.entry.amount
+        line = transfer.line
+        amount = transfer.entry.amount
         text = statement.description(line)
-        key, own_name = search_key(text), match_key(transfer.payer.name)
+        key = search_key(text)
+        own_name = match_key(transfer.payer.name)
         is_dues = DUES.search(key) or line.has("year") or DUES.search(search_key(statement.head))
         above = "" if DUES.search(key) else search_key(" ".join([statement.head, *statement.texts_above(line)]))
         names_other = any(match_key(word) not in own_name for word in NAMES_COURSE.findall(f"{key} {above}"))
@@ -149,7 +154,8 @@ class Debts:
 
     def dues_for(self, transfer: Transfer, statement: Statement) -> list[Account]:
         """The accounts in the order in which they are paid."""
-        entry, accounts = transfer.entry, self.dues[transfer.payer]
+        entry = transfer.entry
+        accounts = self.dues[transfer.payer]
         if transfer.years and not set(transfer.years) & set(map(year_of, accounts)):
             raise ValidationError(
                 {"year": _("This member has no dues for %(year)s.") % {"year": listed(transfer.years)}}
@@ -190,7 +196,8 @@ def years_of_title(statement: Statement, unpaid: list[Account]) -> list[int]:
     years = statement.mentioned_years
     if not years or all(year_of(account) in years for account in unpaid):
         return []
-    key, words = question_key("year", statement.sheet.name), {"year": listed(years)}
+    key = question_key("year", statement.sheet.name)
+    words = {"year": listed(years)}
     choices = {"named": _("Dues for %(year)s") % words, "any": _("The debt that equals the amount, else the oldest")}
     if statement.answers.values.get(key) not in choices:
         title = _("The title or sheet name mentions %(year)s. What are these payments for?") % words

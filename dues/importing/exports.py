@@ -68,7 +68,8 @@ def charge_rows(user: User, year: int | None, *, only_arrears: bool) -> Iterator
 
 def payment_rows(user: User, year: int | None, *, kind: Q) -> Iterator[Row]:
     """A reversed entry has its amount in a column of its own, so that the first one adds up to the bank's figure."""
-    day, reference = pgettext("ledger export", "Date"), pgettext("ledger export", "Bank reference")
+    day = pgettext("ledger export", "Date")
+    reference = pgettext("ledger export", "Bank reference")
     heads = [_("Receipt number"), day, *subject_heads(), reference]
     yield [*heads, in_rials(_("Amount")), in_rials(_("Reversed")), _("Reason for reversal")]
     rows = Payment.objects.visible_to(user).filter(kind).with_subject().order_by("paid_on", "pk")

@@ -34,7 +34,9 @@ NAMED = re.compile(
 RECIPIENT = re.compile(r"\bبه (?:حساب|سپرده|کارت|شبا)\W*\w*\W*به?[ \u200c]?نام")
 ON_BEHALF = re.compile(r"\b(?:بابت|از طرف|برای|عضویت|on behalf of)\b(.*)")
 LONG_NUMBER = re.compile(r"\d{5,}")  # banks leave no space between a card number and a name
-LONGEST_NAME, MOST_WORDS, SHORTEST_CODE = 8, 80, 7  # words, words, digits
+LONGEST_NAME = 8  # words
+MOST_WORDS = 80
+SHORTEST_CODE = 7  # digits
 
 
 def name_key(text: str) -> str:
@@ -95,7 +97,8 @@ class Payers:
         description = description_of(line)
         if matches and (behalf := ON_BEHALF.search(description)):  # one member may pay for another
             others = self.mentioned(behalf[1])
-            said, matches = [*said, *others], [*matches, *others.values()]
+            said = [*said, *others]
+            matches = [*matches, *others.values()]
         if matches and len(fitting := set.intersection(*matches)) == 1:
             return fitting.pop()
         name = " · ".join(said)
@@ -118,7 +121,8 @@ class Payers:
 
     def clue(self, said: str, description: str) -> Clue:
         text = BANK_NAME.sub(" ", f"{said} · {description}")
-        found, labelled = self.mentioned(text), NAMED.search(RECIPIENT.sub(" ", text))
+        found = self.mentioned(text)
+        labelled = NAMED.search(RECIPIENT.sub(" ", text))
         firms = {firm for named in found.values() for firm in named}
         name = said if telling_part(said) or plain(said).lstrip("0").isdecimal() else ""
         if not name and labelled and telling_part(labelled["name"]):
@@ -129,7 +133,8 @@ class Payers:
             lost = [one for one in found if match_key(one) not in match_key(rest)]
             name = " · ".join(filter(None, [rest, *lost])) if found else ""
             return Clue(name, telling_part(text) + "".join(codes), firms, is_strong=True)
-        own, key = telling_part(name), match_key(name)
+        own = telling_part(name)
+        key = match_key(name)
         is_part_of_name = any((part := telling_part(one)) and part != own and part in own for one in found)
         name = " · ".join([name, *(one for one in found if match_key(one) not in key)])
         return Clue(name, match_key(name), firms, is_strong=not is_part_of_name)
@@ -145,7 +150,8 @@ class Payers:
             for end in range(min(start + LONGEST_NAME, len(words)), start, -1):
                 key = "".join(words[start:end])
                 if key not in BANK_WORDS and (firms := self.names.get(key) or self.people.get(key)):
-                    found[" ".join(words[start:end])], start = firms, end - 1
+                    found[" ".join(words[start:end])] = firms
+                    start = end - 1
                     break
             start += 1
         return found

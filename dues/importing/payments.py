@@ -65,7 +65,8 @@ class DuesPayments(PaymentRecords):
 
     def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
-        self.by, self.debts = by, Debts(by)
+        self.by = by
+        self.debts = Debts(by)
         self.payers = Payers(list(self.debts.dues), remembered_payers(self.debts.accounts))
         self.transfers: list[Transfer] = []
         for firm, accounts in self.debts.dues.items():
@@ -99,7 +100,8 @@ class DuesPayments(PaymentRecords):
 
     def settle(self, rows: list[tuple[Line, Transfer]]) -> list[tuple[Line, Transfer]]:
         """Rows that name their year come first, then the others by date, however the file is sorted."""
-        self.transfers, rows = [transfer for _line, transfer in rows], super().settle(rows)
+        self.transfers = [transfer for _line, transfer in rows]
+        rows = super().settle(rows)
         if not self.checked.is_good:
             return rows
         for line, transfer in sorted(rows, key=lambda row: (not row[1].years, row[1].entry.paid_on)):
@@ -123,7 +125,8 @@ class DuesPayments(PaymentRecords):
             payment.clean_fields(exclude=bulk.RELATIONS)
 
     def shown(self, record: Transfer) -> list[str]:
-        entry, payments = record.entry, record.payments
+        entry = record.entry
+        payments = record.payments
         names_learners = self.debts.sees_courses
         if split := self.debts.splits.get(record):
             purpose = split.describe(names_learners=names_learners)

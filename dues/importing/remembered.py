@@ -17,7 +17,8 @@ from members.models import Firm
 from spreadsheets.importing.saved_answers import recalled, remember
 from spreadsheets.importing.spec import Answers
 
-KEY, COLUMN = "dues.payers", "member"
+KEY = "dues.payers"
+COLUMN = "member"
 
 
 def digest(name: str) -> str:

@@ -44,7 +44,8 @@ class Notice:
     balance: int = 0
 
     def message_to(self, person: Recipient, cluster: Cluster | None) -> Message:
-        charge, balance = self.charge, self.balance
+        charge = self.charge
+        balance = self.balance
         with translation.override(person.language):
             context = {
                 "text": self.sentence(),

@@ -37,7 +37,8 @@ def save_entries(payments: list[Payment], by: User, balances: Mapping[Subject, i
     """The caller has locked and checked the accounts. ``balances`` is ignored: it is a released argument."""
     now = clock.now()
     for payment in payments:
-        payment.recorded_by, payment.recorded_at = by, now
+        payment.recorded_by = by
+        payment.recorded_at = now
     Payment.objects.bulk_create(payments)
     record_changes(payments, by=by, old="", new="recorded")
     notifications.announce_payments(payments)

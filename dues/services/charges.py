@@ -51,7 +51,8 @@ def recalculated(schedule: FeeSchedule, former: FeeSchedule | None) -> list[Char
         has_new_fee = former is None or former.fee_for(charge.size) != schedule.fee_for(charge.size)
         amount = schedule.fee_for(charge.size, months)
         if months != charge.months or (has_new_fee and amount != charge.amount):
-            charge.amount, charge.months = amount, months
+            charge.amount = amount
+            charge.months = months
             changed.append(charge)
     return changed
 
@@ -68,7 +69,8 @@ def was_member(firm: Firm, schedule: FeeSchedule) -> bool:
 
 def set_months(charge: Charge, months: int, by: User | None) -> None:
     """Charge for that part of the year, at the rate at which the member was charged."""
-    schedule, former = charge.schedule, charge.months
+    schedule = charge.schedule
+    former = charge.months
     if former and charge.amount is not None and charge.amount != schedule.fee_for(charge.size, former):
         charge.amount = charge.amount * months // former
     else:
@@ -79,7 +81,8 @@ def set_months(charge: Charge, months: int, by: User | None) -> None:
 
 
 def new_charge(schedule: FeeSchedule, firm: Firm) -> Charge:
-    size, months = firm.size or "micro", schedule.months_from(joined_on(firm, schedule))
+    size = firm.size or "micro"
+    months = schedule.months_from(joined_on(firm, schedule))
     amount = schedule.fee_for(size, months)
     return Charge(schedule=schedule, firm=firm, size=size, months=months, amount=amount, charged_on=today())
 
@@ -142,7 +145,8 @@ def set_amount(charge: Charge, amount: int, by: User) -> None:
         raise ValidationError({"amount": _("The amount must be between 0 and %(most)s.") % {"most": rial(MOST_RIALS)}})
     if not may_waive(charge, by):
         raise ValidationError(_("You represent this member, so someone else must set its fee."))
-    charge.amount, charge.months = amount, None
+    charge.amount = amount
+    charge.months = None
 
 
 @transaction.atomic
@@ -164,7 +168,8 @@ def add_charge(*, schedule: FeeSchedule, firm: Firm, by: User, amount: int | Non
 @transaction.atomic
 def change_charge(*, charge: Charge, amount: int, reason: str, by: User) -> None:
     """Set one member's fee. Whatever it has paid above that becomes a refund due."""
-    account, why = locked_account(charge), required_reason(reason)
+    account = locked_account(charge)
+    why = required_reason(reason)
     if amount != account.fee:
         set_amount(account.subject, amount, by)
         account.subject.save(update_fields=["amount", "months"])
@@ -177,7 +182,8 @@ def use_current_size(*, charge: Charge, by: User) -> None:
     charge = locked_account(charge).subject
     if charge.firm.size and charge.size != charge.firm.size:
         months = charge.months or charge.schedule.months_from(joined_on(charge.firm, charge.schedule))
-        charge.size, charge.months = charge.firm.size, months
+        charge.size = charge.firm.size
+        charge.months = months
         charge.amount = charge.schedule.fee_for(charge.size, months)
         charge.save(update_fields=["size", "months", "amount"])
         record_change(charge, by=by, old="", new="fee recalculated")

@@ -13,6 +13,7 @@ def set_fee_recording(*, course: Course, is_on: bool, by: User) -> None:
     """Also for a course that has ended. Idempotent."""
     course = lock_course(course)
     if course.records_fees != is_on:
-        course.records_fees, course.row_version = is_on, course.row_version + 1
+        course.records_fees = is_on
+        course.row_version = course.row_version + 1
         course.save(update_fields=["records_fees", "row_version"])
         record_change(course, by=by, old="", new="fee recalculated")

@@ -20,7 +20,8 @@ def ledger_of(accounts: Iterable[Account], others: Iterable[Account] = ()) -> Le
         [entry_of(payment, account.subject) for account in rows for payment in account.received]
         for rows in (accounts, others)
     )
-    ledger, groups = Ledger(sorted(own, key=lambda entry: entry.row.pk)), defaultdict(list)
+    ledger = Ledger(sorted(own, key=lambda entry: entry.row.pk))
+    groups = defaultdict(list)
     for entry in (*ledger.entries, *further):
         if entry.row.group:
             groups[entry.row.group].append(entry)

@@ -49,7 +49,8 @@ def follow_membership(firm: Firm, by: User) -> None:
     """
     for row in Charge.objects.filter(firm=firm, merged_into=None).order_by("pk"):
         account = locked_account(row)
-        charge, schedule = account.subject, row.schedule
+        charge = account.subject
+        schedule = row.schedule
         months = schedule.months_from(joined_on(firm, schedule)) if was_member(firm, schedule) else 0
         if months == charge.months or (charge.months is None and firm.active_since):
             continue

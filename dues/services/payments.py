@@ -153,7 +153,8 @@ def obstacle_to_reversing(account: Account, payments: list[Payment]) -> str:
 @transaction.atomic
 def reverse_payments(*, ids: Collection[int], reason: str, by: User) -> None:
     """Reverse these entries and the other parts of their sums, all or none. Reversed ones are left alone."""
-    reason, now = required_reason(reason)[:500], clock.now()
+    reason = required_reason(reason)[:500]
+    now = clock.now()
     groups = Payment.objects.filter(pk__in=ids).exclude(group=None).values("group")
     ids = {*ids, *Payment.objects.filter(group__in=groups).values_list("pk", flat=True)}
     lock_accounts(*account_ids(ids))

@@ -42,7 +42,8 @@ def unpublished() -> list[Any]:
     paid: Counter[int] = Counter()
     changes: Counter[int] = Counter()
     for row in rows:
-        before, limit = paid[row.account], limits[row.account]
+        before = paid[row.account]
+        limit = limits[row.account]
         paid[row.account] += row.net
         row.change = min(paid[row.account], limit) - min(before, limit) - row.published
         changes[row.account] += row.change

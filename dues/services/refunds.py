@@ -43,7 +43,8 @@ def record_refund(*, subject: Subject, amount: int, paid_on: dt.date, by: User, 
     refund = Payment(**link, amount=amount, paid_on=paid_on, reference=reference, recorded_by=by)
     refund.clean_fields()
     check_refund(account, amount=amount, paid_on=paid_on, reference=refund.reference)
-    refund.amount, refund.recorded_at = -amount, clock.now()
+    refund.amount = -amount
+    refund.recorded_at = clock.now()
     refund.save(force_insert=True)
     record_change(refund, by=by, old="", new="recorded")
     notifications.announce_payments([refund])
@@ -53,7 +54,8 @@ def record_refund(*, subject: Subject, amount: int, paid_on: dt.date, by: User, 
 @transaction.atomic
 def retain_fee(*, enrolment: Enrolment, amount: int, reason: str, by: User) -> None:
     """Set how much of a course fee is not refunded, as after a late withdrawal. 0 makes all of it due again."""
-    account, why = locked_account(enrolment), required_reason(reason)
+    account = locked_account(enrolment)
+    why = required_reason(reason)
     if not account.is_called_off:
         raise ValidationError(_("A fee can be retained only after a withdrawal or a cancellation."))
     if not 0 <= amount <= account.paid:

@@ -46,7 +46,8 @@ class ClosingReportAdmin(ReplacedListAdmin, CouncilAdmin):  # type: ignore[misc]
         return [*super().get_fields(request, obj), *(["new_version"] if has_version else [])]
 
     def render_change_form(self, request: HttpRequest, context: dict[str, Any], *args: Any, **kwargs: Any) -> Any:
-        versions, report = list(ClosingVersion.objects.all()), ClosingReport.objects.first()
+        versions = list(ClosingVersion.objects.all())
+        report = ClosingReport.objects.first()
         context |= {
             "annual_reports": programme_reports(),
             "versions": versions,

@@ -62,7 +62,8 @@ def propose_action(request: HttpRequest, year: ProgramYear) -> Action:
 
 def publication_context(request: HttpRequest, edition: YearEdition) -> dict[str, Any]:
     """What the page offers for the year's newest report, once it is final."""
-    user, decision = signed_in_user(request), edition.decision
+    user = signed_in_user(request)
+    decision = edition.decision
     meetings = list(open_meetings(edition))
     is_pending = decision is not None and decision.state in (Decision.State.PROPOSED, Decision.State.DEFERRED)
     return {
@@ -78,7 +79,8 @@ def publication_context(request: HttpRequest, edition: YearEdition) -> dict[str,
 
 def meeting_links(user: User, back: str) -> list[Link]:
     """Where to get a meeting. During the programme, its year may have to be opened first."""
-    last, links = ProgramYear.objects.latest("year"), []
+    last = ProgramYear.objects.latest("year")
+    links = []
     tomorrow = today() + dt.timedelta(days=1)
     has_ended = is_after_programme(tomorrow)
     if (has_ended or last.end >= today()) and user.has_perm("council.add_meeting"):

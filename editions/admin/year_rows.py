@@ -33,7 +33,8 @@ class YearRow:
     """``year`` comes with its price index and the annual reports that the user may see, newest first."""
 
     def __init__(self, year: ProgramYear, user: User) -> None:
-        self.year, self.user = year, user
+        self.year = year
+        self.user = user
         self.versions = list(year.editions.all())
         self.price_index = getattr(year, "price_index", None) if user.has_perm("reports.view_priceindex") else None
         self.may_prepare = user.has_perm(FREEZE) and has_figures(year)

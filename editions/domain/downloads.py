@@ -8,7 +8,8 @@ def with_blanks(document: Row) -> Row:
     """A copy without the statuses, variances and planned figures that its headlines do not give."""
     if is_before_schema_8(document):
         return document
-    progress, headline = dict(document["progress"]), year_headline(document)
+    progress = dict(document["progress"])
+    headline = year_headline(document)
     if not progress["has_schedule"]:
         progress["series"] = [point | {"planned": None} for point in progress["series"]]
     if headline and not headline.allows_planned(has_schedule=progress["has_schedule"]):

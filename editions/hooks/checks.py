@@ -17,8 +17,10 @@ def outdated_report() -> Iterator[Finding]:
     report = ClosingReport.objects.filter(is_published=True).first()
     if report is None:
         return
-    url, action = reverse("admin:editions_closingreport_change", args=[report.pk]), _("Check it and publish it again")
-    version, hashes = ClosingVersion.objects.first(), [edition.sha256 for edition in programme_reports()]
+    url = reverse("admin:editions_closingreport_change", args=[report.pk])
+    action = _("Check it and publish it again")
+    version = ClosingVersion.objects.first()
+    hashes = [edition.sha256 for edition in programme_reports()]
     if version is None:
         problem = _("The closing report was published without a date, and its figures can still change.")
         yield Finding("undated", problem, url, action)

@@ -20,7 +20,8 @@ def publish_closing_report(*, by: User | None) -> ClosingVersion:
     report.is_published = True
     report.clean()
     report.save(update_fields=["is_published"])
-    document, latest = closing_document(report) or {}, ClosingVersion.objects.first()
+    document = closing_document(report) or {}
+    latest = ClosingVersion.objects.first()
     if latest and latest.document == document:
         return latest
     version = ClosingVersion.objects.create(

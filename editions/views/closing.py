@@ -49,7 +49,8 @@ def _find(request: HttpRequest) -> tuple[ClosingVersion, bool]:
 
     A draft, and a report that release 0.3.0 published, have no stored version and are built from today's records.
     """
-    report, asked = ClosingReport.objects.visible_to(request.user).first(), to_latin(request.GET.get("version", ""))
+    report = ClosingReport.objects.visible_to(request.user).first()
+    asked = to_latin(request.GET.get("version", ""))
     versions = ClosingVersion.objects.visible_to(request.user)
     if asked not in ("", "draft"):
         if not re.fullmatch("[0-9]{1,4}", asked):

@@ -168,7 +168,8 @@ PHRASES = {  # reasons with parameters
 ANSWERS = {"yes": _("yes"), "no": _("no")}
 SAID_BY_THE_KIND = {"visit", "proposal", "edition", "closing"}  # key parts that repeat the model
 DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
-OF_YEAR, MEETING = re.compile(r"(?P<year>\d{4})/(?P<number>\d+)"), re.compile(r"(?P<year>\d{4})-(?P<number>\d+)")
+OF_YEAR = re.compile(r"(?P<year>\d{4})/(?P<number>\d+)")
+MEETING = re.compile(r"(?P<year>\d{4})-(?P<number>\d+)")
 PART = re.compile(r"(?P<whole>.+)/(?P<mark>[abfip])(?P<number>\d+)")
 ACTIVITY = re.compile(r"(?P<whole>\d{4}/\d+)/(?P<mark>)(?P<number>\d+)")
 PARTS: dict[str, Any] = {
@@ -198,7 +199,8 @@ def in_digits(value: str) -> str:
 
 def objects_in_words(lines: Iterable[Any]) -> None:
     """Set ``shown_object`` on each entry. One query per model that is keyed by a slug."""
-    rows, asked = list(lines), defaultdict(set)
+    rows = list(lines)
+    asked = defaultdict(set)
     for line in rows:
         if line.model in _words_of:
             asked[_words_of[line.model]].add(first_word(line.object_key))
@@ -228,7 +230,8 @@ def rest_in_words(rest: str) -> str:
 def number_of(key: str) -> str:
     """«برنامه ۲ سال ۱۴۰۳، فعالیت ۱» of ``1403/2/1``, which would read as a day."""
     if part := PART.fullmatch(key) or ACTIVITY.fullmatch(key):
-        words, whole = PARTS[part["mark"]], MEETING.fullmatch(part["whole"]) or OF_YEAR.fullmatch(part["whole"])
+        words = PARTS[part["mark"]]
+        whole = MEETING.fullmatch(part["whole"]) or OF_YEAR.fullmatch(part["whole"])
         named = whole_of(whole) if whole else number_of(part["whole"])
         return str(words) % {"whole": named, "number": localised(part["number"])}
     if found := OF_YEAR.fullmatch(key):

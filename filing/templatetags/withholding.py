@@ -33,7 +33,9 @@ def withholding_panel(context: Any, record: Any) -> dict[str, Any]:
 @register.simple_tag(takes_context=True)
 def public_content(context: Any, record: Any) -> list[dict[str, Any]]:
     """The record's public files and texts, each with its notice and the step that the user may take."""
-    user, withheld, items = context.request.user, Withheld(), []
+    user = context.request.user
+    withheld = Withheld()
+    items = []
     for content in contents().values() if has_reading_role(user) else ():
         for row in rows_of(content, record):
             file_id = content.target(row).get("file_id")

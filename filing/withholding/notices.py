@@ -39,7 +39,8 @@ class Withheld:
     """What is withheld now, as ``user`` sees it; by default, the public. One query, when first needed."""
 
     def __init__(self, user: Any = None, language: str | None = None) -> None:
-        self.user, self.language = user, language
+        self.user = user
+        self.language = language
 
     @cached_property
     def _found(self) -> dict[object, Withholding]:

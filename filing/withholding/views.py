@@ -84,7 +84,8 @@ def withhold(request: HttpRequest, content_name: str, pk: int) -> HttpResponse:
     if content.texts:
         text = _("“%(report)s” is final, and keeps any of these words that it contains.")
         lines += [text % {"report": title} for title in reports_naming(content.record(row))]
-    title, done = _("Withhold from the public"), _("It is now withheld from the public.")
+    title = _("Withhold from the public")
+    done = _("It is now withheld from the public.")
     return confirm(request, content, row, services.withhold, lines, title=title, done=done)
 
 
@@ -92,5 +93,6 @@ def withhold(request: HttpRequest, content_name: str, pk: int) -> HttpResponse:
 def restore(request: HttpRequest, content_name: str, pk: int) -> HttpResponse:
     content, row = find(request, content_name, pk)
     lines = [_("The public will see it again as before.")]
-    title, done = _("Restore for the public"), _("It is no longer withheld.")
+    title = _("Restore for the public")
+    done = _("It is no longer withheld.")
     return confirm(request, content, row, services.restore, lines, title=title, done=done)

@@ -90,7 +90,8 @@ def assess_list(request: HttpRequest) -> HttpResponse:
     criteria = read_criteria()
     if request.method != "POST":
         return listing(request, criteria, DayForm(initial={"as_of": today()}))
-    day, scored = DayForm(request.POST), bind(request, criteria)
+    day = DayForm(request.POST)
+    scored = bind(request, criteria)
     act = request.POST.get("act")
     if act == "back":
         for criterion in scored:
@@ -153,10 +154,12 @@ def write(scored: list[Any], day: dt.date, *, by: User) -> None:
 
 def review(request: HttpRequest, criteria: list[Any], scored: list[Any], day: DayForm) -> HttpResponse:
     """Preview what will be published. Writes nothing."""
-    as_of, before = day.cleaned_data["as_of"], readiness_of(criteria)
+    as_of = day.cleaned_data["as_of"]
+    before = readiness_of(criteria)
     carried = [("as_of", request.POST["as_of"]), ("waits", request.POST.get("waits", ""))]
     for criterion in scored:
-        form, criterion.former = criterion.form, criterion.score
+        form = criterion.form
+        criterion.former = criterion.score
         carried += [(form.add_prefix(name), form[name].value() or "") for name in ("score", "note", "caption")]
         carried += [(form.add_prefix("kept"), kept_token(file)) for file in form.kept]
         criterion.is_older = criterion.scored_on is not None and criterion.scored_on > as_of

@@ -113,7 +113,8 @@ def waiting_items(user: User) -> list[WaitingItem]:
     if since is None or has_own_year(since):
         return []
     count = sum(not step.is_done(since) for step in steps)
-    title, url = str(_("Steps after the handover")), reverse("admin:handover_next_steps")
+    title = str(_("Steps after the handover"))
+    url = reverse("admin:handover_next_steps")
     return [WaitingItem(count, title, url, kind=Kind.LATE)]
 
 

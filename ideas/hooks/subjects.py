@@ -27,7 +27,8 @@ def describe_ideas(decision: Decision) -> Iterator[subjects.Item]:
     Titles are printed in the public minutes. A declined idea is never public, so its number takes the title's place.
     """
     for proposal in held_ideas(decision).select_related("idea").order_by("idea_id"):
-        idea, is_adopted = proposal.idea, proposal.act == IdeaProposal.Act.ADOPT
+        idea = proposal.idea
+        is_adopted = proposal.act == IdeaProposal.Act.ADOPT
         facts = [
             subjects.text("title", _("idea title"), "" if is_adopted else idea.title),
             subjects.text("problem", pgettext_lazy("ideas", "problem"), idea.problem),

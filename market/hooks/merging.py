@@ -35,7 +35,8 @@ def describe_bid(bid: NeedAnswer) -> str:
 def withdraw_other(_retained: NeedAnswer, other: NeedAnswer, merge: Merge) -> None:
     if other.state != State.SUBMITTED:
         return
-    other.state, other.row_version = State.WITHDRAWN, other.row_version + 1
+    other.state = State.WITHDRAWN
+    other.row_version = other.row_version + 1
     other.save(update_fields=["state", "row_version"])
     record_change(other, by=merge.by, old=State.SUBMITTED, new=State.WITHDRAWN)
     let_go(other)

@@ -17,7 +17,8 @@ from members.hooks.start import for_firm
 from members.models import Capability, Firm
 from persian.jalali import format_day, today
 
-MOST, SHOWN = 50, 3  # requests loaded, and shown per firm
+MOST = 50  # requests loaded
+SHOWN = 3  # requests shown per firm
 WON_SHOWN = dt.timedelta(days=30)
 WITH_ANSWER = ("firm", "answer__firm", "answer__need__institution")
 
@@ -31,7 +32,8 @@ def firm_parts(firms: list[Firm], user: User) -> list[Part]:
     bids = NeedAnswer.objects.standing().filter(is_won | Q(need__state=Need.State.OPEN), firm__in=active)
     own = list(bids.select_related("need__institution"))
     won = [row for row in own if row.state == NeedAnswer.State.CHOSEN]
-    answered, lines = {(row.firm_id, row.need_id) for row in own}, lines_of_capabilities()
+    answered = {(row.firm_id, row.need_id) for row in own}
+    lines = lines_of_capabilities()
     needs = open_needs({key for firm in active for key in lines if is_able(firm, key, lines)})
     parts: list[Part] = [won_by(next(firm for firm in active if firm.pk == row.firm_id), row.need) for row in won]
     joint = AnswerPartner.objects.filter(firm__in=active, answer__in=NeedAnswer.objects.standing().values("pk"))

@@ -93,7 +93,8 @@ class Purchases(Records):
         self, by: User, tellers: Sequence[Institution], sheets: list[Sheet], checked: Checked, answers: Answers
     ) -> None:
         super().__init__(sheets, checked, answers)
-        self.by, self.tellers = by, {teller.key: teller for teller in tellers}
+        self.by = by
+        self.tellers = {teller.key: teller for teller in tellers}
         self.names = tuple((key, str(teller)) for key, teller in self.tellers.items())
         self.teller_words = words_of(self.names)
         self.capabilities = {row.key: row for row in Capability.objects.all()}
@@ -110,10 +111,12 @@ class Purchases(Records):
 
     def read(self, line: Line) -> tuple[Need, list[Capability]]:
         line.refuse_merged("setad_number")
-        number, title = canonical_code(line.text("setad_number")) or "", line.text("title")
+        number = canonical_code(line.text("setad_number")) or ""
+        title = line.text("title")
         if number in self.announced:
             raise PassedOver(_("This tender has already been announced."))
-        deadline, able = deadline_of(line), self.suppliers(line, title)
+        deadline = deadline_of(line)
+        able = self.suppliers(line, title)
         teller = line.choice("institution", self.teller_words, self.names, otherwise=None)
         need = Need(
             setad_number=number,
@@ -188,7 +191,8 @@ class UndoPurchases(Undo[User]):
 
     def __init__(self, user: User, tellers: Sequence[Institution]) -> None:
         super().__init__()
-        self.user, self.tellers = user, tellers
+        self.user = user
+        self.tellers = tellers
 
     def batches(self, user: User) -> Any:
         return super().batches(user) if user.has_perm(POST) else super().batches(user).filter(by=user)

@@ -10,7 +10,8 @@ from post.outcome import Outcome, queue
 
 
 def tell_of_question(question: NeedQuestion) -> Outcome:
-    need, subject = question.need, _("A question about your request: %(need)s")
+    need = question.need
+    subject = _("A question about your request: %(need)s")
     composer = Composer(need)
     return queue(
         composer.write(
@@ -29,8 +30,11 @@ def tell_of_question(question: NeedQuestion) -> Outcome:
 
 def tell_asker(question: NeedQuestion) -> Outcome:
     """The outcome does not name the firm, because the buyer must not learn who asked."""
-    need, firm, subject = question.need, question.firm, _("The buyer answered your question: %(need)s")
-    composer, context = Composer(need), {"text": question.text, "answer": question.answer}
+    need = question.need
+    firm = question.firm
+    subject = _("The buyer answered your question: %(need)s")
+    composer = Composer(need)
+    context = {"text": question.text, "answer": question.answer}
     return queue(
         composer.write(kinds.REPLY, "said", subject, to, key=key, firm=firm, context=context, author=question.asked_by)
         for key, to in keyed(f"need-answer/{need.pk}/{question.pk}", audience_for(need, [firm]).of(firm))

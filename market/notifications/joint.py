@@ -15,7 +15,9 @@ from members.models import Firm
 from post.models import Message
 from post.outcome import Outcome, queue
 
-ASKED, ENDED, LEFT = "asked", "ended", "left"
+ASKED = "asked"
+ENDED = "ended"
+LEFT = "left"
 SUBJECTS = {
     ASKED: _("A firm in your network has invited you to make a joint bid"),
     ENDED: _("The joint bid continues without your firm"),

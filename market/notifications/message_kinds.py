@@ -66,7 +66,8 @@ def is_outcome_owed(message: Message) -> bool:
 
 
 def is_question_waiting(message: Message) -> bool:
-    need, waiting = need_of(message), NeedQuestion.objects.waiting().filter(pk=fact(message, "question"))
+    need = need_of(message)
+    waiting = NeedQuestion.objects.waiting().filter(pk=fact(message, "question"))
     return need is not None and need.is_open and waiting.exists() and message.owner in buyer_people(need)
 
 

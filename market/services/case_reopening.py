@@ -43,7 +43,8 @@ def require_reopenable(case: ProcurementCase, by: User) -> None:
 @transaction.atomic
 def reopen_case(*, case: ProcurementCase, by: User, why: str) -> ProcurementCase:
     """Return the case to “submitted”, where its reporter can correct it. Raises ValidationError."""
-    case, why = cases.lock_case(case), require_reason(why)
+    case = cases.lock_case(case)
+    why = require_reason(why)
     require_reopenable(case, by)
     was_decided = not case.is_open
     _hide_names(case, by, why)
@@ -55,7 +56,8 @@ def reopen_case(*, case: ProcurementCase, by: User, why: str) -> ProcurementCase
 
 def discard_case(case: ProcurementCase, *, by: User, why: str) -> None:
     """Reject a locked case, because the outcome that it reports was undone."""
-    was_counted, now = case.state == State.COUNTED, clock.now()
+    was_counted = case.state == State.COUNTED
+    now = clock.now()
     _hide_names(case, by, why)
     review = {} if case.checked_at else {"checked_at": now, "checked_by": by, "checked_supply": case.Supply.UNKNOWN}
     move_row(case, State.REJECTED, by=by, why=why, rejected_because=why, decided_by=by, decided_at=now, **review)

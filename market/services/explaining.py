@@ -16,7 +16,8 @@ from members.services.states import lock_firm
 from persian.jalali import format_day
 from persian.text import normalise
 
-ASKED, ANSWERED = "asked", "answered"
+ASKED = "asked"
+ANSWERED = "answered"
 
 
 @transaction.atomic
@@ -25,7 +26,8 @@ def ask_question(*, need: Need, firm: Firm, text: str, by: User) -> NeedQuestion
 
     Raises ValidationError after the deadline for questions, or if the firm may not bid.
     """
-    need, text = lock_need(need), normalise(text)
+    need = lock_need(need)
+    text = normalise(text)
     require_questions(need)
     require_able(need, lock_firm(firm), by)
     if there := need.questions.filter(firm=firm, text=text).first():
@@ -51,7 +53,8 @@ def require_questions(need: Need) -> None:
 @transaction.atomic
 def answer_question(*, need: Need, question: int, text: str, by: User) -> NeedQuestion:
     """Publish an answer, which cannot be changed. ``question`` is its id. Raises ValidationError."""
-    need, text = lock_need(need), normalise(text)
+    need = lock_need(need)
+    text = normalise(text)
     asked = need.questions.select_related("asked_by", "firm").filter(pk=question).first()
     if asked is None:
         raise ValidationError(_("This question does not belong to this request."), code="unknown")
@@ -62,7 +65,10 @@ def answer_question(*, need: Need, question: int, text: str, by: User) -> NeedQu
         raise ValidationError(words, code="answered")
     if not need.is_open:
         raise ValidationError(_("The deadline has passed, so it is too late to answer."), code="over")
-    asked.need, asked.answer, asked.answered_by, asked.answered_at = need, text, by, timezone.now()
+    asked.need = need
+    asked.answer = text
+    asked.answered_by = by
+    asked.answered_at = timezone.now()
     asked.full_clean()
     asked.save(update_fields=["answer", "answered_by", "answered_at"])
     record_change(asked, by=by, old=ASKED, new=ANSWERED, why=text)

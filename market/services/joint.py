@@ -27,7 +27,9 @@ from persian.text import normalise
 from post.outcome import Outcome
 
 MOST = 9  # partners per bid
-ASKED, CONFIRMED, GONE = "asked", "confirmed", "gone"
+ASKED = "asked"
+CONFIRMED = "confirmed"
+GONE = "gone"
 
 
 @transaction.atomic
@@ -40,7 +42,8 @@ def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by
     require_open(need)
     require_able(need, lock_firm(answer.firm), by)
     answer = NeedAnswer.objects.select_related("firm").get(pk=answer.pk)
-    answer.need, task = need, normalise(task)
+    answer.need = need
+    task = normalise(task)
     if answer.state != NeedAnswer.State.SUBMITTED:
         raise ValidationError(_("Submit the bid first, then invite your partners."), code="wrong_state")
     partner = answer.partners.filter(firm=firm).first()
@@ -52,8 +55,12 @@ def ask_partner(*, answer: NeedAnswer, firm: Firm, share: Decimal, task: str, by
     require_room(answer, firm, share)
     old = state_of(partner) if partner else ""
     partner = partner or AnswerPartner(answer=answer, firm=firm)
-    partner.answer, partner.network, partner.share, partner.task = answer, network, share, task
-    partner.asked_at, partner.confirmed_at = timezone.now(), None
+    partner.answer = answer
+    partner.network = network
+    partner.share = share
+    partner.task = task
+    partner.asked_at = timezone.now()
+    partner.confirmed_at = None
     partner.full_clean()
     partner.save()
     record_change(partner, by=by, old=old, new=ASKED)

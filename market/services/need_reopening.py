@@ -19,7 +19,8 @@ from market.services.needs import lock_need, publish_addendum, refuse_interested
 from market.services.purchases import require_new_number
 from persian.jalali import format_moment
 
-State, BidState = Need.State, NeedAnswer.State
+State = Need.State
+BidState = NeedAnswer.State
 MIN_NOTICE = dt.timedelta(days=3)
 NO_OUTCOME = {"outcome": "", "decided_on": None, "amount": None, "supplier_place": "", "case": None}
 
@@ -42,7 +43,8 @@ def reopen_need(*, need: Need, by: User, why: str) -> Need:
     require_outcome_undoable(need, by)
     if has_case(need):
         discard_case(lock_case(need.case), by=by, why=why)
-    bids, was_cancelled = standing_answers(need), need.outcome == Need.Outcome.CANCELLED
+    bids = standing_answers(need)
+    was_cancelled = need.outcome == Need.Outcome.CANCELLED
     _move_back(need, State.CLOSED, by, why, **NO_OUTCOME)
     for old in (BidState.CHOSEN, BidState.NOT_CHOSEN):
         record_changes([bid for bid in bids if bid.state == old], by=by, old=old, new=BidState.SUBMITTED)
@@ -67,7 +69,8 @@ def require_restorable(need: Need) -> None:
 @transaction.atomic
 def restore_need(*, need: Need, by: User, why: str, deadline: dt.datetime | None = None) -> Need:
     """Undo a withdrawal. ``deadline`` replaces one that has passed since. Raises ValidationError."""
-    need, why = lock_need(need), require_reason(why)
+    need = lock_need(need)
+    why = require_reason(why)
     require_restorable(need)
     if need.opened_at is None:
         _move_back(need, State.DRAFT, by, why)
@@ -90,7 +93,8 @@ def require_open(need: Need) -> None:
 @transaction.atomic
 def correct_deadline(*, need: Need, by: User, why: str, deadline: dt.datetime) -> Need:
     """Publish the reason and the deadline as an addendum. Raises ValidationError."""
-    need, why = lock_need(need), require_reason(why)
+    need = lock_need(need)
+    why = require_reason(why)
     require_open(need)
     if deadline == need.deadline:
         raise ValidationError({"deadline": _("This is already the deadline.")})

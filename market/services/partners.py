@@ -12,7 +12,8 @@ def ask_again(answer: NeedAnswer) -> None:
     if not partners:
         return
     for partner in partners:
-        partner.asked_at, partner.confirmed_at = timezone.now(), None
+        partner.asked_at = timezone.now()
+        partner.confirmed_at = None
         partner.answer = answer
     AnswerPartner.objects.bulk_update(partners, ["asked_at", "confirmed_at"])
     notices.tell_partners(notices.ASKED, partners)

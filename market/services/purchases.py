@@ -25,7 +25,8 @@ from market.services.needs import (
 )
 from persian.digits import localised
 
-Winner, Outcome = ProcurementCase.Winner, Need.Outcome
+Winner = ProcurementCase.Winner
+Outcome = Need.Outcome
 ENDED = gettext_lazy("The tender has ended and can no longer be corrected.")
 CORRECTABLE = ("setad_number", "title", "title_en", "text", "buyer_name", "city", "notice_url")
 
@@ -76,7 +77,8 @@ def correct_tender(*, need: Need, by: User, seen: int | None = None, capabilitie
     need.clean_fields(exclude=[field.name for field in Need._meta.fields if field.name not in changes])
     if is_retargeted:
         need.capabilities.set(capabilities)
-    need.told_up_to, need.told_at = 0, None
+    need.told_up_to = 0
+    need.told_at = None
     if changes.get("text") == changes.get("title"):  # a tender without a description repeats its title
         changes.pop("text", None)
     if deadline or changes:

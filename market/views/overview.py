@@ -17,7 +17,8 @@ from market.domain.findings import reading
 from market.models import Finding, Need
 from market.views.findings.views import PER_PAGE, asked_of, read_sections, section_options
 
-MOST_CARDS, MOST_SEGMENTS = 9, 20
+MOST_CARDS = 9
+MOST_SEGMENTS = 20
 
 
 @require_safe

@@ -42,7 +42,8 @@ class SectorFilter(admin.RelatedFieldListFilter):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.title, self.empty_value_display = _("sector"), _("No sector")
+        self.title = _("sector")
+        self.empty_value_display = _("No sector")
 
 
 class TypeFilter(admin.ChoicesFieldListFilter):

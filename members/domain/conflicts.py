@@ -4,7 +4,8 @@ from accounts.domain.colleagues import staff_with
 from accounts.models import User
 from members.models import Firm
 
-DECIDE, REVIEW = "members.approve_firm", "members.review_firm"
+DECIDE = "members.approve_firm"
+REVIEW = "members.review_firm"
 
 
 def has_colleague(firm: Firm, user: User, permission: str = DECIDE) -> bool:

@@ -47,11 +47,13 @@ def statements(firm: Firm) -> dict[str, Statement]:
     found = {}
     for name in CONSENTS:
         is_given = versions[0][name] if firm.merged_into_id and versions else getattr(firm, name)
-        when, state = (firm.created_at, 0), ""
+        when = (firm.created_at, 0)
+        state = ""
         for version in versions:
             if version[name] != is_given:
                 break
-            when, state = (version["history_date"], version["history_id"]), version["state"]
+            when = (version["history_date"], version["history_id"])
+            state = version["state"]
         source = merges.get(when[1], {}).get(name)
         if source and (source.is_given if is_given else source.is_refused):
             when = source.when

@@ -63,7 +63,8 @@ def _linked_addresses(firm: Firm, own: set[str], left_at: dt.datetime) -> set[st
     """``own`` and what the contact held beside them until ``left_at``, unless deleted and typed again since."""
     versions = Firm.history.filter(id__in=firm.records).order_by("history_id")
     fields = ("id", "history_date", "state", "contact_email", "contact_phone")
-    linked, is_merge = set(own), False
+    linked = set(own)
+    is_merge = False
     previous: dict[int, set[str]] = defaultdict(set)
     deleted: dict[int, set[str]] = defaultdict(set)
     for record, saved_at, state, email, phone in versions.values_list(*fields):

@@ -24,7 +24,8 @@ class FoundingYearField(JalaliYearField):
         super().__init__(help_text=_("Jalali or Gregorian, such as 1395 or 2016."), **kwargs)
 
     def to_python(self, value: Any) -> int | None:
-        typed, current = to_latin(str(value or "")).strip(), year_of(today())
+        typed = to_latin(str(value or "")).strip()
+        current = year_of(today())
         if len(typed) == 4 and typed.isdecimal() and int(typed) >= GREGORIAN_YEARS[0]:
             year = int(typed) - CALENDAR_OFFSET
             value = min(year, current) if int(typed) <= today().year else current + 1

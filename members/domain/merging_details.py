@@ -15,7 +15,9 @@ IDENTITY = ("name", "legal_kind", *Firm.IDENTIFIERS, "language")
 FILLED = ("name_en", "city", *Firm.KEPT_FIELDS, *Firm.CONTACTS, "logo", "wants_requests")
 IDENTIFICATION = ("legal_kind", *Firm.IDENTIFIERS)  # chosen together, under the first name
 CHOSEN = ("name", "legal_kind", *FILLED[:-1], "language")
-KEEP, DUPLICATE, BOTH = "keep", "duplicate", "both"
+KEEP = "keep"
+DUPLICATE = "duplicate"
+BOTH = "both"
 ENDED = (State.LEFT, State.REJECTED)
 # The first that either record has is that of the merged one. A merge does not lift a suspension.
 PRECEDENCE = (State.SUSPENDED, State.ACTIVE, State.APPLIED, State.MORE_INFORMATION, State.LEFT, State.REJECTED)
@@ -49,9 +51,11 @@ def has_only_number(firm: Firm, other: Firm) -> bool:
 def default_sides(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = False) -> dict[str, str]:
     """For each detail on which the duplicate says something else: whose value is used unless staff choose."""
     is_update = duplicate.state == State.APPLIED and speaks_for(duplicate, keep)
-    sides, unverified = {}, set() if prefers_duplicate else unverified_ids([keep, duplicate])
+    sides = {}
+    unverified = set() if prefers_duplicate else unverified_ids([keep, duplicate])
     for name in (*CHOSEN, *LISTS):
-        own, other = value_of(keep, name), value_of(duplicate, name)
+        own = value_of(keep, name)
+        other = value_of(duplicate, name)
         is_doubtful = name in Firm.CONTACTS and unverified == {keep.pk}  # then even a blank is the safer value
         if own == other or not (other or is_doubtful):
             continue
@@ -108,7 +112,8 @@ def is_covered(name: str, value: Any, agreed: list[Firm]) -> bool:
 
 def merged_consents(keep: Firm, duplicate: Firm, *, is_rejoining: bool) -> dict[str, bool]:
     """A newer refusal always wins, and only the firm itself widens its consent."""
-    own, other = statements(keep), statements(duplicate)
+    own = statements(keep)
+    other = statements(duplicate)
     has_lapsed = keep.state in ENDED and duplicate.state not in ENDED
     may_widen = is_rejoining or (duplicate.state not in ENDED and speaks_for(duplicate, keep))
     consents = {}

@@ -174,7 +174,8 @@ def _recipients(firm: Firm, rows: list[Representative], topic: Topic, acted: Col
 def _contact_person(firm: Firm, rows: list[Representative]) -> list[Recipient]:
     """A sample firm's contact is invented."""
     contact = current_contact(firm, rows)
-    email, mobile = _usable(contact.email), _usable(contact.mobile)
+    email = _usable(contact.email)
+    mobile = _usable(contact.mobile)
     if firm.is_sample or firm.state == Firm.State.MERGED or not (email or mobile):
         return []
     return [Recipient(None, firm.contact_person or firm.name, email, mobile, firm.language)]

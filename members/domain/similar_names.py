@@ -30,7 +30,8 @@ def has_similar_name(firm: Firm, other: Firm) -> bool:
 
 def similar_firms(firms: list[Firm], others: list[Firm]) -> Iterator[Iterator[int]]:
     """For each of ``firms``, the positions of the ``others`` with a similar name, without comparing every pair."""
-    positions, related = defaultdict(list), defaultdict(set)
+    positions = defaultdict(list)
+    related = defaultdict(set)
     for position, other in enumerate(others):
         for key in name_keys(other):
             positions[key].append(position)

@@ -17,7 +17,8 @@ from persian.jalali import today
 def ignores_refusal(firm: Firm, other: Firm) -> bool:
     if not firm.is_listed:
         return False
-    own, theirs = statements(firm), statements(other)
+    own = statements(firm)
+    theirs = statements(other)
     return any(theirs[name].overrides(own[name]) for name in CONSENTS)
 
 
@@ -32,7 +33,8 @@ def dropped_answers() -> Iterator[Finding]:
             text = _("%(firm)s gave details in application %(code)s that are not in its record.")
         else:
             continue
-        url, action = reverse("admin:members_firm_change", args=[firm.pk]), _("View the firm")
+        url = reverse("admin:members_firm_change", args=[firm.pk])
+        action = _("View the firm")
         if not other.merged_into_id and other.is_sample == firm.is_sample:
             url = f"{reverse('admin:members_firm_merge', args=[firm.pk])}?duplicate={other.pk}"
             action = _("Merge the records")

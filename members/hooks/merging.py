@@ -66,7 +66,8 @@ def recount_surveys(merge: Merge) -> None:
     own = PublishedReturn.objects.filter(firm=merge.keep).values_list("round", flat=True)
     PublishedReturn.objects.filter(firm=merge.duplicate).exclude(round__in=list(own)).update(firm=merge.keep)
     for survey in ReturnRound.objects.filter(year__returns__firm=merge.keep).select_related("year"):
-        survey.sums, survey.growth = summed_anew(survey), grown_anew(survey)
+        survey.sums = summed_anew(survey)
+        survey.growth = grown_anew(survey)
         survey.save(update_fields=["sums", "growth"])
 
 

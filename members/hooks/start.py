@@ -183,13 +183,12 @@ def for_firm(firm: Firm, rows: list[Offer]) -> Panel:
 def visibility_hint(firm: Firm) -> Panel:
     """Not a task: staying hidden is a choice."""
     if not hasattr(firm, "entry"):
-        title, note, url = (
-            _("Public profile"),
-            _("Not listed in the public directory."),
-            at_desk(firm, "account_profile"),
-        )
+        title = _("Public profile")
+        note = _("Not listed in the public directory.")
+        url = at_desk(firm, "account_profile")
     elif not firm.capabilities.all() and not firm.is_producer:
-        title, note = _("Choose capabilities"), _("Buyers searching for your capabilities cannot find you.")
+        title = _("Choose capabilities")
+        note = _("Buyers searching for your capabilities cannot find you.")
         url = f"{at_desk(firm, 'desk_profile')}#id_capabilities"
     else:
         return for_firm(firm, [])

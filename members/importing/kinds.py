@@ -109,7 +109,8 @@ class Choice(Text):
     """
 
     def __init__(self, choices: Any, more: dict[str, str] | None = None) -> None:
-        self.choices, self.more = choices, more or {}
+        self.choices = choices
+        self.more = more or {}
 
     @cached_property
     def words(self) -> dict[str, str]:
@@ -178,7 +179,8 @@ class Names(Text):
     """Rows of a list by their names in either language, or by ``key``. They are read once, so each file has its own."""
 
     def __init__(self, model: Any, key: str) -> None:
-        self.model, self.key = model, key
+        self.model = model
+        self.key = key
 
     @cached_property
     def rows(self) -> list[Any]:

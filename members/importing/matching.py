@@ -26,7 +26,8 @@ MATCHED = COLUMNS | {LAST_NAME.name: LAST_NAME}  # what a column of the file can
 
 def shown_job(job: ImportJob, refused: QueryDict | None = None) -> dict[str, Any]:
     """The context of ``admin/filing/import.html`` for the job's current state. ``refused``: answers to show again."""
-    findings, is_matching = job.findings or {}, job.state == State.MATCHING
+    findings = job.findings or {}
+    is_matching = job.state == State.MATCHING
     checked = None
     if job.state == State.REFUSED:
         checked = Checked(problems=[("".join(sheet), row, head, why) for row, head, why, *sheet in job.problems])
@@ -67,8 +68,10 @@ def sheets_of(findings: dict[str, Any]) -> list[dict[str, Any]]:
 
 def asked(job: ImportJob) -> Checked:
     """The questions of ``members.importing.checking`` with their choices and earlier answers."""
-    questions, said = (job.findings or {}).get("questions", {}), (job.answers or {}).get("values", {})
-    columns, checked = FirmColumns(), Checked()
+    questions = (job.findings or {}).get("questions", {})
+    said = (job.answers or {}).get("values", {})
+    columns = FirmColumns()
+    checked = Checked()
     checked.missing = [Missing(**one) for one in questions.get("layout", [])]
     for name in dict.fromkeys([*questions.get("missing", []), *(name for name in said if name in COLUMNS)]):
         choices = tuple(columns.kinds[name].offered())
@@ -112,7 +115,9 @@ def cell_of(cell: dict[str, str]) -> str:
 
 def answer(request: HttpRequest, job: ImportJob) -> None:
     """Save the posted answers. Raises ValidationError if one is missing."""
-    findings, known, said = job.findings or {}, job.answers or {}, request.POST
+    findings = job.findings or {}
+    known = job.answers or {}
+    said = request.POST
     questions = findings.get("questions", {})
     answers = Answers({LIST: known.get("columns", {})}, known.get("values", {}), known.get("words", {}))
     take_answers(said, answers, MATCHED)

@@ -138,7 +138,8 @@ def read_row(
     read_contacts(row, cells, columns)
     row.is_number = isinstance(cells.get("licence_number"), float)
     code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
-    row.code, row.page = code.strip().upper(), page.strip("/ ").rpartition("/")[2]
+    row.code = code.strip().upper()
+    row.page = page.strip("/ ").rpartition("/")[2]
     if row.legal_kind == Kind.PRODUCER and not (row.name or row.code or row.page) and "contact_person" in row.values:
         row.values["name"] = row.values.pop("contact_person")
         row.blank.discard("name")

@@ -16,7 +16,8 @@ from members.services.duplicates import STANDING, spellings
 AT_A_TIME = 500
 MOST_ASKED = 40  # matches, or words of a column, on one page
 MOST_ZEROS = 4  # that a licence number begins with
-SAME, OTHER = "same", "other"
+SAME = "same"
+OTHER = "other"
 Key = tuple[str, str | None]
 LOOKUPS = {  # by the column that identifies a row: the stored field, and the firms that are known by it
     "national_id": ("national_id", Q(legal_kind=Firm.LegalKind.COMPANY)),
@@ -33,7 +34,8 @@ def find_standing(rows: list[Row], said: dict[str, str]) -> list[dict[str, Any]]
     ``said``: the user's answers by question; ``*`` answers the rest, but never "same" for part of a name.
     """
     doubtful: list[dict[str, Any]] = []
-    similar, answered = similar_by_row(rows), {*said, *(key.rpartition("/")[0] for key in said)}
+    similar = similar_by_row(rows)
+    answered = {*said, *(key.rpartition("/")[0] for key in said)}
     for start in range(0, len(rows), AT_A_TIME):
         some = rows[start : start + AT_A_TIME]
         there = by_number([row.identifier for row in some])
@@ -74,7 +76,8 @@ def apply_answers(
     for key, firm in candidates.items():
         answer = said.get(key) or said.get("*")
         if answer == SAME and (key in said or firm == closest):
-            row.there, row.keeps_name = firm, has_other_name(row, firm)
+            row.there = firm
+            row.keeps_name = has_other_name(row, firm)
             return []
         if answer != OTHER:
             facts = {"name": row.name, "there": str(firm), "number": firm.official_number or firm.contact_phone}
@@ -123,13 +126,15 @@ def is_own(row: Row, firm: Firm | None) -> bool:
         row.mobile == firm.contact_mobile or match_key(row.name) == firm.match_key
     ):
         return True
-    (name, number), (known_name, known) = row.identifier, identifier(firm)
+    name, number = row.identifier
+    known_name, known = identifier(firm)
     return number is None or "name" in (name, known_name) or (name == known_name and bare(number) == bare(known))
 
 
 def by_code(rows: list[Row]) -> dict[str, Firm]:
     """In whatever state, by their tracking code and by the address of their page. At most four queries."""
-    codes, pages = {row.code for row in rows if row.code}, {row.page for row in rows if row.page}
+    codes = {row.code for row in rows if row.code}
+    pages = {row.page for row in rows if row.page}
     if not codes | pages:
         return {}
     firms = full(Firm.objects.filter(Q(tracking_code__in=codes) | Q(slug__in=pages)).select_related("merged_into"))

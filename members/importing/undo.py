@@ -79,9 +79,11 @@ def is_as_filled(firm: Firm, former: dict[str, Any]) -> bool:
 
 
 def close_applications(firms: list[Firm], by: User, reason: str) -> None:
-    now, note = timezone.now(), _("The import was undone: %(reason)s") % {"reason": reason}
+    now = timezone.now()
+    note = _("The import was undone: %(reason)s") % {"reason": reason}
     for firm in firms:
-        firm.state, firm.row_version = Firm.State.REJECTED, firm.row_version + 1
+        firm.state = Firm.State.REJECTED
+        firm.row_version = firm.row_version + 1
     bulk_update_with_history(firms, Firm, ["state", "row_version"], default_user=by)
     FirmReview.objects.bulk_create(
         FirmReview(firm=firm, round=firm.round, act=FirmReview.Act.REJECTED, note=note, by=by, at=now) for firm in firms

@@ -22,7 +22,8 @@ def tell_of_change(row: Representative, *, reason: str) -> Outcome:
 
 def _message(row: Representative, recipient: Recipient, reason: str) -> Message:
     """It does not name who acted: erasure can blank a message for only one person besides its recipient."""
-    is_concerned, is_removal = recipient.user == row.user, not row.is_current
+    is_concerned = recipient.user == row.user
+    is_removal = not row.is_current
     subject = {
         (True, True): gettext_lazy("You no longer represent %(firm)s"),
         (True, False): gettext_lazy("You represent %(firm)s again"),

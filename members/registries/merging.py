@@ -183,7 +183,8 @@ def problems() -> list[str]:
 
 
 def _problem(relation: Relation) -> str:
-    rule, meta = RULES.get(relation.label), relation.model._meta
+    rule = RULES.get(relation.label)
+    meta = relation.model._meta
     if rule is None:
         return "has no rule in members.registries.merging"
     if isinstance(rule, Stay):

@@ -36,7 +36,9 @@ def remove_representative(*, representative: Representative, by: User, reason: s
     if not by.has_perm(STAFF_PERMISSION) and (row.user == by or not represents(by, firm)):
         raise ValidationError(_("Only a colleague or the secretariat can remove someone."), code="not_allowed")
     require_reason(reason)
-    row.left_at, row.removed_by, row.removal_reason = timezone.now(), by, reason
+    row.left_at = timezone.now()
+    row.removed_by = by
+    row.removal_reason = reason
     row.save(update_fields=["left_at", "removed_by", "removal_reason"])
     end_paused_invitations(firm, row.user)
     record_change(firm, by=by, old="representative", new="representative removed", why=str(row.user_id))

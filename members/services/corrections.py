@@ -23,7 +23,8 @@ from persian.jalali import format_day
 from post.models import Message
 from post.outcome import Outcome
 
-Act, State = FirmReview.Act, Firm.State
+Act = FirmReview.Act
+State = Firm.State
 ADMISSIONS = (Act.APPROVED, Act.REJOINED)
 MEMBERSHIP_DATES = ("active_since", "rejoined_on", "confirmed_until")
 
@@ -38,7 +39,8 @@ def is_reopenable(firm: Firm) -> bool:
 @transaction.atomic
 def reopen_application(*, firm: Firm, by: User, reason: str) -> FirmReview:
     """Undo a rejection or a request for information. The application regains its place in the queue."""
-    seen, firm = firm.state, _lock(firm, by, reason)
+    seen = firm.state
+    firm = _lock(firm, by, reason)
     _require(is_reopenable(firm) and firm.state == seen)
     return _undo(firm, State.APPLIED, Act.REOPENED, by, reason, undone=(Act.ASKED, Act.REJECTED))
 

@@ -47,7 +47,8 @@ def delete_firm(*, firm: Firm, by: User, why: str) -> Outcome:
         raise ValidationError(_("This is not possible for this member now."), code="wrong_state")
     refuse_own(locked, by)
     require_deletable(locked)
-    notices, logos = firm_deleted(locked), logos_of(list(Firm.objects.filter(pk__in=locked.records)))
+    notices = firm_deleted(locked)
+    logos = logos_of(list(Firm.objects.filter(pk__in=locked.records)))
     Firm.objects.filter(pk=firm.pk).update(is_listed=False)
     publish_firm(locked)  # updates the directory's counts
     delete_mistake(locked, by=by, why=why, is_personal=locked.is_producer)

@@ -92,7 +92,8 @@ def reply_to_enquiry(*, enquiry: Enquiry, text: str, by: User) -> EnquiryReply:
         raise ValidationError({"text": words % {"limit": localised(LONGEST_SMS_REPLY)}})
     reply = enquiry.replies.create(text=text, by=by)
     note_answered(enquiry)
-    firm, copy = enquiry.firm, Message.objects.filter(key=f"enquiry/{enquiry.pk}/copy").first()
+    firm = enquiry.firm
+    copy = Message.objects.filter(key=f"enquiry/{enquiry.pk}/copy").first()
     url = absolute_lazy("members:firm_write", firm.slug) if hasattr(firm, "entry") else ""
     send_letter(
         enquiry.contact,

@@ -24,7 +24,8 @@ from persian.jalali import today
 from post.channels import can_send_mail, can_send_sms
 
 APPROVED_AT_A_TIME = 100
-Act, State = FirmReview.Act, Firm.State
+Act = FirmReview.Act
+State = Firm.State
 
 
 def _brought_by(job: ImportJob) -> Any:

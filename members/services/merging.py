@@ -129,7 +129,8 @@ def _join_memberships(keep: Firm, duplicate: Firm) -> None:
     MembershipGap.objects.bulk_create(MembershipGap(firm=keep, left_on=left, rejoined_on=back) for left, back in gaps)
     state = merged_state(keep, duplicate)
     if state != keep.state:
-        keep.state, keep.applied_at = state, duplicate.applied_at
+        keep.state = state
+        keep.applied_at = duplicate.applied_at
     keep.active_since = min(filter(None, [firm.active_since for firm in both]), default=None)
     keep.confirmed_until = max(filter(None, [firm.confirmed_until for firm in both]), default=None)
     keep.rejoined_on = gaps[-1][1] if gaps else None
@@ -137,7 +138,9 @@ def _join_memberships(keep: Firm, duplicate: Firm) -> None:
 
 def _retire(duplicate: Firm, keep: Firm) -> None:
     """Without ``active_since``, a survey response that stays with it counts nowhere."""
-    duplicate.state, duplicate.merged_into, duplicate.is_listed = State.MERGED, keep, False
+    duplicate.state = State.MERGED
+    duplicate.merged_into = keep
+    duplicate.is_listed = False
     duplicate.active_since = duplicate.rejoined_on = duplicate.confirmed_until = None
     duplicate.row_version += 1
     duplicate.save()

@@ -19,7 +19,8 @@ from members.services.merging import lock_pair, merge_records
 from members.services.states import lock_firm, move_firm
 from persian.jalali import today
 
-Act, State = FirmReview.Act, Firm.State
+Act = FirmReview.Act
+State = Firm.State
 
 
 @transaction.atomic

@@ -32,7 +32,8 @@ def publish_snapshot(return_round: ReturnRound) -> bool:
 
     The change in the same firms goes before the table rows, because either can rule out the other.
     """
-    rounds, year = _checked_rounds(), return_round.year.year
+    rounds = _checked_rounds()
+    year = return_round.year.year
     survey = rounds[year]
     if survey.is_open:
         return False
@@ -83,7 +84,8 @@ def publish_opening_snapshot(return_round: ReturnRound, *, day: dt.date) -> None
         growth=return_round.growth,
         growth_basis=[1, snapshot_of(previous).number if previous else 0],
     )
-    return_round.published, return_round.sales_growth = {}, None
+    return_round.published = {}
+    return_round.sales_growth = None
     if opening.total():
         _store(return_round, _filed_versions(return_round, 1))
         return_round.published = asdict(opening)

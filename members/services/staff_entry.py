@@ -32,7 +32,8 @@ from persian.digits import localised
 from persian.jalali import today
 from post.outcome import can_reach
 
-Act, State = FirmReview.Act, Firm.State
+Act = FirmReview.Act
+State = Firm.State
 LISTS = ("sections", "capabilities")
 CONSENTS = ("is_listed", *Firm.CONSENTS)
 DETAILS: tuple[str, ...] = (*Firm.REVIEWED_FIELDS, *Firm.KEPT_FIELDS, "capabilities", *Firm.CONTACTS, "language")
@@ -78,7 +79,8 @@ def edit_member(*, firm: Firm, values: Mapping[str, Any], by: User, seen: int, c
         raise RowChanged(str(firm))
     if firm.state in (State.MERGED, State.DRAFT):
         raise ValidationError(_("This record can no longer be changed."), code="wrong_state")
-    before, was_producer = _values(firm), firm.is_producer
+    before = _values(firm)
+    was_producer = firm.is_producer
     _assign(firm, {name: value for name, value in values.items() if name in before})
     after = _values(firm) | {name: set(values[name]) for name in LISTS if name in values}
     changed = [name for name in before if before[name] != after[name]]

@@ -61,7 +61,8 @@ def reopen_survey(*, survey: ReturnRound, due_on: dt.date, by: User, why: str) -
     require_reopenable(survey)
     if due_on < today():
         raise ValidationError({"due_on": _("The new deadline cannot be in the past.")})
-    survey.due_on, survey.is_verdict_whole = due_on, False
+    survey.due_on = due_on
+    survey.is_verdict_whole = False
     survey.closed_on = survey.asked = survey.warned_on = survey.sales_growth = None
     survey.save()
     _reset_sales_growth(following)
@@ -85,7 +86,8 @@ def delete_response(*, response: FirmReturn, by: User, why: str) -> FirmReview:
     require_deletable_response(FirmReturn.objects.filter(pk=response.pk).first() or response, survey)
     delete_mistake(response, by=by, why=why, is_personal=True)
     for affected in filter(None, (survey, following)):
-        affected.sums, affected.growth = summed_anew(affected), grown_anew(affected)
+        affected.sums = summed_anew(affected)
+        affected.growth = grown_anew(affected)
         affected.save(update_fields=["sums", "growth"])
     firm = response.firm
     with translation.override(firm.language):

@@ -15,7 +15,9 @@ def entry_of(notice: Notice) -> Any:
     """Its UID never changes; each change of the notice raises its SEQUENCE."""
     from icalendar import Event  # noqa: PLC0415  (slow to import, needed for calendars only)
 
-    day, hours, zone = notice.held_on, (notice.starts_at, notice.ends_at), timezone.get_default_timezone()
+    day = notice.held_on
+    hours = (notice.starts_at, notice.ends_at)
+    zone = timezone.get_default_timezone()
     begins, ends = (dt.datetime.combine(day, hour, zone) if day and hour else None for hour in hours)
     entry = Event()
     entry.add("uid", f"notice-{notice.pk}@{host()}")

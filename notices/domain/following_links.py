@@ -9,7 +9,8 @@ from django.utils.translation import gettext_lazy as _
 from accounts.domain.links import Claim, PersonalLink, PlainLink, read_legacy
 from notices.models import Follower
 
-CODE_FOR, MINE_FOR = dt.timedelta(hours=1), dt.timedelta(days=180)
+CODE_FOR = dt.timedelta(hours=1)
+MINE_FOR = dt.timedelta(days=180)
 
 
 def id_of(contact: str) -> uuid.UUID:
@@ -38,7 +39,8 @@ MINE = PersonalLink(
     legacy=legacy_claim,
     refusal=_("This link was sent to an email or mobile number that has since been changed."),
 )
-CODE, STOP = PlainLink("notices.follow-code", CODE_FOR), PlainLink("notices.follow-stop")
+CODE = PlainLink("notices.follow-code", CODE_FOR)
+STOP = PlainLink("notices.follow-stop")
 
 
 def code_token(follower: Follower) -> str:

@@ -134,7 +134,9 @@ def news_of_sections(since: Moment, until: Moment) -> Iterable[tuple[int | None,
 
     Items without a sector use those of their capabilities, as on the sector's page.
     """
-    needs, courses, vacancies = new_needs(since, until), new_courses(since, until), new_vacancies(since, until)
+    needs = new_needs(since, until)
+    courses = new_courses(since, until)
+    vacancies = new_vacancies(since, until)
     rows = read_tree()[0] if needs or courses or vacancies else {}
     made: list[tuple[Any, News]] = [(need, news_of_need(need)) for need in needs]
     made += [(course, news) for course in courses for news in within(news_of_course(course), since, until)]

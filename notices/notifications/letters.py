@@ -27,8 +27,15 @@ from post.models import Message, MessageQuerySet
 from post.outcome import Outcome, queue
 from post.services import Attachment, letter, written
 
-NEW, CHANGED, CANCELLED, TOMORROW = "new", "changed", "cancelled", "tomorrow"
-CLOSED, BOUGHT, PAUSED, RESUMED, REOPENED = "closed", "bought", "paused", "resumed", "reopened"  # for joint purchases
+NEW = "new"
+CHANGED = "changed"
+CANCELLED = "cancelled"
+TOMORROW = "tomorrow"
+CLOSED = "closed"  # this and the next four are for joint purchases
+BOUGHT = "bought"
+PAUSED = "paused"
+RESUMED = "resumed"
+REOPENED = "reopened"
 KINDS = {
     NEW: message_kinds.INVITATION,
     CHANGED: message_kinds.CHANGE,
@@ -128,7 +135,9 @@ class Writer:
     """Builds a notice's messages of one kind, caching their shared content per language."""
 
     def __init__(self, kind: str, notice: Notice) -> None:
-        self.kind, self.notice, self.cluster = kind, notice, Cluster.objects.first()
+        self.kind = kind
+        self.notice = notice
+        self.cluster = Cluster.objects.first()
         self.words: dict[str, dict[str, object]] = {}
         self.calendars: dict[str, Attachment | None] = {}
 
@@ -194,7 +203,8 @@ class Writer:
 
 def corrected_labels(notice: Notice) -> str:
     """What the last correction changed, in words."""
-    hours, names = _("time"), [name.removesuffix("_en") for name in notice.corrected.split()]
+    hours = _("time")
+    names = [name.removesuffix("_en") for name in notice.corrected.split()]
     fields: Any = Notice._meta
     labels = [hours if name.endswith("_at") else str(fields.get_field(name).verbose_name) for name in names]
     return _(", ").join(dict.fromkeys(labels))

@@ -16,7 +16,8 @@ from post.models import Message
 
 def current_notice(message: Message) -> Notice | None:
     """The notice, if it is still as the message describes it and the recipient still acts for an eligible firm."""
-    firm, version = message.facts["firm"], message.facts["version"]
+    firm = message.facts["firm"]
+    version = message.facts["version"]
     notice = Notice.objects.select_related("from_firm").filter(pk=message.about_id, row_version=version).first()
     if notice is None or not is_current(notice) or not eligible_firms(notice).filter(pk=firm).exists():
         return None

@@ -15,7 +15,9 @@ from post.outcome import Outcome
 def restart(notice: Notice, limit: int) -> Outcome:
     """After a correction or cancellation of a locked notice: drop what is unsent, and queue the first batch."""
     letters.describing_messages(notice).drop(Message.DropReason.SUPERSEDED)
-    notice.told, notice.told_up_to, notice.told_at = 0, 0, None
+    notice.told = 0
+    notice.told_up_to = 0
+    notice.told_at = None
     return queue_batch(notice, limit)
 
 

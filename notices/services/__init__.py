@@ -28,13 +28,15 @@ from post.services import written
 from post.tasks.failed_jobs import do_each
 
 AT_A_TIME = 200  # messages per batch
-MOST, WITHIN = 4, dt.timedelta(days=30)  # limit per sender; the office is exempt
+MOST = 4  # limit per sender; the office is exempt
+WITHIN = dt.timedelta(days=30)
 JOB = "notices to members"
 CORRECTABLE = (
     "held_on", "starts_at", "ends_at", "place", "place_en", "last_day", "unit",
     "title", "title_en", "text", "text_en", "website",
 )  # fmt: skip
-takes_answers, to_write_to = states.takes_answers, audience.to_write_to  # names of release 0.2.0
+takes_answers = states.takes_answers  # a name of release 0.2.0
+to_write_to = audience.to_write_to  # a name of release 0.2.0
 
 
 @transaction.atomic
@@ -148,7 +150,8 @@ def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: User) -> Ou
     is_unsent = letters.describing_messages(found).filter(state=Message.State.WAITING).exists() or not found.told_at
     found.corrected = " ".join(dict.fromkeys([*(found.corrected.split() if is_unsent else []), *changed]))
     found.row_version += 1
-    found.is_paused, found.changed_at = False, timezone.now()
+    found.is_paused = False
+    found.changed_at = timezone.now()
     found.save(update_fields=[*changed, "corrected", "is_paused", "row_version", "changed_at"])
     record_change(found, by=by, old=found.state, new=found.state, why=f"corrected: {', '.join(changed)}")
     return sending.restart(found, AT_A_TIME)

@@ -80,7 +80,10 @@ def note_and_tell(
             {"bought_on": _("The purchase date must be after the deadline for replies and no later than today.")}
         )
     found.replies.exclude(pk__in=counted_replies(found).values("pk")).update(is_left_out=True)
-    found.bought, found.bought_on, found.price, found.changed_at = bought, bought_on, price, timezone.now()
+    found.bought = bought
+    found.bought_on = bought_on
+    found.price = price
+    found.changed_at = timezone.now()
     found.full_clean()
     found.save(update_fields=["bought", "bought_on", "price", "changed_at"])
     record_change(found, by=by, old=found.state, new=BOUGHT)
@@ -118,7 +121,9 @@ def pause_or_resume(notice: Notice) -> None:
     found = lock_notice(notice)
     if not to_pause_or_resume().filter(pk=found.pk).exists():
         return
-    found.is_paused, found.corrected, found.changed_at = not found.is_paused, "", timezone.now()
+    found.is_paused = not found.is_paused
+    found.corrected = ""
+    found.changed_at = timezone.now()
     found.row_version += 1
     found.save(update_fields=["is_paused", "corrected", "changed_at", "row_version"])
     sending.restart(found, AT_A_TIME)

@@ -17,8 +17,10 @@ from post.models import Message, reference_to
 from post.tasks.failed_jobs import do_each
 
 FORGOTTEN_AFTER = dt.timedelta(days=2)  # for unverified addresses
-FORGETTING, AT_ONCE = "addresses that follow nothing", 100
-UNREACHED, MOST_LOST = "followers who are not reached", 3
+FORGETTING = "addresses that follow nothing"
+AT_ONCE = 100
+UNREACHED = "followers who are not reached"
+MOST_LOST = 3
 
 
 @transaction.atomic

@@ -42,7 +42,9 @@ def undo_cancellation(notice: Notice, why: str, by: User) -> Outcome:
 
 def undo_purchase(notice: Notice, why: str, by: User) -> Outcome:
     participants = list(others_in(notice))
-    notice.bought, notice.bought_on, notice.price = "", None, None
+    notice.bought = ""
+    notice.bought_on = None
+    notice.price = None
     notice.row_version += 1
     notice.save(update_fields=["bought", "bought_on", "price", "row_version", "changed_at"])
     notice.replies.update(is_left_out=False)

@@ -18,7 +18,8 @@ from post.tasks import date_check
 from post.tasks.failed_jobs import do_each
 
 AT_A_TIME = 100  # followers per batch; a batch blocks other SQLite writers
-HOUR, SATURDAY = 8, 5  # in the time zone of the portal
+HOUR = 8  # in the time zone of the portal
+SATURDAY = 5
 WRITTEN = dt.timedelta(minutes=1)  # newer rows may not be committed yet
 SOON = dt.timedelta(minutes=1)
 WEEK = dt.timedelta(days=7)  # what is new on a follower's own page, where an SMS leads
@@ -71,7 +72,8 @@ def tell(readers: Mapping[Follower, list[Follow]], now: dt.datetime, made: list[
     if not rows:
         return
     news = news_of({row.topic for row in rows}, min(row.told_until for row in rows), now - WRITTEN)
-    known, cluster = told_already(readers, news), Cluster.objects.first()
+    known = told_already(readers, news)
+    cluster = Cluster.objects.first()
 
     def write(follower: Follower) -> tuple[list[int], Message | None]:
         read = [row for row in readers[follower] if row.topic in news]

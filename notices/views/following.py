@@ -82,7 +82,8 @@ def go_on(request: HttpRequest, address: str, topic: str) -> HttpResponse:
 @read_or_write
 def follow(request: HttpRequest, topic: str) -> HttpResponse:
     """The subscription form; a verified address needs only one click."""
-    subject, own = named(topic), own_addresses(request)
+    subject = named(topic)
+    own = own_addresses(request)
     if request.POST.get("own") in own:
         return go_on(request, request.POST["own"], topic)
     form = FollowForm(request.POST if request.method == "POST" else None)
@@ -103,7 +104,8 @@ def follow(request: HttpRequest, topic: str) -> HttpResponse:
 @read_or_write
 def follow_code(request: HttpRequest, topic: str, token: str) -> HttpResponse:
     """The code proves the address."""
-    subject, follower = named(topic), find_coded(token)
+    subject = named(topic)
+    follower = find_coded(token)
     if follower is None:
         return redirect("notices:follow", topic)
     form = door.CodeForm(request.POST if request.method == "POST" else None)
@@ -139,8 +141,10 @@ def follow_mine(request: HttpRequest, token: str) -> HttpResponse:
 
 def with_news(rows: list[Follow]) -> list[dict[str, Any]]:
     """Each follow with its name and the news of a week; what is no longer public has neither."""
-    topics, now = [row.topic for row in rows], timezone.now()
-    names, news = names_of(topics), news_of(topics, now - WEEK, now)
+    topics = [row.topic for row in rows]
+    now = timezone.now()
+    names = names_of(topics)
+    news = news_of(topics, now - WEEK, now)
     return [{"topic": row.topic, "named": names.get(row.topic), "news": shown_news(row, news)} for row in rows]
 
 

@@ -126,7 +126,8 @@ def payments() -> QuerySet[Payment]:
 
 def payment_details(rows: list[Row]) -> Iterator[Row]:
     for row in rows:
-        plan, reversed_at = f"{row['funding__plan__year__year']}/{row['funding__plan__number']}", row["reversal__at"]
+        plan = f"{row['funding__plan__year__year']}/{row['funding__plan__number']}"
+        reversed_at = row["reversal__at"]
         yield {
             "key": f"{plan}/f{row['funding_number']}/p{row['number']}",
             "is_reversed": reversed_at is not None,

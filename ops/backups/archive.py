@@ -19,7 +19,9 @@ from ops.backups.encryption import Opened, Sealing, is_sealed
 from ops.backups.folders import private_file
 
 PORTAL = "cluster-portal"
-SETTINGS, MANIFEST, UPLOADS = "settings.env", "manifest.json", "files/"
+SETTINGS = "settings.env"
+MANIFEST = "manifest.json"
+UPLOADS = "files/"
 MANIFEST_HASH = "manifest.sha256"
 CHUNK = 1024 * 1024
 DAMAGED = "The backup is truncated or was modified. Use another one."
@@ -30,7 +32,8 @@ class Hashing:
     """An open file that counts and hashes what is read from it."""
 
     def __init__(self, stream: Any) -> None:
-        self._stream, self._digest = stream, hashlib.sha256()
+        self._stream = stream
+        self._digest = hashlib.sha256()
 
     def read(self, size: int = CHUNK) -> bytes:
         try:
@@ -61,7 +64,8 @@ class Archive:
         """An open file as it is now: one that shrinks meanwhile is an error."""
         info = tarfile.TarInfo(name)
         info.size = os.fstat(stream.fileno()).st_size if size is None else size
-        info.mode, info.mtime = 0o600, int(time.time())
+        info.mode = 0o600
+        info.mtime = int(time.time())
         hashing = Hashing(stream)
         self._tar.addfile(info, cast(BinaryIO, hashing))
         self._tar.members.clear()  # type: ignore[attr-defined]  # else memory grows with every part

@@ -21,7 +21,9 @@ MARK = b"cluster-portal sealed 1\n"
 BLOCK = 1024 * 1024
 SHORTEST_KEY = 16
 WORK = 2**15  # of scrypt: 32 MB and a tenth of a second for each guess
-SALT, PROOF, TAG = 16, 16, 16  # bytes
+SALT = 16  # bytes
+PROOF = 16  # bytes
+TAG = 16  # bytes
 
 
 def is_sealed(stream: BinaryIO) -> bool:
@@ -70,7 +72,9 @@ class Sealing:
         if len(typed) < SHORTEST_KEY:
             raise BackupError(f"BACKUP_KEY is too short: it needs at least {SHORTEST_KEY} characters.")
         salt = os.urandom(SALT)
-        self._out, self._waiting, self._number = out, bytearray(), 0
+        self._out = out
+        self._waiting = bytearray()
+        self._number = 0
         self._key, proof = keys_from(typed, salt)
         self._out.write(MARK + salt + proof)
 
@@ -94,8 +98,11 @@ class Opened:
 
     def __init__(self, stream: BinaryIO, typed: str) -> None:
         stream.read(len(MARK))
-        salt, proof = stream.read(SALT), stream.read(PROOF)
-        self._stream, self._ready, self._number = stream, b"", 0
+        salt = stream.read(SALT)
+        proof = stream.read(PROOF)
+        self._stream = stream
+        self._ready = b""
+        self._number = 0
         self._key, expected = keys_from(typed, salt)
         if len(proof) == PROOF and proof != expected:
             what = "was made with another key" if typed else "is encrypted"
@@ -106,7 +113,8 @@ class Opened:
         self._next = stream.read(BLOCK + TAG)
 
     def read(self, size: int) -> bytes:
-        parts, missing = [], size
+        parts = []
+        missing = size
         while missing and (self._ready or self._open_next()):
             parts.append(self._ready[:missing])
             self._ready = self._ready[missing:]
@@ -117,7 +125,8 @@ class Opened:
         """Whether there was another block with something in it."""
         if not self._next:
             return False
-        block, self._next = self._next, self._stream.read(BLOCK + TAG)
+        block = self._next
+        self._next = self._stream.read(BLOCK + TAG)
         try:
             self._ready = self._key.decrypt(nonce_of(self._number, is_last=not self._next), block, None)
         except InvalidTag:

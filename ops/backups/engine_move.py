@@ -96,7 +96,9 @@ def target_rows(target: Target, model: type[models.Model]) -> Iterator[tuple[Any
 
 
 def summary(model: type[models.Model], rows: Iterable[tuple[Any, ...]]) -> Table:
-    count, total, fields = 0, 0, columns(model)
+    count = 0
+    total = 0
+    fields = columns(model)
     for row in rows:
         values = [comparable(field, value) for field, value in zip(fields, row, strict=True)]
         total += int.from_bytes(hashlib.sha256(json.dumps(values, sort_keys=True, default=str).encode()).digest())
@@ -114,7 +116,8 @@ def comparable(field: Any, value: Any) -> Any:
 
 def continue_sequence(target: Target, model: type[models.Model]) -> None:
     """From SQLite's own counter, so that the key of a deleted row, which old links may name, is never given again."""
-    field, table = model._meta.auto_field, model._meta.db_table
+    field = model._meta.auto_field
+    table = model._meta.db_table
     if field is None:
         return
     with connection.cursor() as cursor:

@@ -47,7 +47,8 @@ def has_data() -> bool:
 
 def copy(folder: Path) -> Copied:
     """VACUUM INTO reads a consistent snapshot without blocking writers."""
-    plain, packed = folder / "copy.sqlite3", folder / PART
+    plain = folder / "copy.sqlite3"
+    packed = folder / PART
     if not living_file().exists():
         raise BackupError(f"There is no database {living_file()}. Check DATABASE_URL.")
     try:

@@ -20,7 +20,8 @@ def close_previous_year(demo: Demo, year: ProgramYear) -> None:
 
 
 def freeze_previous_report(demo: Demo, year: ProgramYear) -> None:
-    previous, by = demo.previous(year), demo.user("facilitator")
+    previous = demo.previous(year)
+    by = demo.user("facilitator")
     day = dates.day_in(previous.year + 1, 4, 10)
     if day > demo.today or previous.editions.exists():
         return

@@ -7,7 +7,9 @@ from persian import jalali
 
 MOST_YEARS = 10  # of a programme: the constraint on ``Cluster.years``
 WEEKEND = (3, 4)  # Thursday and Friday
-MONTHS, QUARTERS, HALF_YEARS = tuple(range(1, 13)), (3, 6, 9, 12), (6, 12)
+MONTHS = tuple(range(1, 13))
+QUARTERS = (3, 6, 9, 12)
+HALF_YEARS = (6, 12)
 WEEK = dt.timedelta(days=7)
 
 

@@ -94,7 +94,8 @@ def refund_course_fees(demo: Demo) -> None:
 
 def leave_work_for_the_treasurer(demo: Demo) -> None:
     unpaid = Charge.objects.with_balance().filter(schedule__year=year_of(demo.today), balance__gt=0)
-    staff, person = demo.user("staff"), demo.user("firm")
+    staff = demo.user("staff")
+    person = demo.user("firm")
     own = person.representations.values("firm")
     with demo.on(demo.today):
         for charge in unpaid.exclude(firm__in=own).filter(paid=0)[:1]:

@@ -17,7 +17,8 @@ from persian.jalali import today
 
 def address_gaps(demo: Demo, year: ProgramYear) -> None:
     """Each ``gap`` of ``live.toml`` concerns another town every year. It stays open if its activity is unfinished."""
-    day, towns = dates.day_in(year.year, 2, 15), demo.content.content.get("towns", [])
+    day = dates.day_in(year.year, 2, 15)
+    towns = demo.content.content.get("towns", [])
     if day >= demo.today:
         return
     for number, (place, row) in enumerate(demo.content.rows("gap")):

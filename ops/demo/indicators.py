@@ -107,5 +107,6 @@ def gain_by(demo: Demo, indicator: Indicator, day: dt.date) -> int:
         reports = ProgressEntry.objects.filter(activity__plan=indicator.plan, activity__number=number, as_of__lte=day)
         percent = reports.order_by("as_of").values_list("percent", flat=True).last() or 0
         return int((indicator.target - indicator.baseline_value) * percent / 100)
-    elapsed, luck = Fraction(jalali.to_jalali(day)[1], 12), Fraction(pick(92, 112, indicator.key), 100)
+    elapsed = Fraction(jalali.to_jalali(day)[1], 12)
+    luck = Fraction(pick(92, 112, indicator.key), 100)
     return round(Fraction(indicator.target - indicator.baseline_value) * elapsed * pace_of(demo, indicator.plan) * luck)

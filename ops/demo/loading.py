@@ -37,7 +37,8 @@ def load(data: list[DataFile], *, context: Context) -> None:
 
 
 def read_demo(data: list[DataFile], context: Context) -> Demo:
-    base, today = ProgramYear.objects.latest("year"), jalali.today()
+    base = ProgramYear.objects.latest("year")
+    today = jalali.today()
     return Demo(
         today=today,
         base=base,
@@ -73,10 +74,12 @@ def remove_sample() -> list[int]:
     """Give the programme its length and its transfer year back. The other apps remove the rows."""
     record = demo_record()
     if record is not None:
-        cluster, before = Cluster.objects.get(), json.loads(record.why)
+        cluster = Cluster.objects.get()
+        before = json.loads(record.why)
         real_years = ProgramYear.objects.filter(is_sample=False, ordinal__lte=cluster.years)
         last = real_years.aggregate(last=Max("ordinal"))["last"]
-        cluster.years, cluster.handover_due_year = max(before["years"], last), before["handover_due_year"]
+        cluster.years = max(before["years"], last)
+        cluster.handover_due_year = before["handover_due_year"]
         cluster.save(update_fields=["years", "handover_due_year"])
         record_change(cluster, by=None, old=DEMO_CREATED, new=DEMO_REMOVED)
     return []

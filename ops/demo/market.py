@@ -18,7 +18,9 @@ from ops.loading.market import cases, needs
 from persian.codes import random_code
 from persian.jalali import year_bounds
 
-OFFICE_PERCENT, REGULARS_PERCENT, REGULAR_REPORTERS = 45, 40, 4
+OFFICE_PERCENT = 45
+REGULARS_PERCENT = 40
+REGULAR_REPORTERS = 4
 
 
 def award_tenders(demo: Demo, year: ProgramYear) -> None:
@@ -44,7 +46,8 @@ def report_purchases(demo: Demo, year: ProgramYear) -> None:
     examples = [pair for pair in rows_of(demo.samples, "case") if pair[1]["state"] == ProcurementCase.State.COUNTED]
     if not examples:
         return
-    first, rows = year_bounds(year.year)[0], []
+    first = year_bounds(year.year)[0]
+    rows = []
     members = Firm.objects.active().filter(is_sample=True, active_since__lte=first).order_by("slug")
     slugs = list(members.values_list("slug", flat=True))
     for index in range(pick(22, 32, "purchases", year.year)):

@@ -18,10 +18,12 @@ from ops.demo.progress import BEHIND, content_of, pace_of, trouble_of
 from persian import jalali
 from post.models import Message
 
-State, Kind = Meeting.State, AgendaItem.Kind
+State = Meeting.State
+Kind = AgendaItem.Kind
 QUARTERLY_MONTHS = (4, 7, 10)
 AMENDING_MONTH = 7
-PUBLISHED_AFTER, ACTION_DUE_AFTER = dt.timedelta(days=3), dt.timedelta(days=110)
+PUBLISHED_AFTER = dt.timedelta(days=3)
+ACTION_DUE_AFTER = dt.timedelta(days=110)
 
 
 def new_meeting(demo: Demo, day: dt.date) -> Meeting:
@@ -75,13 +77,15 @@ def follow_up(demo: Demo, meeting: Meeting) -> None:
     for role in ("council", "facilitator"):
         seat = Seat.objects.in_force(meeting.held_on).filter(user=demo.user(role)).first()
         if seat:
-            text, due_on = demo.pair("text", f"action of the {role}"), meeting.held_on + ACTION_DUE_AFTER
+            text = demo.pair("text", f"action of the {role}")
+            due_on = meeting.held_on + ACTION_DUE_AFTER
             services.add_action_item(meeting=meeting, seat=seat, due_on=due_on, by=by, **text)
 
 
 def approve_plans(demo: Demo, year: ProgramYear) -> None:
     """In Esfand of the year before. The first added year has the meeting itself: the sample's own years gain none."""
-    by, is_first = demo.user("facilitator"), year.year == demo.years[0]
+    by = demo.user("facilitator")
+    is_first = year.year == demo.years[0]
     day = min(dates.day_in(year.year, 1, 18), demo.today) if is_first else dates.day_in(year.year - 1, 12, 10)
     with held_meeting(demo, day) as meeting:
         if is_first:

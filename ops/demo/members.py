@@ -17,7 +17,8 @@ from ops.loading.members import loading
 
 def survey_previous_year(demo: Demo, year: ProgramYear) -> None:
     """A survey of the sample's own files is only closed."""
-    previous, by = demo.previous(year), demo.user("staff")
+    previous = demo.previous(year)
+    by = demo.user("staff")
     opens, due, closes = dates.survey_days(previous.year)
     survey = ReturnRound.objects.filter(year=previous).first()
     if survey is None and opens <= demo.today:
@@ -47,7 +48,8 @@ def file_answers(demo: Demo, survey: ReturnRound, *, is_open: bool) -> None:
 
 def grown(demo: Demo, row: FirmReturn, year: ProgramYear) -> dict[str, Any]:
     salt = (row.firm.slug, year.year)
-    people, prices = pick(96, 116, *salt, "people"), pick(112, 142, *salt, "sales")
+    people = pick(96, 116, *salt, "people")
+    prices = pick(112, 142, *salt, "sales")
     figures: dict[str, Any] = {
         name: round(getattr(row, name) * people / 100) for name in ("staff", "women", "graduates")
     }

@@ -11,7 +11,8 @@ def add_photos(demo: Demo, year: ProgramYear) -> None:
     verified = ProgressEntry.objects.verified().filter(activity__plan__year=year).order_by("-as_of", "-pk")
     for place, row in demo.content.rows("photo"):
         if entry := verified.filter(activity__plan__number=row["plan"], activity__number=row["activity"]).first():
-            file, by = demo.loading.paper(place, row), demo.user("facilitator")
+            file = demo.loading.paper(place, row)
+            by = demo.user("facilitator")
             Evidence.objects.create(
                 entry=entry,
                 file=file,

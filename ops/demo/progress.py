@@ -17,7 +17,9 @@ from ops.demo.context import Demo, pick
 from persian import jalali
 from spreadsheets.export.spreadsheets import csv_text
 
-BEHIND, SLOW, ON_TIME = Fraction(68, 100), Fraction(90, 100), Fraction(1)
+BEHIND = Fraction(68, 100)
+SLOW = Fraction(90, 100)
+ON_TIME = Fraction(1)
 RECORDED_AFTER, VERIFIED_AFTER, LOCKED_AFTER = (dt.timedelta(days=days) for days in (1, 4, 45))
 VISIT_MONTHS = (3, 6, 9)
 Reported = dict[int, list[int]]  # the percentages reported so far, by activity ID
@@ -41,7 +43,8 @@ def percent_done(activity: Activity, day: dt.date, pace: Fraction) -> int:
     if day < activity.start:
         return 0
     year, month, _day = jalali.to_jalali(day)
-    salt, ends_the_year = (year, activity.plan.number, activity.start), jalali.to_jalali(activity.finish)[1] == 12
+    salt = (year, activity.plan.number, activity.start)
+    ends_the_year = jalali.to_jalali(activity.finish)[1] == 12
     late_start, late_finish = pick(-7, 21, "start", *salt), pick(-20, 0 if ends_the_year else 40, "finish", *salt)
     if pace < ON_TIME:  # a plan that reports an obstacle is not early
         late_start, late_finish = max(late_start, 0), max(late_finish, 0)
@@ -71,7 +74,8 @@ def report_progress(demo: Demo, year: ProgramYear) -> None:
 
 def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: Reported) -> list[ProgressEntry]:
     """Report each started, unfinished activity. ``reported`` is brought up to date."""
-    pace, content = pace_of(demo, plan), content_of(demo, plan)
+    pace = pace_of(demo, plan)
+    content = content_of(demo, plan)
     percents = {activity: percent_done(activity, day, pace) for activity in plan.activities.all()}
     started = {row: percent for row, percent in percents.items() if row.start <= day and 100 not in reported[row.pk]}
     evidence = [evidence_of(demo, plan, day, started)] if started else []

@@ -55,14 +55,17 @@ def reach_firms(demo: Demo, year: ProgramYear) -> None:
 
 def visit(demo: Demo, year: ProgramYear, firm: Firm, plan: Any) -> None:
     """This year's visits are spread over the days that have passed. Recent follow-ups are still open."""
-    salt, by = (firm.slug, year.year), demo.user("facilitator")
+    salt = (firm.slug, year.year)
+    by = demo.user("facilitator")
     days = (min(year.end, demo.today) - year.start).days - 3
     if days < 14:
         return
-    day, note = dates.working_day(year.start + dt.timedelta(days=pick(14, days, *salt))), pick(1, NOTES, *salt, "note")
+    day = dates.working_day(year.start + dt.timedelta(days=pick(14, days, *salt)))
+    note = pick(1, NOTES, *salt, "note")
     row = Visit(firm=firm, visited_on=day, visited_by=by, plan=plan, note=demo.text(f"visit note {note}"))
     if f"visit follow-up {note}" in demo.texts:
-        row.follow_up, row.follow_up_on = demo.text(f"visit follow-up {note}"), day + FOLLOW_UP_TAKES
+        row.follow_up = demo.text(f"visit follow-up {note}")
+        row.follow_up_on = day + FOLLOW_UP_TAKES
     with demo.on(day):
         services.save_visit(visit=row, by=by)
     if row.follow_up_on and row.follow_up_on < demo.today - STILL_OPEN:

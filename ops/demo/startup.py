@@ -40,7 +40,8 @@ def prepare(*, samples: list[Path], chosen: Path | None, messages: Path) -> None
             call_command("check", stdout=io.StringIO())
             call_command("prepare_database", verbosity=0)
             call_command("apply_roles", verbosity=0)
-        is_new, sample = is_empty(), sample_to_load(samples, chosen)
+        is_new = is_empty()
+        sample = sample_to_load(samples, chosen)
         with progress("2/4 Loading the sample up to today" if is_new else "2/4 Checking the sample"):
             load_sample(sample, is_new=is_new)
             if not is_new:  # an earlier release may have written it

@@ -11,7 +11,8 @@ from post.channels import can_send_sms, has_mail_server
 from post.health import health_of
 from post.models import Message
 
-MAIL, SMS = Message.Channel.MAIL.value, Message.Channel.SMS.value
+MAIL = Message.Channel.MAIL.value
+SMS = Message.Channel.SMS.value
 TITLES = {MAIL: _("Email delivery"), SMS: _("SMS delivery")}
 ADVICE = {
     MAIL: _(

@@ -23,7 +23,8 @@ def waiting_items(user: User) -> list[WaitingItem]:
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
         "Mail server, backup, disks, error pages."
     )
-    title, url = _("System problems"), reverse("admin:watch")
+    title = _("System problems")
+    url = reverse("admin:watch")
     problems = WaitingItem(len(wrong), title, url, hint, urgent=True, is_task=False, kind=Kind.LATE)
     return [problems, *(copy_warning(reading) for reading in missing_copy() if reading.is_wrong)]
 

@@ -167,7 +167,9 @@ def has_begun_within(seconds: int) -> bool:
 
 def messages() -> Reading:
     """The whole outbox. Two queries."""
-    now, waits, lost = timezone.now(), queue_stats.waiting(), sum(queue_stats.not_arrived().values())
+    now = timezone.now()
+    waits = queue_stats.waiting()
+    lost = sum(queue_stats.not_arrived().values())
 
     def say() -> str:
         counts = {"waiting": localised(waits.messages), "lost": localised(lost)}
@@ -218,7 +220,8 @@ def codes() -> Reading:
 
 def tasks() -> Reading:
     """Check failed scheduled items and today's failed background jobs. Two queries."""
-    aside, failed = queue_stats.set_aside(), queue_stats.failed_jobs(start_of_day())
+    aside = queue_stats.set_aside()
+    failed = queue_stats.failed_jobs(start_of_day())
 
     def say() -> str:
         counts = {"aside": localised(aside["rows"]), "failed": localised(failed)}

@@ -44,13 +44,15 @@ def tell_news(readings: list[Reading]) -> bool:
     for reading in news.worse:
         book["troubles"][reading.name]["tried"] = True
     with LOOKS.change() as kept:
-        kept["troubles"], kept["ended"] = book["troubles"], book["ended"]
+        kept["troubles"] = book["troubles"]
+        kept["ended"] = book["ended"]
     return is_told
 
 
 def compare(readings: list[Reading], book: dict[str, Any], now: float) -> News:
     """The problems and recoveries that are due to be reported."""
-    troubles, ended = book.setdefault("troubles", {}), book.setdefault("ended", {})
+    troubles = book.setdefault("troubles", {})
+    ended = book.setdefault("ended", {})
     for name in [name for name, (_times, at) in ended.items() if now - at > DAY]:
         del ended[name]
     for reading in readings:

@@ -17,7 +17,8 @@ from ops.monitoring.readings import LOOKS, TWICE, Reading, Words, moment_of
 from persian.digits import localised
 from persian.numbers import file_size
 
-TENTH, ENOUGH = 0.1, 10 * 1024**3  # of a disk's bytes
+TENTH = 0.1  # of a disk's size
+ENOUGH = 10 * 1024**3  # bytes
 CERTIFICATE_LEFT = dt.timedelta(days=14)  # Let's Encrypt's is renewed thirty days before its end
 
 
@@ -93,7 +94,8 @@ def site() -> Reading:
 
 def disks() -> list[Reading]:
     """Check the uploads disk and, if local, the database disk."""
-    uploads, rows = existing(Path(settings.MEDIA_ROOT)), database_folder()
+    uploads = existing(Path(settings.MEDIA_ROOT))
+    rows = database_folder()
     found = [disk("uploads", _("Uploads disk"), uploads)]
     if rows is not None:
         is_same = rows.stat().st_dev == uploads.stat().st_dev

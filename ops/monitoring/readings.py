@@ -11,7 +11,8 @@ from persian.jalali import format_moment
 
 LOOKS = Note("looks", 16 * 1024)  # the monitor's saved state
 MAY_LOOK = "post.view_setaside"  # the permission to view failed jobs
-MINUTE, HOUR = 60, 3600
+MINUTE = 60
+HOUR = 3600
 TWICE = 45  # seconds; long enough for a second monitor run
 
 Words = str | Promise

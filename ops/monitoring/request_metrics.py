@@ -17,7 +17,8 @@ from persian.jalali import today
 logger = logging.getLogger(__name__)
 SLOW = 2.0  # seconds until the answer begins
 AWAY = 503  # database outage, monitored separately
-ERRORS, SLOW_PAGES = "errors", "slow"
+ERRORS = "errors"
+SLOW_PAGES = "slow"
 MOST_NAMES = 100  # of pages that are named; the others count together
 LATEST = 20  # timestamps retained to measure the rate
 UNKNOWN = "–"  # an address that leads to no page

@@ -24,7 +24,8 @@ class Note:
     """A dictionary as JSON, at most ``size`` bytes long."""
 
     def __init__(self, name: str, size: int) -> None:
-        self.name, self.size = name, size
+        self.name = name
+        self.size = size
 
     def read(self) -> dict[str, Any]:
         """The stored dictionary; empty if missing or unreadable."""

@@ -14,7 +14,8 @@ TIMEOUT = 10  # seconds
 def connect_to_front(port: int, name: str) -> ssl.SSLSocket:
     """Connect to WATCH_FRONT under the site's name. The certificate is not verified: its expiry has its own alert."""
     tls = ssl.create_default_context()
-    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
+    tls.check_hostname = False
+    tls.verify_mode = ssl.CERT_NONE
     with socket.create_connection((settings.WATCH_FRONT or "127.0.0.1", port), TIMEOUT) as plain:
         return tls.wrap_socket(plain, server_hostname=name)
 

@@ -17,4 +17,7 @@ class Stop(Exception):  # noqa: N818  (somebody wants it)
         self.code = code
 
 
-WRONG_ANSWER, NOT_WORKING, NOT_FINISHED, INTERRUPTED = 2, 3, 4, 130
+WRONG_ANSWER = 2
+NOT_WORKING = 3
+NOT_FINISHED = 4
+INTERRUPTED = 130

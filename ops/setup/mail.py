@@ -59,7 +59,8 @@ def send_test_letter(server: MailServer, *, sender: str, to: str, site: str) -> 
 
 def said_by(error: Exception) -> str:
     """The server's raw reply, to quote to its provider."""
-    code, said = getattr(error, "smtp_code", None), getattr(error, "smtp_error", None) or error
+    code = getattr(error, "smtp_code", None)
+    said = getattr(error, "smtp_error", None) or error
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         code, said = next(iter(error.recipients.values()))
     text = said.decode(errors="replace") if isinstance(said, bytes) else str(said)

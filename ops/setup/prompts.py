@@ -55,7 +55,10 @@ class Talk:
         is_asking: bool,
         say: Callable[[str], Any],
     ) -> None:
-        self.given, self.draft, self.is_asking, self.say = given, draft, is_asking, say
+        self.given = given
+        self.draft = draft
+        self.is_asking = is_asking
+        self.say = say
         self.earlier = earlier | draft.answers
         self.answers: dict[str, str] = {}
 
@@ -155,7 +158,8 @@ def flag(name: str) -> str:
 
 def understood(question: Question, typed: str) -> str:
     if question.choices:
-        number, keys = plain(typed).lower(), list(question.choices)
+        number = plain(typed).lower()
+        keys = list(question.choices)
         if number in keys:
             return number
         if number.isdecimal() and 0 < int(number) <= len(keys):

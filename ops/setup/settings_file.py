@@ -43,7 +43,8 @@ def changed(text: str, values: dict[str, str]) -> str:
 
 def write(path: Path, values: dict[str, str]) -> Path | None:
     """Write the settings, readable only by their owner. Returns the backup of the old file, if any."""
-    before, copy = read_text(path), None
+    before = read_text(path)
+    copy = None
     if "SECRET_KEY" not in values_in(before) or not values_in(before)["SECRET_KEY"]:
         values = {"SECRET_KEY": secrets.token_urlsafe(50)} | values
     text = changed(before, values)

@@ -137,7 +137,8 @@ def ask_sms(talk: Talk, site: Settings) -> Settings:
 
 def ask_administrator(talk: Talk) -> dict[str, str]:
     """Passes on only the password's hash. A generated password is shown once, here."""
-    name, address = talk.ask("admin_name"), talk.ask("admin")
+    name = talk.ask("admin_name")
+    address = talk.ask("admin")
     password = talk.ask("admin_password")
     if not password:
         made = secrets.token_urlsafe(12)
@@ -156,7 +157,8 @@ def ask_cluster(talk: Talk, folder: Path) -> tuple[str, str]:
         return "", ""
     text = template_text()
     if kind == "empty":
-        name, province = talk.ask("cluster_name"), talk.ask("cluster_province")
+        name = talk.ask("cluster_name")
+        province = talk.ask("cluster_province")
         if talk.is_asking:
             talk.say(
                 _(

@@ -43,7 +43,8 @@ def take_steps(talk: Talk, path: Path, text: str, known: dict[str, str]) -> None
     if is_changing:
         values, found = ask_settings(talk)
     else:
-        values, found = {}, try_what_is_there(known)
+        values = {}
+        found = try_what_is_there(known)
         steps.confirm_demo_database(talk, found)
     if needs_backup_question(talk, known | values, is_changing=is_changing):
         values |= ask_backup_copy(talk, known)

@@ -10,7 +10,8 @@ from post.gateways import responses as say
 from post.gateways.responses import AccountClosed, Busy, Later, NeedsStaff, refusal
 from post.gateways.transport import ask, number_in, number_in_iran
 
-TAKEN, REFUSED = 1, 35  # ``RetStatus``; with either, a small ``Value`` is the cause of a refusal
+TAKEN = 1  # a ``RetStatus``
+REFUSED = 35  # another; with either, a small ``Value`` is the cause of a refusal
 LAST_REFUSAL = 1000  # ids of messages have fifteen digits and more
 REFUSALS: dict[int, say.Meaning] = {
     0: (AccountClosed, say.KEY),
@@ -80,7 +81,8 @@ class Melipayamak:
     def call(self, method: str, fields: dict[str, Any]) -> str:
         """The id of the message. A refusal comes as HTTP 200, its number in either field."""
         answer = self.ask(method, fields)
-        status, value = number_in(answer.get("RetStatus")), number_in(answer.get("Value"))
+        status = number_in(answer.get("RetStatus"))
+        value = number_in(answer.get("Value"))
         if status is None:
             raise Busy(say.UNREADABLE)
         if status == TAKEN and value is not None and value > LAST_REFUSAL:

@@ -34,10 +34,12 @@ def do_each(
     Each writing row has its own savepoint. A failed row is skipped until its retry and does not count towards
     ``at_once``. Costs one extra query if there are rows.
     """
-    rows, name = list(rows), name or name_of
+    rows = list(rows)
+    name = name or name_of
     if not rows:
         return []
-    now, done = timezone.now(), []
+    now = timezone.now()
+    done = []
     held = {aside.row: aside for aside in SetAside.objects.filter(job=job)}
     resting = {key for key, aside in held.items() if aside.next_try_at > now}
     for row in [row for row in rows if name(row) not in resting][:at_once]:

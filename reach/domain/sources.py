@@ -17,7 +17,11 @@ from persian.wording import pgettext_lazy
 from reach.models import Visit
 from trainings.models import Course, Enrolment
 
-VISITS, GATHERINGS, COURSES, BIDS, JOINT_ACTIONS = "visits", "gatherings", "courses", "bids", "joint"
+VISITS = "visits"
+GATHERINGS = "gatherings"
+COURSES = "courses"
+BIDS = "bids"
+JOINT_ACTIONS = "joint"
 KINDS = {
     VISITS: _("Visits"),
     GATHERINGS: _("Gatherings"),

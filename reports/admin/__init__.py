@@ -28,10 +28,12 @@ class PriceIndexForm(VersionedModelForm):
     def clean(self) -> dict[str, Any]:
         super().clean()
         data = self.cleaned_data
-        year, value = self.instance.year if self.instance.pk else data.get("year"), data.get("value")
+        year = self.instance.year if self.instance.pk else data.get("year")
+        value = data.get("value")
         if year is None or value is None or "value" not in self.changed_data:
             return data
-        levels, entered = stored_levels() | {year.year: value}, f"{year.year}:{value:.2f}"
+        levels = stored_levels() | {year.year: value}
+        entered = f"{year.year}:{value:.2f}"
         questions = [break_question(levels, *pair) for pair in Prices(levels).breaks() if year.year in pair]
         if questions and data.get("questioned") != entered:
             advice = _("Correct the value, or save again to confirm it. After a change of base, enter all years again.")

@@ -25,7 +25,8 @@ def break_question(levels: dict[int, Decimal], first: int, last: int) -> str:
 
 
 def series_breaks() -> Iterator[Finding]:
-    levels, url = stored_levels(), reverse("admin:reports_overview")
+    levels = stored_levels()
+    url = reverse("admin:reports_overview")
     for first, last in Prices(levels).breaks():
         key = f"{first}:{levels[first]}/{last}:{levels[last]}"
         yield Finding(key, break_question(levels, first, last), url, _("Check the price indices"))

@@ -21,7 +21,8 @@ from persian.jalali import format_day, year_name
 from reports.views.feeds import NOBODY, decided, verified, with_verdict
 
 Moment = dt.datetime
-Act, State = PlanProposal.Act, ActionPlan.State
+Act = PlanProposal.Act
+State = ActionPlan.State
 
 
 # Plans -------------------------------------------------------------------------

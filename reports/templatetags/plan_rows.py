@@ -22,7 +22,8 @@ def plan_rows(plans: Sequence[ActionPlan], user: AnyUser) -> list[dict[str, Any]
 
     The number of queries depends on neither the number of plans nor of years.
     """
-    years, words = list(dict.fromkeys(plan.year for plan in plans)), Words()
+    years = list(dict.fromkeys(plan.year for plan in plans))
+    words = Words()
     progress = {row.plan.pk: row for year in progress_of_years(years, user=user) for row in year.plans}
     addresses = {year: Addresses(year, None) for year in years}
     return [plan_row(progress[plan.pk], addresses[plan.year], words) | {"plan": plan} for plan in plans]

@@ -62,7 +62,9 @@ def news_detail(request: HttpRequest, pk: int) -> HttpResponse:
 
 class NewsFeed(ClusterFeed):
     name = _("News")
-    page, address, key = "reports:news_list", "reports:news_feed", "news"
+    page = "reports:news_list"
+    address = "reports:news_feed"
+    key = "news"
 
     def items(self) -> NewsItemQuerySet:
         return NewsItem.objects.public()[:NEWEST]

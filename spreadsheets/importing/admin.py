@@ -35,7 +35,8 @@ class ImportingAdmin(ListedAdmin):
         raise NotImplementedError
 
     def get_urls(self) -> list[Any]:
-        view, name = self.admin_site.admin_view, f"{self.opts.app_label}_{self.opts.model_name}"
+        view = self.admin_site.admin_view
+        name = f"{self.opts.app_label}_{self.opts.model_name}"
         return [
             path("import/", view(self.import_view), name=f"{name}_import"),
             path("import/blank/", view(self.import_blank), name=f"{name}_blank"),

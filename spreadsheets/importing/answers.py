@@ -10,7 +10,8 @@ from spreadsheets.importing.spec import Answers
 from spreadsheets.reading.columns import Column
 from spreadsheets.reading.sheets import Kind
 
-VALUE, OTHER = "value-", "other-"
+VALUE = "value-"
+OTHER = "other-"
 UNANSWERED = "?"  # the option that is selected at first; '' leaves a word out
 LEAVE_OUT_REST = "leave-out-rest"
 

@@ -18,7 +18,8 @@ def answer_key(heads: list[str]) -> str:
 
 def place_asked_column(sheet: Sheet, asked: AskedColumn, answers: Answers, checked: Checked, *, may_skip: bool) -> bool:
     """Apply the answer or ask for it, whatever was guessed or remembered. False if the sheet is to be skipped."""
-    table, key = sheet.table, answer_key(sheet.table.heads)
+    table = sheet.table
+    key = answer_key(sheet.table.heads)
     _forget_guess(table, asked.name)
     own = [table.columns.own.get(head_key(head)) for head in table.heads]
     is_own_sheet = asked.unless in own and own.count(asked.name) == 1

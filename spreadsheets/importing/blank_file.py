@@ -67,7 +67,8 @@ def blank_file(sheets: Sequence[BlankSheet]) -> IO[bytes]:
         for cells in page.iter_rows(min_row=2):
             for cell in cells:
                 if isinstance(cell.value, str):
-                    cell.data_type, cell.number_format = "s", TEXT
+                    cell.data_type = "s"
+                    cell.number_format = TEXT
                     cell.quotePrefix = cell.value.startswith(FORMULA_STARTS)
     out = TemporaryFile()  # noqa: SIM115  (the response closes it)
     book.save(out)
@@ -85,7 +86,8 @@ def write_column(page: Any, place: int, column: BlankColumn, choices: Any) -> No
     if not column.is_number:
         page.column_dimensions[letter].number_format = TEXT
     head = page.cell(1, place, str(column.title))
-    head.font, head.fill = Font(bold=True, color="FFFFFF"), PatternFill("solid", fgColor="0B6E75")
+    head.font = Font(bold=True, color="FFFFFF")
+    head.fill = PatternFill("solid", fgColor="0B6E75")
     head.alignment = Alignment(vertical="center", wrap_text=True)
     rule = None
     if column.choices or column.of:
@@ -96,7 +98,8 @@ def write_column(page: Any, place: int, column: BlankColumn, choices: Any) -> No
         rule = DataValidation(allow_blank=True)
     if rule is not None:
         if column.hint:
-            rule.prompt, rule.showInputMessage = str(column.hint)[:250], True
+            rule.prompt = str(column.hint)[:250]
+            rule.showInputMessage = True
         rule.add(f"{letter}2:{letter}{FILLED}")
         page.add_data_validation(rule)
 

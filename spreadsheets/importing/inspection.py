@@ -23,7 +23,8 @@ from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
 from spreadsheets.reading.skipped_rows import without_skipped
 from spreadsheets.reading.table import Table
 
-INCLUDE, OMIT = "include", "omit"
+INCLUDE = "include"
+OMIT = "omit"
 DITTO = re.compile(
     r"""(?:["'“”„«»″〃] ?){1,3}|(?:[’/,،\\] ?){2,3}|همان|ایضا|ditto"""
     "|(?:مانند|همانند|مثل|همان|مشابه|به ?شرح) (?:ردیف )?(?:بالا|قبلی?|فوق)|(?:same )?as above"
@@ -42,7 +43,8 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
     for name, why in (one for sheet in sheets for one in sheet.unread):
         checked.skipped.add(why, name)
     for sheet in sheets:
-        kind, table = by_name[sheet.kind], sheet.table
+        kind = by_name[sheet.kind]
+        table = sheet.table
         if kind.grouping and set(kind.grouping.columns).isdisjoint(table.names):
             take_table_titles(table)
         columns = kind.matcher(answers.heads.get(kind.name))
@@ -96,7 +98,8 @@ def ask_about_rivals(table: Table, checked: Checked) -> None:
 
 
 def account_for_columns(sheet: Sheet, checked: Checked) -> None:
-    table, placement = sheet.table, sheet.table.placement
+    table = sheet.table
+    placement = sheet.table.placement
     for head in table.doubled:
         checked.refuse(sheet.name, table.head_row, head, [_("This column appears twice.")])
     ask_about_rivals(table, checked)
@@ -132,11 +135,13 @@ def name_second_values(sheet: Sheet, name: str, places: list[int], checked: Chec
 
 def fill_ditto_marks(sheet: Sheet, checked: Checked) -> None:
     """A ditto mark repeats the cell above it. Under a month it is an ordinary mark."""
-    table, known = sheet.table, sheet.table.columns.columns
+    table = sheet.table
+    known = sheet.table.columns.columns
     columns = {at: known[name] for at, name in enumerate(table.names) if name in known and not known[name].is_month}
     rows: list[tuple[int, tuple[Any, ...]]] = []
     for number, cells in table.rows:
-        filled, findings = list(cells), Checked() if number in table.to_skip else checked
+        filled = list(cells)
+        findings = Checked() if number in table.to_skip else checked
         for at in (at for at, cell in enumerate(cells) if at in columns and is_ditto(cell)):
             if not rows or any(map(is_ditto, rows[-1][1][at : at + 1])):
                 findings.refuse(sheet.name, number, table.heads[at], [_("There is no row above this ditto mark.")])
@@ -160,7 +165,8 @@ def is_ditto(cell: Any) -> bool:
 
 
 def leave_out_hidden(sheet: Sheet, answers: Answers, checked: Checked) -> None:
-    table, hidden = sheet.table, set(sheet.table.hidden_rows)
+    table = sheet.table
+    hidden = set(sheet.table.hidden_rows)
     if not hidden:
         return
     key = question_key("hidden", sheet.name)
@@ -203,13 +209,15 @@ def take_table_titles(table: Table) -> None:
     """If the first table has a title, a lone text above repeated headings is the next one's: a band, not a record."""
     if not any(number < table.head_row for number, _text in table.titles):
         return
-    rows, repeated = dict(table.rows), set(table.repeated_heads)
+    rows = dict(table.rows)
+    repeated = set(table.repeated_heads)
     for number, below in pairwise(sorted([*rows, *dict(table.bands), *dict(table.passed)])):
         filled = [cell for cell in rows.get(number, ()) if not is_nothing(cell)] if below in repeated else []
         if len(filled) == 1 and isinstance(filled[0], str) and number != table.rows[0][0]:
             table.bands.append((number, normalise(filled[0], one_line=True)[:LONGEST_TITLE]))
             del rows[number]
-    table.rows, table.bands = list(rows.items()), sorted(table.bands)
+    table.rows = list(rows.items())
+    table.bands = sorted(table.bands)
 
 
 def first_group(sheet: Sheet, grouping: Grouping, *, has_twins: bool) -> str:
@@ -229,15 +237,18 @@ def first_group(sheet: Sheet, grouping: Grouping, *, has_twins: bool) -> str:
 
 def assign_groups(sheet: Sheet, grouping: Grouping, group: str) -> None:
     """A band holds for the rows below it until one names its own group. Bands that no row takes stay in ``bands``."""
-    table, bands = sheet.table, dict(sheet.table.bands)
+    table = sheet.table
+    bands = dict(sheet.table.bands)
     own = [at for at, name in enumerate(table.names) if name in grouping.columns]
     bands |= {number: text for number, cells in table.rows if (text := label_of(table, cells, grouping, own))}
     table.rows = [row for row in table.rows if row[0] not in bands]
-    rows, band_row = dict(table.all_rows), 0
+    rows = dict(table.all_rows)
+    band_row = 0
     for number in sorted({*bands, *rows}):
         if number in bands:
             found = grouping.label.fullmatch(bands[number])
-            group, band_row = found["name"] if found else bands[number], number
+            group = found["name"] if found else bands[number]
+            band_row = number
         elif any(at < len(rows[number]) and not is_nothing(rows[number][at]) for at in own):
             group = ""
         elif group:

@@ -77,7 +77,8 @@ def take_columns(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], she
     if not is_same_row:
         texts = dict(enumerate(dict(sheet["top"]).get(int(row), [])))
     heads = [texts.get(place, "") for place in range(max([*shown, *texts]) + 1)]
-    kind, keys = kind_for(set(names), kinds, sheet.get("kind", "")), match_keys(heads)
+    kind = kind_for(set(names), kinds, sheet.get("kind", ""))
+    keys = match_keys(heads)
     matched = answers.heads.setdefault(kind.name, {})
     matched |= {keys[place]: name for place, name in changed.items()}
     if kind.asked:

@@ -116,7 +116,8 @@ def amount_of(cell: Any) -> Amount:
         if value is None or unit == PERCENT:
             raise ValidationError(NOT_RIALS)
         return Amount(value)
-    bare, currency = CURRENCY.sub(" ", text).strip(), currency_of(text)
+    bare = CURRENCY.sub(" ", text).strip()
+    currency = currency_of(text)
     if SCALE.search(bare):
         parts = [read_scaled(part, NOT_RIALS) for part in AND.split(re.sub("ملی(?=ون|ارد)", "میلی", bare))]
         scales = [scale for _value, scale in parts]
@@ -157,7 +158,9 @@ class Amounts:
 
 class AmountColumn:
     def __init__(self, sheet: Sheet, name: str, checked: Checked, answers: Answers) -> None:
-        table, self.sheet, self.checked = sheet.table, sheet, checked
+        table = sheet.table
+        self.sheet = sheet
+        self.checked = checked
         self.place = table.names.index(name)
         self.head = table.heads[self.place]
         cells = [cells[self.place] for _number, cells in table.rows if self.place < len(cells)]
@@ -256,9 +259,11 @@ class AmountColumn:
     def compare_totals(self) -> None:
         """A total of the file has to be the sum of all rows above it, or of those since an earlier total."""
         rows = sorted(self.amounts)
-        sums, earlier = [0, *accumulate(self.amounts[row] for row in rows)], {0}
+        sums = [0, *accumulate(self.amounts[row] for row in rows)]
+        earlier = {0}
         for row, cells in self.sheet.table.totals if len(self.used) == 1 else ():
-            total, above = self.total_in(cells), sums[bisect_left(rows, row)]
+            total = self.total_in(cells)
+            above = sums[bisect_left(rows, row)]
             if total is not None and above - total not in earlier and total != sums[-1]:
                 text = _("The file’s total is %(total)s, but the rows read above it add up to %(sum)s.")
                 self.checked.warnings.add(text % {"total": rial(total), "sum": rial(above)}, self.sheet.name, row)

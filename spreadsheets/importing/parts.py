@@ -19,7 +19,8 @@ DATE = re.compile(r"تاریخ|\bdate\b")
 
 def may_be_parts(table: Table, field: str, places: list[int]) -> bool:
     """Not if the sheet has several dates, because each part would need its own."""
-    pattern, heads = table.columns.columns[field].parts, list(map(search_key, table.heads))
+    pattern = table.columns.columns[field].parts
+    heads = list(map(search_key, table.heads))
     has_dates = sum(bool(DATE.search(head)) for head in heads) > 1
     are_distinct = len({heads[at] for at in places}) == len(places)
     return bool(pattern) and are_distinct and not has_dates and all(re.search(pattern, heads[at]) for at in places)

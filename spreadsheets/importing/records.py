@@ -25,7 +25,9 @@ class Records:
     heads: tuple[Any, ...] = ()
 
     def __init__(self, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
-        self.sheets, self.checked, self.answers = sheets, checked, answers
+        self.sheets = sheets
+        self.checked = checked
+        self.answers = answers
 
     def questions(self) -> tuple[Missing, ...]:
         """Columns for which one answer may hold for the whole list."""
@@ -70,7 +72,8 @@ def importer_of(key: str, kind: Kind, factory: Factory, undo: Undo, references: 
 
 
 def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Checked:
-    checked, passed = Checked(), 0
+    checked = Checked()
+    passed = 0
     reader = factory(sheets, checked, answers)
     for question in reader.questions():
         if question.name not in answers.values and any(question.name not in one.table.names for one in sheets):
@@ -97,7 +100,8 @@ def check_records(factory: Factory, sheets: list[Sheet], answers: Answers) -> Ch
     checked.content = (reader, records)
     checked.figures = [(_("New"), localised(len(rows))), (_("Skipped"), localised(passed))]
     if checked.is_good and records:
-        checked.heads, checked.rows = list(reader.heads), list(map(reader.shown, records))
+        checked.heads = list(reader.heads)
+        checked.rows = list(map(reader.shown, records))
         checked.figures += reader.totals(records)
     return checked
 

@@ -38,8 +38,11 @@ class Line:
     """
 
     def __init__(self, sheet: Sheet, row: int, cells: dict[str, Any], checked: Checked, answers: Answers) -> None:
-        self.sheet, self.row, self.cells = sheet, row, cells
-        self.checked, self.answers = checked, answers
+        self.sheet = sheet
+        self.row = row
+        self.cells = cells
+        self.checked = checked
+        self.answers = answers
         self.bad: set[str] = set()
         self.is_quiet = False
         self.continuations: list[Line] = []
@@ -80,7 +83,8 @@ class Line:
     def quiet(self) -> "Line":
         """A copy whose refusals, warnings and questions are discarded."""
         line = Line(self.sheet, self.row, dict(self.cells), Checked(), self.answers)
-        line.is_quiet, line.continuations = True, [one.quiet() for one in self.continuations]
+        line.is_quiet = True
+        line.continuations = [one.quiet() for one in self.continuations]
         return line
 
     def decide(
@@ -97,8 +101,10 @@ class Line:
 
         ``for_all``: the title of a question that answers all of this ``subject``, which is offered if there are many.
         """
-        prefix, missing = f"{ROW_ANSWER}{subject}_", self.checked.missing
-        key, shared = prefix + question_key(str(self.row), self.sheet.name), f"{prefix}all"
+        prefix = f"{ROW_ANSWER}{subject}_"
+        missing = self.checked.missing
+        key = prefix + question_key(str(self.row), self.sheet.name)
+        shared = f"{prefix}all"
         answer = self.answers.values.get(key) or self.answers.values.get(shared, "")
         if answer in choices:
             return answer
@@ -155,7 +161,8 @@ class Line:
         cell = self.cell(name)
         if isinstance(cell, str) and LETTER.search(cell):
             return self.read(name, read_rials)
-        value, factor = self.quantity(name)[0], head_factor(self.head(name)) if self.has(name) else 1
+        value = self.quantity(name)[0]
+        factor = head_factor(self.head(name)) if self.has(name) else 1
         return None if value is None else round(value * factor)
 
     def percent(self, name: str) -> Decimal | None:
@@ -188,7 +195,8 @@ class Line:
         add_link: AddLink | None = None,
     ) -> str:
         """'' for what was left out or is still asked. An answer that is none of the ``choices`` is asked again."""
-        key, choices = head_key(text) or text, tuple(choices)
+        key = head_key(text) or text
+        choices = tuple(choices)
         said = self.answers.words.get(name, {}).get(key)
         if said and any(said == choice for choice, _label in choices):
             return said

@@ -15,8 +15,10 @@ from filing.services import record_change
 from persian.jalali import format_moment
 from persian.text import normalise
 
-RECORDED, REVERSED = "recorded", "reversed"  # states in the audit log
-AT_A_TIME, MOST_OBSTACLES = 500, 20
+RECORDED = "recorded"  # a state in the audit log
+REVERSED = "reversed"  # a state in the audit log
+AT_A_TIME = 500
+MOST_OBSTACLES = 20
 UserT = TypeVar("UserT", bound=RequestUser)  # subclasses name the user model, which this package cannot import
 
 
@@ -99,7 +101,9 @@ def undo_import(*, undo: Undo, batch: ImportBatch, by: RequestUser, reason: str)
     if obstacles := obstacles_to(undo, batch, by):
         raise ValidationError(obstacles)
     undo.undo(batch, by=by, reason=reason)
-    batch.undone_at, batch.undone_by, batch.undo_reason = timezone.now(), by, reason
+    batch.undone_at = timezone.now()
+    batch.undone_by = by
+    batch.undo_reason = reason
     batch.save(update_fields=["undone_at", "undone_by", "undo_reason"])
     record_change(batch, by=by, old=RECORDED, new=REVERSED, why=reason)
     return batch

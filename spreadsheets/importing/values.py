@@ -100,7 +100,9 @@ def split_names(text: str, is_known: Callable[[str], bool]) -> list[str]:
     if is_known(text):
         return [text]
     names: list[str] = []
-    pieces, start, is_open = SEPARATOR.split(text), 0, False
+    pieces = SEPARATOR.split(text)
+    start = 0
+    is_open = False
     while start < len(pieces):
         ends = range(min(len(pieces), start + 2 * LONGEST_NAME - 1), start, -2)
         known = next((end for end in ends if pieces[start] and is_known("".join(pieces[start:end]))), None)
@@ -108,5 +110,6 @@ def split_names(text: str, is_known: Callable[[str], bool]) -> list[str]:
             names[-1] += pieces[start - 1] + pieces[start]
         else:
             names.append("".join(pieces[start : known or start + 1]))
-        start, is_open = (known or start + 1) + 1, known is None and bool(names[-1])
+        start = (known or start + 1) + 1
+        is_open = known is None and bool(names[-1])
     return [name for one in names if (name := re.sub(r"\Aو\s+", "", one.strip()))]

@@ -63,7 +63,8 @@ class Sent:
         if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
             text = _("A file can have at most %(rows)s rows. Upload it in parts.") % {"rows": localised(importer.most)}
             raise ValidationError({"file": text})
-        self.sheets, self.answers = sheets, answers
+        self.sheets = sheets
+        self.answers = answers
 
     def sealed(self, request: HttpRequest, importer: Importer) -> str:
         facts = [request.user.pk, self.key, self.name, vars(self.answers), packed_source(self.source)]
@@ -76,7 +77,10 @@ def import_steps(
     """``done()``: the address after writing; ``template`` extends ``admin/filing/import.html``."""
     if importer.undo and "undo" in request.GET:
         return undo_page(request, importer.undo, template, frame(request, **context))
-    form, sent, checked, is_matching = FileForm(), None, None, False
+    form = FileForm()
+    sent = None
+    checked = None
+    is_matching = False
     if request.method == "POST" and "list" in request.POST:
         sent = reopened(request, importer)
         if sent is None:
@@ -113,7 +117,8 @@ def opened(upload: Any, importer: Importer) -> Sent:
         sent.read(importer, answers)
     except TooManyRowsError as error:
         raise too_many_rows(importer.most) from error
-    sent.source, first = sent.source.detached(), sent.sheets[0]
+    sent.source = sent.source.detached()
+    first = sent.sheets[0]
     first.spare = {name: top for name, top in first.spare.items() if name in sent.source.names}
     return sent
 

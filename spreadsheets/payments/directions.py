@@ -14,7 +14,9 @@ from spreadsheets.payments.columns import figure_of
 from spreadsheets.reading.columns import question_key
 from spreadsheets.reading.sheets import Sheet
 
-FIRST, SECOND, NEITHER = "first", "second", "neither"
+FIRST = "first"
+SECOND = "second"
+NEITHER = "neither"
 EXAMPLES = 3
 DESCRIBING = ("member", "institution", "purpose", "note", "narration")
 

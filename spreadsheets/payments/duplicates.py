@@ -10,7 +10,8 @@ from django.utils.translation import gettext as _
 from filing.same_payment import Entry, Ledger, Match, similar_text
 from spreadsheets.importing.rows import Line
 
-SKIP, IMPORT = "skip", "import"
+SKIP = "skip"
+IMPORT = "import"
 
 
 @dataclass(eq=False)
@@ -66,7 +67,8 @@ def near_matches(transfers: list[Transfer], ledgers: Mapping[Hashable, Ledger]) 
     }
     doubts = {}
     for transfer in transfers:
-        ledger, entry = ledgers[transfer.payer], transfer.entry
+        ledger = ledgers[transfer.payer]
+        entry = transfer.entry
         if match := ledger.find(entry) or ledger.find(Entry(sums[transfer.payer, entry.paid_on], entry.paid_on)):
             doubts[transfer] = similar_text(match)
         elif owner := owners.get((entry.code, entry.amount, entry.paid_on)):

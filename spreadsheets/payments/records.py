@@ -73,7 +73,8 @@ class PaymentRecords(Records):
         return (Missing("paid_on", _("Paid on"), hint=_("A Jalali date, such as 1403/06/31.")),)
 
     def read(self, line: Line) -> Transfer:
-        statement, quiet = self.statement(line), line.quiet()
+        statement = self.statement(line)
+        quiet = line.quiet()
         if line.refuse_merged("amount"):
             raise PassedOver
         statement.require_amount(line)
@@ -94,7 +95,8 @@ class PaymentRecords(Records):
         raise PassedOver
 
     def transfer_of(self, line: Line) -> Transfer | None:
-        statement, payer = self.statement(line), self.payer_of(line)
+        statement = self.statement(line)
+        payer = self.payer_of(line)
         line = line.quiet() if payer is None and statement.is_from_bank else line
         amount = self.amount_of(line)
         if amount is not None and amount <= 0:
@@ -107,7 +109,8 @@ class PaymentRecords(Records):
             line.refuse("paid_on", _("Enter the date of the payment."))
         if payer is None or amount is None or day is None:
             return None
-        reference, years = reference_of(line), self.years_of(line, payer)
+        reference = reference_of(line)
+        years = self.years_of(line, payer)
         entry = Entry(amount, day, reference, self.debt_of(years))
         return Transfer(line, payer, entry, years)
 
@@ -126,7 +129,8 @@ class PaymentRecords(Records):
 
     def owed(self, line: Line) -> int | None:
         """The whole debt, where the row gives it in the unit of its payment."""
-        figure, owed = self.statement(line).figures[line.row], figure_of(line.cell("owed"))
+        figure = self.statement(line).figures[line.row]
+        owed = figure_of(line.cell("owed"))
         if self.statement(line).lists_debts:
             return self.amounts.read(line)
         return round(owed * (self.amounts.read(line) or 0) / figure) if owed and figure else None
@@ -187,8 +191,10 @@ class PaymentRecords(Records):
 
     def has_arrived(self, transfer: Transfer) -> bool:
         """A payment that seems returned has its own question, so one answer for all unfamiliar words spares it."""
-        statement, doubt = self.statement(transfer.line), self.doubt_about(transfer)
-        payer, known = name_words(self.payer_names(transfer)), name_words(self.other_names(transfer))
+        statement = self.statement(transfer.line)
+        doubt = self.doubt_about(transfer)
+        payer = name_words(self.payer_names(transfer))
+        known = name_words(self.other_names(transfer))
         if not self.screening.passes(
             transfer, statement, payer, known, is_confirmed=bool(mentions_return(transfer.line))
         ):
@@ -203,7 +209,9 @@ class PaymentRecords(Records):
 
     def has_new_money(self, transfer: Transfer) -> bool:
         """In a list of what is owed and paid, the amount may be a running total that includes earlier payments."""
-        line, entry, ledger = transfer.line, transfer.entry, self.ledgers[transfer.payer]
+        line = transfer.line
+        entry = transfer.entry
+        ledger = self.ledgers[transfer.payer]
         if not (line.has("owed") or self.statement(line).lists_debts):
             return True
         earlier = sum(

@@ -26,7 +26,8 @@ class Screening:
     """``known``: the words of the recipient's own names. ``accept``: the label of the answer that imports a row."""
 
     def __init__(self, statements: Collection[Statement], known: set[str], accept: str) -> None:
-        self.known, self.accept = known, accept
+        self.known = known
+        self.accept = accept
         self.is_harmless_title = cache(
             lambda text, context: is_harmless(text, known=known, is_title=True, context=context)
         )
@@ -41,7 +42,8 @@ class Screening:
     ) -> bool:
         """False while it is being asked. ``is_confirmed``: the user reads this row's words in another question."""
         line = transfer.line
-        remarks, known = statement.remarks[line.row], known | self.known
+        remarks = statement.remarks[line.row]
+        known = known | self.known
         context = search_key(line.text("status"))
         unclear = [one for one in remarks if self.is_unclear(one, line, statement, payer, known, context)]
         if head := statement.undated.get(line.row):

@@ -24,7 +24,8 @@ from spreadsheets.reading.cells import LOST, Fault, cell_text, says_nothing, unm
 from spreadsheets.reading.columns import PASSED, question_key
 from spreadsheets.reading.sheets import Sheet
 
-RECEIVED, OWED = "received", "owed"
+RECEIVED = "received"
+OWED = "owed"
 DESCRIBING = ("purpose", "note", "narration")
 FREE_TEXT = (*DESCRIBING, "reference", "year", "direction")
 
@@ -86,10 +87,13 @@ class Statement:
     """A bank's statement, or somebody's own list of payments."""
 
     def __init__(self, sheet: Sheet, checked: Checked, answers: Answers) -> None:
-        self.sheet, self.checked, self.answers = sheet, checked, answers
+        self.sheet = sheet
+        self.checked = checked
+        self.answers = answers
         self.direction = confirm_direction(sheet, checked, answers)
         self.lines = list(lines_of(sheet, Checked(), answers))
-        self.names, self.stray = set(sheet.table.names), set(sheet.table.stray)
+        self.names = set(sheet.table.names)
+        self.stray = set(sheet.table.stray)
         self.figures = {line.row: figure_of(line.cell("amount")) for line in self.lines}
         self.is_signed = any(figure and figure < 0 for figure in self.figures.values())
         self.has_statuses = any(

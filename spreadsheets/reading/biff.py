@@ -6,10 +6,19 @@ from spreadsheets.reading.cells import ERROR, Fault
 from spreadsheets.reading.formats import BUILT_IN, Appearance, NumberFormat, number_format
 from spreadsheets.reading.limits import MAX_COLUMNS, old_records
 
-BOUNDSHEET, FORMAT, XF, ROW, COLINFO = 0x0085, 0x041E, 0x00E0, 0x0208, 0x007D
-FORMULA, NUMBER, RK, MULRK, BOOLERR = 0x0006, 0x0203, 0x027E, 0x00BD, 0x0205
+BOUNDSHEET = 0x0085
+FORMAT = 0x041E
+XF = 0x00E0
+ROW = 0x0208
+COLINFO = 0x007D
+FORMULA = 0x0006
+NUMBER = 0x0203
+RK = 0x027E
+MULRK = 0x00BD
+BOOLERR = 0x0205
 ERRORS = {0x00: "#NULL!", 0x07: "#DIV/0!", 0x0F: "#VALUE!", 0x17: "#REF!", 0x1D: "#NAME?", 0x24: "#NUM!", 0x2A: "#N/A"}
-HIDDEN_ROW, OUTLINE_LEVEL = 0x20, 0x07
+HIDDEN_ROW = 0x20
+OUTLINE_LEVEL = 0x07
 
 
 def xls_appearances(stream: bytes) -> list[Appearance]:

@@ -203,7 +203,8 @@ class Columns:
         empty: Collection[int] = (),
     ) -> Placement:
         """Settle the fields that several columns fit. An ``empty`` column loses to one with values."""
-        placement, by_hand = Placement(list(names)), self.by_hand(heads)
+        placement = Placement(list(names))
+        by_hand = self.by_hand(heads)
         ranks = [3 if place in by_hand else self.rank(head) for place, head in enumerate(heads)]
         for name in dict.fromkeys(name for name in names if name and name in self.columns):
             places = [place for place, found in enumerate(names) if found == name]

@@ -16,7 +16,8 @@ def text_rows(text: str) -> Iterator[tuple[Any, ...]]:
     first, _newline, rest = text.partition("\n")
     said = first.strip().strip('"').lower()
     if said.startswith("sep=") and len(said) in (4, 5):
-        separator, text = (said[4:] or "\t"), rest  # spreadsheets do not count this line either
+        separator = said[4:] or "\t"
+        text = rest  # spreadsheets do not count this line either
     else:
         separator = separator_of(text)
     yield from map(tuple, csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True))

@@ -53,7 +53,8 @@ class RowSorter:
     def __init__(self, heads: list[str], head_cells: Sequence[Any], free_text: Collection[int] = ()) -> None:
         """``free_text``: the columns in which «مجموع …» may be a name, such as that of an indicator."""
         self.free_text = free_text
-        self.heads, self.head_cells = heads, [cell for cell in head_cells if not is_nothing(cell)]
+        self.heads = heads
+        self.head_cells = [cell for cell in head_cells if not is_nothing(cell)]
         numbering = set(map(head_key, NUMBERING))
         self.numbering = {at for at, head in enumerate(heads) if head_key(head) in numbering}
         self.above: tuple[Any, ...] = ()

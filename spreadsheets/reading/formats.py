@@ -52,7 +52,8 @@ def number_format(code: str) -> NumberFormat | None:
     """Parse an Excel format code. None if it does not change what a number means."""
     if CONDITION.search(code):  # its unit depends on the value, so the stored number is the only certain one
         return None
-    pattern, literal = "", ""
+    pattern = ""
+    literal = ""
     for token in TOKEN.finditer(re.sub("general", "#", code, flags=re.IGNORECASE)):
         sign = token["sign"] or ""
         if sign == ";":
@@ -65,7 +66,8 @@ def number_format(code: str) -> NumberFormat | None:
         return None
     if "%" in pattern:
         return NumberFormat("%", 2)
-    scaling, unit = SCALING.search(pattern), unit_words(literal)
+    scaling = SCALING.search(pattern)
+    unit = unit_words(literal)
     if scaling or unit:
         return NumberFormat(unit, -3 * min(len(scaling[1]), 4) if scaling else 0)
     return NumberFormat(width=len(pattern)) if re.fullmatch("0{2,20}", pattern) else None

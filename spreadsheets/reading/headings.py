@@ -35,7 +35,8 @@ def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, i
     Records also name months, so those do not count. One known word does not outweigh a full row of words above it.
     """
     months = {name for name, column in columns.columns.items() if column.is_month}
-    scores, labels = [], []
+    scores = []
+    labels = []
     for row in islice(rows, SEARCHED):
         texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell)]
         known = {columns.named(text) for text in texts if len(text) < 200} - {None} - months
@@ -144,7 +145,8 @@ def is_lower_row(row: Sequence[Any], lower: Sequence[Any], columns: Columns) -> 
 def spread(upper: Sequence[Any], lower: Sequence[Any]) -> list[str]:
     """A group's heading for each of its columns. A text file has no merged cells, only blank ones."""
     texts: list[str] = []
-    has_merges, is_group = any(map(is_merged, upper)), False
+    has_merges = any(map(is_merged, upper))
+    is_group = False
     for cell, below in zip_longest(upper, lower):
         text = text_of(cell)
         is_covered = (is_merged(cell) and cell.is_across) if has_merges else is_group and bool(text_of(below))

@@ -13,7 +13,8 @@ from spreadsheets.reading.workbooks import Grid
 Attributes = list[tuple[str, str | None]]
 INVISIBLE = {"script", "style", "title", "xml"}
 BLOCKS = {"br", "p", "div", "caption", "li", "h1", "h2", "h3", "h4", "h5", "h6"}
-CELLS, ROW_ENDS = {"td", "th"}, {"tr", "table"}
+CELLS = {"td", "th"}
+ROW_ENDS = {"tr", "table"}
 HIDDEN = re.compile(r"display\s*:\s*none|visibility\s*:\s*(?:hidden|collapse)", re.IGNORECASE)
 CONTAINERS = {"table", "tbody", "div", "span"}
 NUMBER = re.compile(r"[\d,٬]+")
@@ -83,7 +84,8 @@ class Outline(HTMLParser):
 
     def handle_endtag(self, tag: str) -> None:
         if tag == "table" and self.open:
-            size, self.open = self.open.size, self.open.parent
+            size = self.open.size
+            self.open = self.open.parent
             if self.open and size:
                 self.open.largest_inside = max(self.open.largest_inside, size)
                 self.handle_data(tag)
@@ -102,7 +104,8 @@ class TableParser(HTMLParser):
 
     def __init__(self, inline: set[int], *, is_unicode: bool) -> None:
         super().__init__()
-        self.inline, self.is_unicode = inline, is_unicode
+        self.inline = inline
+        self.is_unicode = is_unicode
         self.tables_seen = self.inline_depth = 0
         self.hiding: list[str] = []
         self.hides_text = False
@@ -120,7 +123,8 @@ class TableParser(HTMLParser):
         if tag in self.hiding[:1]:
             self.hiding.append(tag)
         elif is_hidden and tag in CONTAINERS and not self.hiding:
-            self.hiding, self.hides_text = [tag], self.cell is not None
+            self.hiding = [tag]
+            self.hides_text = self.cell is not None
         if tag == "table":
             self.tables_seen += 1
             self.inline_depth += bool(self.inline_depth or (self.cell and self.tables_seen in self.inline))
@@ -137,7 +141,8 @@ class TableParser(HTMLParser):
             self.open_tables += 1
         elif tag == "tr" or (tag in CELLS and not self.is_in_row):
             self.add_row([])
-            self.is_in_row, self.column = True, 0
+            self.is_in_row = True
+            self.column = 0
             if is_hidden or self.hiding:
                 self.grid.hidden_rows.add(len(self.grid.rows) - 1)
         if tag in CELLS:
@@ -181,7 +186,9 @@ class TableParser(HTMLParser):
             self.grid.put(*self.cell, value)
         elif text and not self.is_in_row:
             self.add_row([value])
-        self.texts, self.cell, self.hides_text = [], None, False
+        self.texts = []
+        self.cell = None
+        self.hides_text = False
 
     def add_row(self, cells: list[str | Fault]) -> None:
         if len(self.grid.rows) >= MAX_ROWS + ABOVE:

@@ -27,7 +27,8 @@ ABOVE = 100  # title rows above the headings
 # Cells that hold something; a border is nothing. BI is the sixty-first column.
 FILLED = rb"[^>]*(?<!/)>(?!</)"
 FAR = rb'r="(?:[A-Z]{3,}|[C-Z][A-Z]|B[J-Z])\d+"'
-FAR_NAME, FAR_CELL = re.compile(FAR), re.compile(rb"<c [^>]*?" + FAR + FILLED)
+FAR_NAME = re.compile(FAR)
+FAR_CELL = re.compile(rb"<c [^>]*?" + FAR + FILLED)
 LOW_CELL = re.compile(rb'<c [^>]*?r="[A-Z]+(\d{5,9})"' + FILLED)
 # Records of XLS that hold a number, a text or a formula: kind, length, row, column, style.
 OLD_CELL = re.compile(
@@ -35,7 +36,8 @@ OLD_CELL = re.compile(
     rb"(..)(.)\x00.[\x00-\x0f]"
 )
 OLD_CELLS = {0x0006, 0x00BD, 0x00FD, 0x0203, 0x0204, 0x027E}  # the kinds of the same records
-OLD_PASSWORD, OLD_SHEET_START = 0x002F, 0x0809
+OLD_PASSWORD = 0x002F
+OLD_SHEET_START = 0x0809
 OLD_SHEETS = ("Workbook", "Book")
 REPEATED = re.compile(rb'number-(rows|columns)-repeated="(\d{2,9})"[^>]*(?<!/)>(?=[^/]*?(?:office:value|<text:p))')
 ENDINGS = (".xlsx", ".xls", ".ods", ".csv", ".tsv", ".tab", ".txt", ".html", ".htm")

@@ -63,7 +63,8 @@ def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
 def cell_formats(archive: zipfile.ZipFile) -> dict[str, NumberFormat]:
     """XLSX: the formats that change what a number means, by the index of the cell style."""
     styles: list[str] = []
-    codes, is_cell_style = {str(number): code for number, code in BUILT_IN.items()}, False
+    codes = {str(number): code for number, code in BUILT_IN.items()}
+    is_cell_style = False
     with suppress(KeyError):  # a workbook may have no styles
         for name, attributes in elements(archive, "xl/styles.xml"):
             if name == "numFmt" and not styles:
@@ -96,16 +97,21 @@ def is_notable(archive: zipfile.ZipFile, part: str) -> bool:
 
 class XlsxSheet:
     def __init__(self, styles: dict[str, NumberFormat]) -> None:
-        self.styles, self.appearance = styles, Appearance()
+        self.styles = styles
+        self.appearance = Appearance()
         self.row = self.column = -1
         self.cell: Attributes = {}
-        self.value, self.has_formula, self.in_value = "", False, False
+        self.value = ""
+        self.has_formula = False
+        self.in_value = False
 
     def start(self, name: str, attributes: Attributes) -> None:
         if name == "c":
             found = REFERENCE.fullmatch(attributes.get("r", ""))
             self.column = column_index(found[1]) if found else self.column + 1
-            self.cell, self.value, self.has_formula = attributes, "", False
+            self.cell = attributes
+            self.value = ""
+            self.has_formula = False
         elif name == "v":
             self.in_value = True
         elif name == "f":
@@ -128,7 +134,8 @@ class XlsxSheet:
         self.in_value = False
         if name != "c":
             return
-        position, kind = (self.row, self.column), self.cell.get("t", "n")
+        position = (self.row, self.column)
+        kind = self.cell.get("t", "n")
         if kind == "e":
             self.appearance.faults[position] = Fault(ERROR, self.value[:20])
         elif kind == "n" and not self.value and self.has_formula:
@@ -161,16 +168,19 @@ class OdsBook:
         self.rows = range(0)
         self.repeated_rows = 1
         self.cell: Attributes = {}
-        self.shown, self.in_comment = "", False
+        self.shown = ""
+        self.in_comment = False
 
     def start(self, name: str, attributes: Attributes) -> None:
         is_hidden = attributes.get("table:visibility", "visible") != "visible"
         if name in self.CELLS:
-            self.cell, self.shown = attributes, ""
+            self.cell = attributes
+            self.shown = ""
         elif name == "annotation":
             self.in_comment = True
         elif name == "table-row":
-            self.repeated_rows, self.column = int(attributes.get("table:number-rows-repeated", 1)), 0
+            self.repeated_rows = int(attributes.get("table:number-rows-repeated", 1))
+            self.column = 0
             self.rows = range(self.row, min(self.row + self.repeated_rows, MAX_ROWS + ABOVE))
             self.sheet.hidden_rows.update(self.rows if is_hidden else ())
             self.sheet.levels.update(dict.fromkeys(self.rows if self.level else (), self.level))
@@ -211,7 +221,8 @@ class OdsBook:
             self.sheet.formats.update({(row, column): found for row in self.rows for column in columns})
 
     def shown_format(self) -> NumberFormat | None:
-        kind, shown = self.cell.get("office:value-type"), to_latin(self.shown.strip())
+        kind = self.cell.get("office:value-type")
+        shown = to_latin(self.shown.strip())
         if kind == "percentage":
             return NumberFormat("%", 2)
         if kind not in ("float", "currency") or re.search(r"\dE[-+]?\d", shown):

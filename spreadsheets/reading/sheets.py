@@ -89,7 +89,8 @@ class Kind:
         table: Table | None = None,
     ) -> Placement:
         """Map headings to columns. The user's matches apply in any position."""
-        names, by_hand = columns.candidates(heads), columns.by_hand(heads)
+        names = columns.candidates(heads)
+        by_hand = columns.by_hand(heads)
         if self.before and self.before[0] in names:
             for place, head in enumerate(heads[: names.index(self.before[0])]):
                 other = self.before[1].get(head_key(re.sub(r"\(.*?\)|[%٪]", "", head)))
@@ -207,7 +208,8 @@ def find_sheets(source: Source, kinds: Sequence[Kind], matched: Matched, answers
         raise too_many_rows()
     unread = source.unread + [(name, _("You chose to skip it.")) for name in skipped]
     taken = chosen(found) | {one.name: False for one in found if one.head_row is not None}
-    sheets, refusal = [], nothing()
+    sheets = []
+    refusal = nothing()
     for one in found:
         if one.name not in taken:
             unread.append((one.name, _("Its headings do not match this import.")))
@@ -224,14 +226,16 @@ def find_sheets(source: Source, kinds: Sequence[Kind], matched: Matched, answers
             unread.append((one.name, error.messages[0]))
     if not sheets:
         raise refusal
-    sheets[0].unread, sheets[0].spare = unread, {name: first_rows(top.rows) for name, top in tops.items()}
+    sheets[0].unread = unread
+    sheets[0].spare = {name: first_rows(top.rows) for name, top in tops.items()}
     return sheets
 
 
 def best_kind(name: str, top: Grid, known: list[tuple[Kind, Columns]], answers: Mapping[str, str]) -> Found:
     """The kind that follows from the user's matches, else the one that fits best; the first wins a tie."""
     row = answers.get(heading_key(name), "")
-    head_row, found = int(row) if row.isdecimal() else None, []
+    head_row = int(row) if row.isdecimal() else None
+    found = []
     for kind, columns in [pair for pair in known if pair[0].name == answers.get(kind_key(name))] or known:
         heads = find_headings(top.rows, columns, head_row).texts
         placement = kind.arranged(heads, columns)

@@ -32,7 +32,8 @@ def parse_ranges(text: str) -> list[tuple[int, int]]:
 
 def rows_to_skip(table: Table, text: str) -> set[int]:
     """Return the table's rows that the text names. Raises ValidationError if no record is left."""
-    ranges, numbers = parse_ranges(text)[::-1], set()
+    ranges = parse_ranges(text)[::-1]
+    numbers = set()
     for number in sorted({*dict(table.rows), *dict(table.bands), *dict(table.passed), *table.stray}):
         while ranges and ranges[-1][1] < number:
             ranges.pop()
@@ -45,7 +46,9 @@ def rows_to_skip(table: Table, text: str) -> set[int]:
 
 def without_skipped(table: Table) -> Table:
     """A merged cell that starts in a skipped row moves to its first remaining row."""
-    rows, originals, started = [], {}, set[int]()
+    rows = []
+    originals = {}
+    started = set[int]()
     for number, cells in table.rows:
         if number in table.to_skip:
             originals[number] = cells

@@ -31,7 +31,8 @@ from spreadsheets.reading.html_table import html_grid
 from spreadsheets.reading.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
 from spreadsheets.reading.workbooks import Book, Grid
 
-LOOKED_AT, SAMPLES = 20, 3  # rows, and values that show what a column holds
+LOOKED_AT = 20  # rows
+SAMPLES = 3  # values that show what a column holds
 logger = logging.getLogger(__name__)
 BOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 Row = tuple[int, tuple[Any, ...]]
@@ -75,7 +76,9 @@ class Table:
         return sorted((dict(self.rows) | self.originals).items())
 
     def place(self, columns: Columns, placement: Placement) -> None:
-        self.columns, self.placement, self.names = columns, placement, placement.names
+        self.columns = columns
+        self.placement = placement
+        self.names = placement.names
 
     @property
     def unknown(self) -> list[str]:
@@ -106,7 +109,8 @@ class Table:
             beyond = [cells[at][:40] for cells in below if at >= len(self.heads) and cells[at]]
             samples = self.samples(at) or beyond[:SAMPLES]
             if head or at >= len(self.heads) or self.column(at):
-                title, chosen = head or f"[{column_letter(at)}]", "" if name in (None, PASSED) else name
+                title = head or f"[{column_letter(at)}]"
+                chosen = "" if name in (None, PASSED) else name
                 shown.append({"place": at, "head": title, "name": chosen, "samples": samples})
         return shown
 
@@ -207,12 +211,14 @@ def text_grid(content: bytes) -> Grid:
 
 
 def table_of(grid: Grid, columns: Columns, head_row: int | None = None) -> Table:
-    rows, headings = grid.rows, find_headings(grid.rows, columns, head_row)
+    rows = grid.rows
+    headings = find_headings(grid.rows, columns, head_row)
     if any(is_lost(cell) for row in rows[: headings.last + 1] for cell in row):  # a title may have named the unit
         raise Fault(LOST).refusal()
     if not headings.texts:
         raise nothing()
-    heads, last = headings.texts, headings.last
+    heads = headings.texts
+    last = headings.last
     if len(heads) > MAX_COLUMNS:
         raise too_many_rows()
     table = Table(heads, [], last + 1, hidden_columns=sorted(at for at in grid.hidden_columns if at < len(heads)))
@@ -238,7 +244,8 @@ def sort_rows(table: Table, grid: Grid, start: int) -> None:
     columns = table.columns.columns
     free_text = {at for at, name in enumerate(table.names) if name in columns and columns[name].may_name_a_sum}
     head_cells = grid.rows[table.head_row - 1] if table.head_row else []
-    width, sorter = len(table.heads), RowSorter(table.heads, head_cells, free_text)
+    width = len(table.heads)
+    sorter = RowSorter(table.heads, head_cells, free_text)
     unnamed = [at for at, head in enumerate(table.heads) if not head]
     for number, row in enumerate(grid.rows[start:], start + 1):
         cells = tuple(row[:width])

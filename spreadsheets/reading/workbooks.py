@@ -47,7 +47,8 @@ class Grid:
         """Mark each covered cell with the value that it shows."""
         budget = MAX_ROWS * MAX_COLUMNS  # only ranges that overlap can exceed it
         for (top, left), (bottom, right) in ranges:
-            rows, columns = range(top, min(bottom + 1, len(self.rows))), range(left, min(right + 1, MAX_COLUMNS))
+            rows = range(top, min(bottom + 1, len(self.rows)))
+            columns = range(left, min(right + 1, MAX_COLUMNS))
             budget -= len(rows) * max(len(columns), 1)
             if budget < 0:
                 raise too_many_rows()

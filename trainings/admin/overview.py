@@ -24,7 +24,9 @@ MILLION = Decimal(1_000_000)
 
 
 def course_context(request: HttpRequest, course: Course, tab: str) -> dict[str, Any]:
-    user, register, now = request.user, Register(course), timezone.now()
+    user = request.user
+    register = Register(course)
+    now = timezone.now()
     accounts = accounts_for(register.everybody) if user.has_perm("dues.view_payment") else {}
     coming = [one for one in register.sessions if one.ends > now] if course.is_open else []
     completed = sum(row.state == Enrolment.State.COMPLETED for row in register.enrolled)

@@ -66,7 +66,8 @@ def pattern_preview(request: HttpRequest) -> HttpResponse:
     if not form.is_valid():
         return HttpResponse(content_type="text/plain")
     pattern = form.cleaned_data
-    held, first = days_of(pattern), pattern["first_on"]
+    held = days_of(pattern)
+    first = pattern["first_on"]
     span = (first + dt.timedelta(days=offset) for offset in range((held[-1] - first).days + 1))
     days = [(day, holiday_name(day), day in held) for day in span if day.weekday() in pattern["weekdays"]]
     context = {"days": days, "count": len(held), "hours": hours_of(pattern)}

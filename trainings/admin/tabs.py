@@ -86,7 +86,8 @@ class CorrectionForm(forms.Form):
 @for_who_may(CORRECT)
 def course_result(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     course = get_object_or_404(Course.objects.visible_to(request.user), pk=pk, state=Course.State.CLOSED)
-    enrolment, sessions = get_object_or_404(course.enrolments, number=number), list(course.sessions.all())
+    enrolment = get_object_or_404(course.enrolments, number=number)
+    sessions = list(course.sessions.all())
     counts = {"needed": localised(course.sessions_needed(len(sessions))), "all": localised(len(sessions))}
     consequences = [
         _("A certificate needs %(needed)s of %(all)s sessions.") % counts,
@@ -94,7 +95,8 @@ def course_result(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     ]
     if enrolment.state in enrolment.OVER:
         consequences += [_("This person had no place. Recording their attendance gives them one, and any fee applies.")]
-    by, done = signed_in_user(request), _("The result of %(person)s is “%(result)s”.")
+    by = signed_in_user(request)
+    done = _("The result of %(person)s is “%(result)s”.")
     return confirm_step(
         request,
         model=Course,

@@ -38,8 +38,10 @@ class VacancyRecord(ReadOnlyAdmin):
         def link(page: str, label: str, **options: Any) -> Action:
             return action(page, label, url=reverse(f"trainings:job_{page}", args=[obj.number]), **options)
 
-        action, is_open = partial(Action, permission=CHANGE), obj.state == Vacancy.State.OPEN
-        mistake, is_unused = admin_url(obj, "mistake"), not obj.applications.originals().exists()
+        action = partial(Action, permission=CHANGE)
+        is_open = obj.state == Vacancy.State.OPEN
+        mistake = admin_url(obj, "mistake")
+        is_unused = not obj.applications.originals().exists()
         return [
             link("close", _("Close vacancy") if is_open else _("Correct the figures"), is_primary=is_open),
             link("edit", _("Edit"), is_offered=is_open),

@@ -13,7 +13,8 @@ def entry_of(session: CourseSession) -> Any:
     """One session: its UID never changes, each change of the course raises its SEQUENCE; never the online address."""
     from icalendar import Event  # noqa: PLC0415  (slow to import, needed for calendars only)
 
-    course, entry = session.course, Event()
+    course = session.course
+    entry = Event()
     entry.add("uid", uid_of(course, session.pk))
     entry.add("sequence", course.row_version)
     entry.add("dtstamp", course.changed_at)

@@ -29,7 +29,8 @@ def as_recipients(users: Iterable[User]) -> list[Recipient]:
 
 def told_of_place(enrolment: Enrolment, topic: Topic = Topic.JOBS) -> list[Recipient]:
     """The learner. For one without an address: the firm that enrolled them, else the member of staff who did."""
-    learner, by = enrolment.learner, enrolment.enrolled_by
+    learner = enrolment.learner
+    by = enrolment.enrolled_by
     if learner.is_removed or enrolment.course.is_retrospective:
         return []
     if addresses := learner.addresses:

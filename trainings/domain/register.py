@@ -19,7 +19,8 @@ def by_name(enrolments: Iterable[Any]) -> list[Any]:
 
 
 def current_session(sessions: list[CourseSession]) -> CourseSession:
-    now, held = timezone.now(), [one for one in sessions if one.day <= today()]
+    now = timezone.now()
+    held = [one for one in sessions if one.day <= today()]
     return next((one for one in held if one.ends > now), held[-1] if held else sessions[0])
 
 
@@ -41,14 +42,17 @@ class Register:
         for row in self.enrolled:
             row.marks = [(session, marks.get((row.pk, session.pk))) for session in self.sessions]
             known = [mark.is_present for _session, mark in row.marks if mark]
-            row.recorded, row.attended = len(known), sum(known)
+            row.recorded = len(known)
+            row.attended = sum(known)
             row.needs = max(self.needed - row.attended, 0)
             row.spare = len(self.sessions) - row.recorded - row.needs  # how many more they can miss
         for session in self.sessions:
             taken = [marks[row.pk, session.pk] for row in self.enrolled if (row.pk, session.pk) in marks]
-            session.recorded, session.present = len(taken), sum(mark.is_present for mark in taken)
+            session.recorded = len(taken)
+            session.present = sum(mark.is_present for mark in taken)
             session.by_teacher = sum(mark.by_teacher for mark in taken)
-            session.is_due, session.is_today = session.day <= today(), session.day == today()
+            session.is_due = session.day <= today()
+            session.is_today = session.day == today()
 
     @property
     def rate(self) -> int | None:

@@ -9,7 +9,8 @@ from django.utils.translation import gettext_lazy as _
 from core.admin.admin import ListedAdmin
 
 FIELD = "fee_applies_to"
-NEWCOMERS, EVERYONE = "new", "all"
+NEWCOMERS = "new"
+EVERYONE = "all"
 
 
 class FeeChangeForm(forms.Form):

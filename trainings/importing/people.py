@@ -41,7 +41,9 @@ from trainings.models import Course, Enrolment, Learner
 from trainings.services.batches import enrol_many, free_places, refusals
 from trainings.services.places import require_registration
 
-MOST_ROWS, LONGEST_NAME, MOST_NAMED = 5_000, 120, 10
+MOST_ROWS = 5_000
+LONGEST_NAME = 120
+MOST_NAMED = 10
 may_enrol = permission_required("trainings.enrol_learner", raise_exception=True)
 
 
@@ -198,7 +200,8 @@ def refuse_twins(people: list[Person]) -> None:
 def look_ahead(people: list[Person], course: Course) -> None:
     """Predict each outcome: already enrolled, placed or waitlisted. Exceeding a firm's quota is an error."""
     inside = set(course.enrolments.exclude(state__in=Enrolment.OVER).values_list("learner_id", flat=True))
-    known, new = known_learners(people), []
+    known = known_learners(people)
+    new = []
     for one in people:
         one.learner = known.get(one.contact or (one.firm and one.firm.pk, one.full_name))
         if one.learner in inside:
@@ -215,7 +218,8 @@ def look_ahead(people: list[Person], course: Course) -> None:
 def compare_names(people: list[Person]) -> None:
     """Somebody who is known keeps their name, so the preview says where the file has another one."""
     ids = [one.learner for one in people if one.learner]
-    names, free = dict(Learner.objects.filter(pk__in=ids).values_list("pk", "full_name")), renamable(ids)
+    names = dict(Learner.objects.filter(pk__in=ids).values_list("pk", "full_name"))
+    free = renamable(ids)
     for one in people:
         if one.learner and one.learner not in free and not is_same_name(names[one.learner], one.full_name):
             one.line.warn(_("These contact details are registered under a different name, which will be kept."))

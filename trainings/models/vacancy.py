@@ -23,7 +23,8 @@ from persian.jalali import today
 from persian.wording import gettext_lazy as _
 from persian.wording import pgettext_lazy
 
-READ, CHANGE = "trainings.view_vacancy", "trainings.change_vacancy"
+READ = "trainings.view_vacancy"
+CHANGE = "trainings.change_vacancy"
 MOST_PLACES = 500
 UNNAMED_POSTER = _("A member of the cluster")
 

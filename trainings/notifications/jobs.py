@@ -56,13 +56,15 @@ def tell_of_vacancy(vacancy: Vacancy, learners: Iterable[Learner], told: dict[in
 
     The key names the address: nobody is told twice, whatever they asked for where.
     """
-    cluster, told = Cluster.objects.first(), told or {}
+    cluster = Cluster.objects.first()
+    told = told or {}
     due = [learner for learner in learners if can_reach(learner.address) and not told.get(learner.pk)]
     return queue([job_alert(vacancy, learner, cluster, is_update=learner.pk in told) for learner in due]).queued
 
 
 def job_alert(vacancy: Vacancy, learner: Learner, cluster: Cluster | None, *, is_update: bool) -> Message:
-    stop_url, revision = absolute_lazy("trainings:jobs_stop", stop_token(learner)), revision_of(vacancy)
+    stop_url = absolute_lazy("trainings:jobs_stop", stop_token(learner))
+    revision = revision_of(vacancy)
     prefix = update_prefix(vacancy) if is_update else f"vacancy/{vacancy.pk}/{revision}"
     with translation.override(learner.language):
         subject = _("%(kind)s: %(title)s") % {"kind": capfirst(vacancy.get_kind_display()), "title": vacancy}
@@ -105,7 +107,9 @@ def tell_applicants(vacancy: Vacancy, applications: Iterable[Application], *, is
 
     ``is_over``: only its last day has passed, and the employer has not decided yet.
     """
-    cluster, made, unreachable = Cluster.objects.first(), [], 0
+    cluster = Cluster.objects.first()
+    made = []
+    unreachable = 0
     for application in applications:
         prefix = f"{letters_of(application)}update/"
         Message.objects.about(application).filter(key__startswith=prefix).drop(Message.DropReason.SUPERSEDED)
@@ -130,7 +134,8 @@ def tell_applicants(vacancy: Vacancy, applications: Iterable[Application], *, is
     return queue(made, unreachable=names if unreachable else [])
 
 
-TO_READ, COPY = gettext_lazy("New application: %(title)s"), gettext_lazy("Your application: %(title)s")
+TO_READ = gettext_lazy("New application: %(title)s")
+COPY = gettext_lazy("Your application: %(title)s")
 
 
 def letters_of(application: Application) -> str:
@@ -164,7 +169,8 @@ def write_to(application: Application, address: str, language: str, *, part: str
 
 
 def pass_reply_on(reply: ApplicationReply) -> Outcome:
-    application, answer_to = reply.application, reply.by.email or reply.by.mobile
+    application = reply.application
+    answer_to = reply.by.email or reply.by.mobile
     made = letter(
         application.contact,
         "trainings/email/application_reply",

@@ -57,7 +57,8 @@ def enrolment_of(message: Message) -> Enrolment | None:
 
 
 def is_place_as_described(message: Message) -> bool:
-    enrolment, occasion = enrolment_of(message), message.facts["occasion"]
+    enrolment = enrolment_of(message)
+    occasion = message.facts["occasion"]
     if enrolment is None:
         return False
     if occasion == "cancelled":

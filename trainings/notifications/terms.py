@@ -50,7 +50,8 @@ def untold_of(course: Course, sessions: list[CourseSession]) -> list[Untold]:
         for rows in (course.enrolments.live(), invitations)
     )
     rows = list(enrolled.union(invited, all=True).order_by())
-    facts, told = facts_of(course, sessions), CourseTerms.objects.in_bulk({row[0] for row in rows})
+    facts = facts_of(course, sessions)
+    told = CourseTerms.objects.in_bulk({row[0] for row in rows})
     counts = Counter((pk, *own_fees(told[pk], course, was, fee)) for pk, was, fee in rows)
     found = [
         Untold(told[pk], people, changes_between(with_fee(told[pk].facts, was), with_fee(facts, fee)), (was, fee))

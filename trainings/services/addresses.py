@@ -79,7 +79,8 @@ def is_successors(learner: Learner, change: AddressChange) -> bool:
 
 def move_learner(change: AddressChange) -> None:
     """If the new address is not verified yet, or is that of a second row, the row falls back on the account's."""
-    field, rows = "email" if change.is_email else "mobile", Learner.objects.select_for_update(of=("self",))
+    field = "email" if change.is_email else "mobile"
+    rows = Learner.objects.select_for_update(of=("self",))
     tied = rows.filter(user=change.user).first()
     if tied and is_successors(tied, change):
         Learner.objects.filter(pk=tied.pk).update(user=None)

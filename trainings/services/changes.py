@@ -76,7 +76,8 @@ def postpone_closing_day(course: Course, former_start: dt.date | None) -> dt.dat
 
     Returns the new closing day, if there is one.
     """
-    stored, one_day = lock_course(course), dt.timedelta(days=1)
+    stored = lock_course(course)
+    one_day = dt.timedelta(days=1)
     if stored.state not in (Course.State.DRAFT, Course.State.OPEN) or not (former_start and stored.starts_on):
         return None
     if stored.starts_on <= former_start or stored.closes_on != former_start - one_day:
@@ -97,7 +98,8 @@ def announce_changes(*, course: Course, by: User | None) -> Outcome:
     course = lock_course(course)
     if course.state not in HELD:
         return Outcome()
-    sessions, outcome = list(course.sessions.all()), tell_teacher(course, CHANGED)
+    sessions = list(course.sessions.all())
+    outcome = tell_teacher(course, CHANGED)
     terms = terms_of(course, sessions)
     for untold in untold_of(course, sessions):
         told = course.enrolments.live().filter(told=untold.terms).select_related("learner", "enrolled_by", "firm")

@@ -43,5 +43,6 @@ def let_fee_stand(enrolment: Enrolment, answer: bool | None = None) -> None:
     if enrolment.attendances.filter(is_present=True).exists():
         enrolment.fee_stands = True
     elif withdrawals([enrolment])[enrolment.pk].is_undecided:
-        enrolment.fee_stands, enrolment.is_fee_undecided = answer is not False, answer is None
+        enrolment.fee_stands = answer is not False
+        enrolment.is_fee_undecided = answer is None
     enrolment.save(update_fields=["fee_stands", "is_fee_undecided"])

@@ -30,7 +30,8 @@ def publish_hires(*, closed_on: dt.date, is_sample: bool = False) -> bool:
         return False
     lock_hires()
     closed = Vacancy.objects.filter(closed_on__range=year_bounds(year_of(closed_on)), is_sample=is_sample)
-    batch, counted_on = _safe(_unpublished(closed)), closed.aggregate(last=Max("closed_on"))["last"]
+    batch = _safe(_unpublished(closed))
+    counted_on = closed.aggregate(last=Max("closed_on"))["last"]
     for row in batch:
         row.counted_on = counted_on
     PublishedHires.objects.bulk_create(batch)

@@ -34,7 +34,8 @@ def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: Us
     """
     enrolment = places.lock_enrolment(enrolment)
     lock_enrolments([enrolment.pk])
-    course, old = enrolment.course, enrolment.state
+    course = enrolment.course
+    old = enrolment.state
     if course.state != Course.State.CLOSED or enrolment.learner.is_removed or not is_latest(enrolment):
         raise ValidationError(_("This enrolment has no result to correct."), code="state")
     why = required_reason(why)
@@ -50,7 +51,8 @@ def correct_result(*, enrolment: Enrolment, attended: set[int], why: str, by: Us
         _give_place(enrolment, by)
     elif new in Enrolment.OVER and old not in Enrolment.OVER:
         _free_place(course, by)
-    enrolment.state, enrolment.is_fee_undecided = new, False
+    enrolment.state = new
+    enrolment.is_fee_undecided = False
     enrolment.fee_stands &= count > 0
     enrolment.save(update_fields=["state", "ended_at", "fee_stands", "is_fee_undecided"])
     record_change(enrolment, by=by, old=old, new=enrolment.state, why=why)

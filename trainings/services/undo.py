@@ -58,7 +58,8 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str, why: 
     If its place has gone to somebody else, staff add one; a learner or a firm waits at the old position.
     """
     enrolment = places.lock_enrolment(enrolment)
-    course, is_staff = enrolment.course, door == Enrolment.Door.STAFF
+    course = enrolment.course
+    is_staff = door == Enrolment.Door.STAFF
     if enrolment.state in Enrolment.LIVE:
         return enrolment
     if is_staff:
@@ -73,7 +74,8 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str, why: 
     had_place = ending is not None and ending.old == State.CONFIRMED
     has_place = had_place and (places.take_place(course) or (is_staff and places.add_place(course, by)))
     enrolment.times_restored += 1
-    enrolment.retained_fee, enrolment.ended_at = 0, None
+    enrolment.retained_fee = 0
+    enrolment.ended_at = None
     enrolment.fee_stands &= not has_place
     enrolment.save(update_fields=["times_restored", "retained_fee", "fee_stands"])
     places.move(enrolment, State.CONFIRMED if has_place else State.WAITING, by=by, why=why or "enrolment restored")
@@ -86,7 +88,8 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str, why: 
 @transaction.atomic
 def reinstate_course(*, course: Course, by: User, why: str = "") -> Outcome:
     """Undo a cancellation. Everybody keeps their place or position, and is notified. Idempotent."""
-    course, now = places.lock_course(course), timezone.now()
+    course = places.lock_course(course)
+    now = timezone.now()
     if not course.is_cancelled:
         return Outcome()
     state = Course.State.RUNNING if course.starts_on and course.starts_on <= today() else Course.State.OPEN
@@ -118,7 +121,8 @@ def reinstate_course(*, course: Course, by: User, why: str = "") -> Outcome:
 
 
 def _invite_again(course: Course) -> Outcome:
-    invited, outcome = open_invitations(course), Outcome()
+    invited = open_invitations(course)
+    outcome = Outcome()
     terms = terms_of(course, list(course.sessions.all()))
     for request in invited.select_related("firm"):
         outcome += tell_invited_of_reinstatement(request, terms)

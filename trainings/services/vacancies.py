@@ -68,7 +68,8 @@ def prolong_and_tell(*, vacancy: Vacancy, by: User) -> tuple[Vacancy, Outcome]:
         raise ValidationError(
             _("This vacancy is already closed. Post a new one if you are hiring again."), code="closed"
         )
-    old, vacancy.last_day = vacancy.last_day, max(vacancy.last_day, today()) + LONGER
+    old = vacancy.last_day
+    vacancy.last_day = max(vacancy.last_day, today()) + LONGER
     vacancy.asked_at = None
     keep(vacancy, "last_day", "asked_at")
     record_change(vacancy, by=by, old=State.OPEN, new=State.OPEN, why=f"{old} → {vacancy.last_day}")
@@ -89,7 +90,9 @@ def tell_of_change(vacancy: Vacancy) -> Outcome:
 def mark_revised(vacancy: Vacancy) -> None:
     """Drop the unsent messages to learners, and have the worker go through the learners again."""
     notices.messages_to_learners(vacancy).drop(Message.DropReason.SUPERSEDED)
-    vacancy.revised_at, vacancy.told_up_to, vacancy.told_at = timezone.now(), 0, None
+    vacancy.revised_at = timezone.now()
+    vacancy.told_up_to = 0
+    vacancy.told_at = None
     vacancy.save(update_fields=["revised_at", "told_up_to", "told_at"])
 
 
@@ -135,13 +138,16 @@ def close_and_tell(
     *, vacancy: Vacancy, taken_on: int, from_course: int, people: set[Any] | None = None, by: User
 ) -> tuple[Vacancy, Outcome]:
     """``close_vacancy()``, with what was queued. After a correction only those newly hired are notified."""
-    vacancy, people = lock_vacancy(vacancy), people or set()
+    vacancy = lock_vacancy(vacancy)
+    people = people or set()
     check_outcome(taken_on, from_course, len(people))
     learners_know = vacancy.state == State.CLOSED or vacancy.is_paused
     applicants_know = vacancy.state == State.CLOSED or is_announced_as_off(vacancy)
     hired = list(vacancy.applications.filter(pk__in=people, is_taken_on=False).values_list("pk", flat=True))
-    old, vacancy.state = vacancy.state, State.CLOSED
-    vacancy.taken_on, vacancy.from_course = taken_on, from_course
+    old = vacancy.state
+    vacancy.state = State.CLOSED
+    vacancy.taken_on = taken_on
+    vacancy.from_course = from_course
     vacancy.closed_on = vacancy.closed_on or today()
     keep(vacancy, "state", "taken_on", "from_course", "closed_on")
     for is_taken_on, rows in (
@@ -170,7 +176,10 @@ def reopen_vacancy(*, vacancy: Vacancy, why: str, by: User) -> Outcome:
     lock_hires()
     vacancy = lock_vacancy(vacancy)
     check_reopening(vacancy)
-    vacancy.state, vacancy.taken_on, vacancy.from_course, vacancy.closed_on = State.OPEN, None, None, None
+    vacancy.state = State.OPEN
+    vacancy.taken_on = None
+    vacancy.from_course = None
+    vacancy.closed_on = None
     vacancy.is_paused = vacancy.firm is not None and vacancy.firm.state != Firm.State.ACTIVE
     vacancy.asked_at = timezone.now() if vacancy.last_day < today() else None
     keep(vacancy, "state", "taken_on", "from_course", "closed_on", "is_paused", "asked_at")

@@ -33,10 +33,12 @@ def check_fee_choice(enrolment: Enrolment) -> None:
 @transaction.atomic
 def decide_fee(*, enrolment: Enrolment, stands: bool, why: str, by: User) -> None:
     """Decide whether the fee outlasts a withdrawal, or correct that. Idempotent."""
-    enrolment, why = places.lock_enrolment(enrolment), required_reason(why)
+    enrolment = places.lock_enrolment(enrolment)
+    why = required_reason(why)
     check_fee_choice(enrolment)
     if enrolment.is_fee_undecided or enrolment.fee_stands != stands:
-        enrolment.fee_stands, enrolment.is_fee_undecided = stands, False
+        enrolment.fee_stands = stands
+        enrolment.is_fee_undecided = False
         enrolment.save(update_fields=["fee_stands", "is_fee_undecided"])
         record_change(enrolment, by=by, old="", new="fee recalculated", why=why)
         tell(enrolment, FEE_DECIDED, at=timezone.now().isoformat())
@@ -53,7 +55,8 @@ def check_demotion(enrolment: Enrolment) -> None:
 @transaction.atomic
 def demote(*, enrolment: Enrolment, why: str, by: User, removes_place: bool = False) -> None:
     """Undo ``promote()``: the learner waits at the old position. ``removes_place`` undoes its ``adds_place``."""
-    enrolment, why = places.lock_enrolment(enrolment), required_reason(why)
+    enrolment = places.lock_enrolment(enrolment)
+    why = required_reason(why)
     check_demotion(enrolment)
     course = enrolment.course
     if removes_place and course.seats == 1:
@@ -70,6 +73,8 @@ def demote(*, enrolment: Enrolment, why: str, by: User, removes_place: bool = Fa
 
 def remove_place(course: Course, by: User) -> None:
     """Take a free place off a locked course, before it can be offered."""
-    course.seats, course.row_version, course.changed_at = course.seats - 1, course.row_version + 1, timezone.now()
+    course.seats = course.seats - 1
+    course.row_version = course.row_version + 1
+    course.changed_at = timezone.now()
     course.save(update_fields=["seats", "row_version", "changed_at"])
     record_change(course, by=by, old=f"{course.seats + 1} seats", new=f"{course.seats} seats")

@@ -10,7 +10,8 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 
 from accounts.notifications.letters import write_code
 
-PENDING, VERIFIED = "links.pending", "links.verified"
+PENDING = "links.pending"
+VERIFIED = "links.verified"
 VERIFIED_FOR = dt.timedelta(hours=12)
 
 

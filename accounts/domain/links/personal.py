@@ -32,7 +32,9 @@ class LinkRefusedError(Exception):
 
     def __init__(self, reason: Refusal, text: Any = "", holders: Iterable["Holder"] = ()) -> None:
         super().__init__(reason.value)
-        self.reason, self.text, self.holders = reason, text or reason.label, list(holders)
+        self.reason = reason
+        self.text = text or reason.label
+        self.holders = list(holders)
 
 
 @dataclass(frozen=True)
@@ -123,7 +125,8 @@ def as_holders(people: Iterable[Any]) -> list[Holder]:
     found = []
     for person in people:
         if person is None or isinstance(person, str):
-            user, addresses = None, [person]
+            user = None
+            addresses = [person]
         else:
             user = person if isinstance(person, User) else person.user
             addresses = [*((user.email, user.mobile) if user else ()), getattr(person, "address", "")]

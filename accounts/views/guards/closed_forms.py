@@ -48,7 +48,8 @@ def typed_values(request: HttpRequest, form: BaseForm | None = None) -> list[Typ
         labels = {box.html_name: str(box.label) for box in boxes if box.widget_type != "checkbox"}
         left_out = {box.html_name for box in form} - set(labels)
     else:
-        labels, left_out = {}, set()
+        labels = {}
+        left_out = set()
     found = [
         TypedValue(text, labels.get(name, ""))
         for name, texts in request.POST.lists()

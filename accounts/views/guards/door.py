@@ -22,7 +22,8 @@ from accounts.views.guards.link_pages import refusal_page
 from accounts.views.guards.throttle import too_many
 
 __all__ = ["CodeForm", "StartForm"]  # released names
-PROVED, MOST_PROVED = "accounts.proved", 20  # session key for contacts verified in this browser
+PROVED = "accounts.proved"  # session key for contacts verified in this browser
+MOST_PROVED = 20
 
 
 def prove(request: HttpRequest, proof: ContactProof, form: CodeForm, may: Callable[..., bool]) -> bool:
@@ -107,7 +108,8 @@ def with_draft(
                 return closed_page(request, draft)
             if draft.sent_at:
                 return sent_page(draft)
-            request.draft, request.is_proved = draft, is_proved
+            request.draft = draft
+            request.is_proved = is_proved
             if request.method == "POST" and is_proved and not draft.confirmed_at and confirm_contact(draft):
                 remember(request, draft)
             try:

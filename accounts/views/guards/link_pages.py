@@ -16,7 +16,8 @@ from accounts.views.guards.throttle import STRANGERS, Throttle, too_many
 from post.channels import can_send_messages
 
 View = Callable[..., HttpResponse]
-STEP, PREFIX = "identify_step", "identify"
+STEP = "identify_step"
+PREFIX = "identify"
 STATUS = {Refusal.INVALID: 404, Refusal.GONE: 404, Refusal.EXPIRED: 410}
 throttle = Throttle("links", {"begin": STRANGERS["begin"], "code": "300/10m/ip,5/10m/key,20/d/key"})
 

@@ -17,7 +17,8 @@ if TYPE_CHECKING:
 
 KEPT_FOR = 24 * 60 * 60  # seconds
 LONGEST = 1_000_000  # characters
-SENDER, KEY = "typed_by", "kept_form"
+SENDER = "typed_by"
+KEY = "kept_form"
 OF_THE_PAGE = {"csrfmiddlewaretoken", SENDER, KEY}
 SECRET = re.compile(r"(^|-)(code|otp)$|password", re.IGNORECASE)
 WORDS = re.compile(r"\w\s+\w|[^\x00-\x7f]")  # what a person wrote, not a key or a number

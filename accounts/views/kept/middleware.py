@@ -51,7 +51,8 @@ def leads_to_sign_in(response: HttpResponse) -> bool:
 
 def ask_to_sign_in(request: HttpRequest) -> HttpResponse | None:
     """Save the form and redirect to it through sign-in. None if there is nothing to save."""
-    sender, form = forms.sender_of(request.POST), forms.read_form(request)
+    sender = forms.sender_of(request.POST)
+    form = forms.read_form(request)
     if sender is None or form is None:
         return None
     forms.keep(form, sender)

@@ -38,7 +38,8 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """
     context: dict[str, object] = {"here": request.get_full_path()}
     if reason == REASON_NO_CSRF_COOKIE or reason.startswith("CSRF token"):
-        sender, form = forms.sender_of(request.POST), forms.read_form(request)
+        sender = forms.sender_of(request.POST)
+        form = forms.read_form(request)
         if not request.user.is_authenticated and (answer := ask_to_sign_in(request)):
             return answer
         if sender and form and sender != request.user.pk:

@@ -11,7 +11,8 @@ from django.http import HttpRequest, HttpResponseBase
 
 from accounts.models import User
 
-COOKIE, SALT = "known_browser", "accounts.known_browser"
+COOKIE = "known_browser"
+SALT = "accounts.known_browser"
 KEPT_FOR = 365 * 24 * 60 * 60  # seconds
 MOST_PEOPLE = 10  # per browser, as in a classroom; the oldest is dropped first
 

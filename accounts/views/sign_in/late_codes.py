@@ -32,7 +32,8 @@ def explained(
 
     @wraps(view)
     def page(request: HttpRequest) -> HttpResponseBase:
-        before, proofs = len(messages.get_messages(request)), request.session.get(PROOFS)
+        before = len(messages.get_messages(request))
+        proofs = request.session.get(PROOFS)
         response = view(request)
         is_back = urlsplit(response.headers.get("Location", "")).path in {reverse(name) for name in BEGINNINGS}
         is_in = request.session.get(PROOFS) not in (None, proofs)

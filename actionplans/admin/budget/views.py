@@ -47,7 +47,8 @@ def budget(request: HttpRequest) -> HttpResponse:
 
 @for_who_may(["actionplans.view_funding", "actionplans.add_payment"])
 def record_payment(request: HttpRequest) -> HttpResponse:
-    year, user = chosen_year(request), signed_in_user(request)
+    year = chosen_year(request)
+    user = signed_in_user(request)
     plans = year_budget(year, user) if year else []
     payable = [line for row in plans for line in row.lines if line.outstanding]
     hints = [LinePaymentForm.hint]

@@ -102,7 +102,9 @@ class ReadingRowForm(Refusable):
 
     def __init__(self, data: Any = None, *, line: IndicatorLine) -> None:
         super().__init__(data, prefix=f"i{line.indicator.pk}", auto_id="%s", use_required_attribute=False)
-        self.line, self.plan, self.title = line, line.indicator.plan, line.title
+        self.line = line
+        self.plan = line.indicator.plan
+        self.title = line.title
         self.kept: list[StoredFile] = []
         self.refused_files: list[str] = []
         for name, label in self.LABELS.items():
@@ -142,7 +144,8 @@ class ReadingRowForm(Refusable):
     @transaction.atomic
     def save(self, *, as_of: dt.date, key: str, by: User) -> None:
         """Idempotent for the same page and values. Raises ValidationError."""
-        value, note = self.cleaned_data["value"], self.cleaned_data["note"]
+        value = self.cleaned_data["value"]
+        note = self.cleaned_data["note"]
         files = sorted(file.sha256 for file in self.kept)
         if claim("record reading", key, self.prefix, as_of, value, note, *files, user=by).is_first:
             refuse_answered(self.taken, self.asked_to_take)

@@ -54,7 +54,8 @@ class Submission:
 
 def open_spans(plan: ActionPlan) -> Spans:
     """The days of open months on which the plan is in force and not stopped."""
-    year, first = plan.year, plan.baselines.order_by("version").first()
+    year = plan.year
+    first = plan.baselines.order_by("version").first()
     if first is None or year.state not in (ProgramYear.State.RUNNING, ProgramYear.State.CLOSED):
         return []
     start = year.start if plan.baseline_on(year.start) else first.in_force_on
@@ -67,7 +68,8 @@ class PlanDayForm(DayForm):
     """``shown_on`` is the date for which the submitted page listed its rows."""
 
     def __init__(self, data: Any, *, plan: ActionPlan) -> None:
-        self.plan, self.spans = plan, open_spans(plan)
+        self.plan = plan
+        self.spans = open_spans(plan)
         latest = self.spans[-1][1] if self.spans else default_day(plan.year)
         super().__init__(data if "as_of" in data else None)
         try:
@@ -157,7 +159,8 @@ def read_submission(request: HttpRequest, plan: ActionPlan, sheet: Sheet) -> Sub
 
 def save(request: HttpRequest, sent: Submission, sheet: Sheet) -> None:
     facts: dict[str, Any] = {"as_of": sheet.as_of, "key": request.POST.get("key", ""), "by": request.user}
-    was_empty, sent.is_checked = sent.is_empty, True
+    was_empty = sent.is_empty
+    sent.is_checked = True
     sent.answers = answer(request, sent.answers)
     sent.saved, sent.activities = record(sent.activities, year=sheet.year, **facts)
     for form in sent.readings:
@@ -215,7 +218,8 @@ def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submissio
         report.form = answers.get(report.pk) or AnswerForm(report=report)
     rows: list[Any] = [*(line.form for line in lines), *readings]
     for form in rows:
-        form.is_checked, form.attached = sent.is_checked, [(kept_token(file), file) for file in form.kept]
+        form.is_checked = sent.is_checked
+        form.attached = [(kept_token(file), file) for file in form.kept]
     finished = [line for line in lines if line.is_finished and not line.is_tried]
     block = next((block for block in sheet.blocks if block.plan == plan), None)
     failed = [*(form.line for form in sent.activities), *sent.readings] if sent.is_checked else []

@@ -28,7 +28,8 @@ class AnswerForm(Refusable):
 
     def __init__(self, data: Any = None, *, report: LeadReport) -> None:
         super().__init__(data, prefix=f"s{report.pk}", auto_id="%s")
-        self.report, self.about = report, str(report.institution)
+        self.report = report
+        self.about = str(report.institution)
 
 
 def sent_in(year: ProgramYear) -> list[LeadReport]:
@@ -51,7 +52,8 @@ def with_taken(request: HttpRequest, reports: list[LeadReport]) -> QueryDict:
     if report is None:
         messages.info(request, _("This has since been answered or withdrawn."))
         return data
-    data, row = data.copy(), report.row_prefix
+    data = data.copy()
+    row = report.row_prefix
     text, figure = ("narrative", "percent") if report.activity_id else ("note", "value")
     typed = data.get(f"{row}-{text}", "").strip()
     data[f"{row}-{text}"] = "\n".join(filter(None, [typed, report.text]))

@@ -75,16 +75,19 @@ def edits_of(plan: ActionPlan) -> list[Edit]:
     """Oldest first. Six queries."""
     edits: list[Edit] = []
     known: dict[str, Row | None] = {}
-    is_approved, last = False, None
+    is_approved = False
+    last = None
     for version in sorted(versions(plan), key=lambda version: version.record.history_date):
-        record, key = version.record, version.key
+        record = version.record
+        key = version.key
         if key == PLAN:
             is_approved = record.approved_by_id is not None
         is_same_author = edits and (edits[-1].by, edits[-1].was_approved) == (record.history_user, is_approved)
         if not is_same_author or record.history_date - last > SAME_SAVE:
             edits.append(Edit(record.history_date, record.history_user, is_approved))
             touched: set[str] = set()
-        edit, last = edits[-1], record.history_date
+        edit = edits[-1]
+        last = record.history_date
         edit.is_creation |= key == PLAN and PLAN not in known
         before = version.values if key == PLAN and PLAN not in known else known.get(key)
         if key not in touched and before is not None:

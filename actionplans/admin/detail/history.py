@@ -89,7 +89,8 @@ def paper_events(plan: ActionPlan, user: User) -> Iterator[Event]:
             Line(row.what, row.where, escape(row.before), escape(row.after), row.before, row.after, row.note)
             for row in one.lines
         ]
-        title, url = _("Corrected by the office"), decision_url(decision, user)
+        title = _("Corrected by the office")
+        url = decision_url(decision, user)
         yield Event(decision.recorded_at, title, "edit", "run", decision.recorded_by, one.reason, url=url, lines=lines)
 
 
@@ -157,7 +158,8 @@ class CouncilHistory:
     """The proposals and decisions that name a plan or its budget."""
 
     def __init__(self, plan: ActionPlan, user: User) -> None:
-        self.plan, self.user = plan, user
+        self.plan = plan
+        self.user = user
         self.proposals = {row.decision_id: row for row in plan.proposals.all()}
         records = PlanProposal.history.filter(plan_id=plan.pk).select_related("history_user")
         self.records = list(records.order_by("history_id"))
@@ -234,7 +236,8 @@ class CouncilHistory:
         if baseline:
             notes.append(_("Version %(number)s") % {"number": localised(baseline.version)})
         if proposal and proposal.act == Act.STOP:
-            title, day = _("Stopped by the council"), proposal.payload.get("stopped_on")
+            title = _("Stopped by the council")
+            day = proposal.payload.get("stopped_on")
             stops_on = dt.date.fromisoformat(day) if day else decision.adopted_on
             notes.append(_("Stops on %(day)s") % {"day": format_day(stops_on)})
         elif baseline is None and not changes:
@@ -323,6 +326,7 @@ class CouncilHistory:
         decisions = {f"proposal/{key}": self.decisions[key] for key in linked if key in self.decisions}
         entries = StateChange.objects.filter(model="council.decision", object_key__in=decisions, new__in=titles)
         for entry in entries.select_related("by").order_by("pk"):
-            url, why = decision_url(decisions[entry.object_key], self.user), "" if entry.new == MOVED else entry.why
+            url = decision_url(decisions[entry.object_key], self.user)
+            why = "" if entry.new == MOVED else entry.why
             tone = "late" if entry.new == Decision.State.REJECTED else ""
             yield Event(entry.at, titles[entry.new], "council", tone, entry.by, why, url=url)

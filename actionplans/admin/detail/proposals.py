@@ -32,7 +32,8 @@ def agenda_name(decision: Decision) -> str:
 
 
 def agenda_link(decision: Decision, user: User) -> SafeString:
-    url, name = decision_url(decision, user), agenda_name(decision)
+    url = decision_url(decision, user)
+    name = agenda_name(decision)
     return format_html('<a href="{}">{}</a>', url, name) if url else format_html("{}", name)
 
 

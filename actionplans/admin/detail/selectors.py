@@ -84,7 +84,8 @@ def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
     if progress.figures is None:
         rows = plan.activities.all() if plan.is_draft else plan.activities.in_newest_baseline()
         return [activity_row(plan, row, row, row.profile == Activity.Profile.MILESTONE, 0) for row in rows]
-    stored, found = {row.number: row for row in plan.activities.all()}, []
+    stored = {row.number: row for row in plan.activities.all()}
+    found = []
     for row in progress.figures.activities:
         verified = row.verified or 0
         headline = activity_headline(row)

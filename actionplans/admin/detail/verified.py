@@ -28,7 +28,8 @@ class ReturnForm(forms.Form):
 
     def __init__(self, data: QueryDict | None, rows: dict[str, Any]) -> None:
         super().__init__(data)
-        self.rows, self.ticked = rows, set(data.getlist("row") if data else ())
+        self.rows = rows
+        self.ticked = set(data.getlist("row") if data else ())
 
     def clean(self) -> None:
         if not self.ticked:
@@ -51,7 +52,9 @@ def verified_rows(plan: ActionPlan) -> dict[str, Any]:
     found = {}
     for name, rows in kinds.items():
         for row in rows.select_related(name).prefetch_related(verdicts).order_by(f"{name}__number", "-as_of", "-pk"):
-            row.subject, row.choice, verdict = getattr(row, name), f"{name}-{row.pk}", row.verdicts[0]
+            row.subject = getattr(row, name)
+            row.choice = f"{name}-{row.pk}"
+            verdict = row.verdicts[0]
             if verdict.value is None:
                 row.figure = share(verdict.percent)
             else:

@@ -56,7 +56,8 @@ def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
     is_open = plan.year.state != ProgramYear.State.CLOSED
     may_propose = user.has_perm("actionplans.propose_plan") and is_open
     is_running = plan.current_state == ActionPlan.State.RUNNING
-    mode, is_editable = mode_of(plan, user, pending), may_edit(plan, user)
+    mode = mode_of(plan, user, pending)
+    is_editable = may_edit(plan, user)
     return {
         "edit": is_editable,
         "correct_only": mode == Mode.CORRECTIONS,
@@ -78,7 +79,8 @@ def page_context(request: HttpRequest, pk: int, tab: str) -> dict[str, Any]:
     user = signed_in_user(request)
     plans = ActionPlan.objects.select_related("year", "lead", "approved_by__agenda_item__meeting__year")
     plan = get_object_or_404(plans, pk=pk)
-    progress, proposal = plan_progress(plan), last_proposal(plan)
+    progress = plan_progress(plan)
+    proposal = last_proposal(plan)
     plan_admin: Any = admin.site.get_model_admin(ActionPlan)
     is_in_year = plan.year.start <= today() <= plan.year.end
     return frame(

@@ -18,7 +18,8 @@ from persian.digits import sent_number
 from persian.forms import JalaliDateField
 from persian.jalali import format_day, today
 
-NEW_MEETING, BY_MAIL = "new", "mail"
+NEW_MEETING = "new"
+BY_MAIL = "mail"
 NOTICE = dt.timedelta(days=14)  # how far ahead a new meeting is suggested
 
 

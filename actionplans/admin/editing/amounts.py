@@ -12,7 +12,8 @@ from persian.numbers import rial
 
 def increases(line: Row, rials: int) -> list[Row]:
     """The rows that bring the line up to ``rials``. Those that are already proposed are reused."""
-    more, added = rials - line["pledged"], line[ADDED]
+    more = rials - line["pledged"]
+    added = line[ADDED]
     if more <= 0:
         return []
     if sum(row["pledged"] for row in added) == more and not is_outdated(line):
@@ -29,7 +30,8 @@ def is_outdated(line: Row) -> bool:
 
 def reductions(line: Row, rials: int) -> list[Row]:
     """The cuts that bring the line down to ``rials``: newest row first, and none below its payments."""
-    rows, less = [], line["pledged"] - rials
+    rows = []
+    less = line["pledged"] - rials
     for part in reversed(line[PARTS]):
         cut = min(less, part["amount"] - part["paid"])
         if cut > 0:

@@ -85,7 +85,9 @@ class Editor:
         may_add_funder: bool = False,
     ) -> None:
         self.may_add_funder = may_add_funder
-        self.seen, self.data, self.start = seen, data, values or seen.snapshot
+        self.seen = seen
+        self.data = data
+        self.start = values or seen.snapshot
         self.token = seen.signed(plan)
         self.form = PlanForm(data, plan=plan, row=self.start[PLAN], mode=seen.mode)
         self.form.is_valid()  # the rows are checked against the chosen year

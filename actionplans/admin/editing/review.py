@@ -38,7 +38,8 @@ class ReviewForm(AgendaForm, CorrectionForm):
     ) -> None:
         """``decision``: the id of the proposal from whose meeting the user came. ``again``: the one proposed again."""
         super().__init__(*args, **kwargs)
-        self.plan, self.pending = workspace.plan, workspace.pending
+        self.plan = workspace.plan
+        self.pending = workspace.pending
         if routes.corrections:
             self.fields["correction_reason"] = NormalisedCharField(
                 label=_("Reason for the correction"),

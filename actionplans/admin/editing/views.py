@@ -177,7 +177,8 @@ def submit(request: HttpRequest, workspace: Workspace, wanted: Snapshot) -> Http
 
 def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, changes_meaning: bool) -> HttpResponse:
     """Saves only if the page that was confirmed showed exactly these changes."""
-    fingerprint, is_confirmed = routes.fingerprint(workspace), request.POST.get("step") == "save"
+    fingerprint = routes.fingerprint(workspace)
+    is_confirmed = request.POST.get("step") == "save"
     paper = paper_route(workspace, routes, signed_in_user(request), is_ticked=f"{REVIEW}paper" in request.POST)
     fingerprint += "-paper" * paper.is_chosen
     is_same = request.POST.get("reviewed") == fingerprint
@@ -201,7 +202,8 @@ def review(request: HttpRequest, workspace: Workspace, routes: Routes, *, change
                 return redirect(PLAN_PAGE, workspace.plan.pk)
             decision = save_edit(workspace=workspace, routes=routes, review=form, by=signed_in_user(request))
             return saved(request, workspace.plan, routes, decision)
-    describer, asked = Describer(), {field.html_name for field in form} | {f"{REVIEW}meaning", f"{REVIEW}paper"}
+    describer = Describer()
+    asked = {field.html_name for field in form} | {f"{REVIEW}meaning", f"{REVIEW}paper"}
     context = frame(
         request,
         title=_("Review your changes"),
@@ -324,7 +326,8 @@ def edit_page(
     problems: list[str] | None = None,
     conflicts: list[Change] | None = None,
 ) -> HttpResponse:
-    plan, describer = workspace.plan, Describer()
+    plan = workspace.plan
+    describer = Describer()
     hide_unsaved_institutions(editor.form)
     lines = describer.lines(conflicts or [])
     context = frame(

@@ -39,7 +39,10 @@ PLEDGE_ONLY = "pledge_only"  # of a new budget line: it is saved without going t
 STATUS = "status"  # of a budget line
 PARTS = "parts"  # of an approved line: the id, amount and payments of each of its rows, oldest first
 ADDED = "added"  # of an approved line: the rows that the pending amendment adds to it
-APPROVED, LOCKED, ELSEWHERE, OPEN = "approved", "locked", "elsewhere", "open"
+APPROVED = "approved"
+LOCKED = "locked"
+ELSEWHERE = "elsewhere"
+OPEN = "open"
 MAY_ADD_FUNDER = "council.add_institution"
 MAY_PROPOSE = ("actionplans.propose_plan", "council.add_agendaitem", "council.add_decision")
 
@@ -156,7 +159,8 @@ def budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:
     fundings = plan.fundings.with_paid().select_related("decision__agenda_item__meeting").order_by("pk")
     lines: Snapshot = {}
     for funding in sorted(fundings, key=lambda row: row.is_open):
-        key, row = f"{BUDGET}:{funding.pk}", budget_line(funding, pending)
+        key = f"{BUDGET}:{funding.pk}"
+        row = budget_line(funding, pending)
         line = next((one for one in lines.values() if one[STATUS] == APPROVED and is_same_line(one, row)), None)
         if not funding.is_open:
             line = line or lines.setdefault(key, row | {"pledged": 0, PARTS: [], ADDED: []})
@@ -217,9 +221,11 @@ def merge(seen: Snapshot, typed: Snapshot, now: Snapshot) -> tuple[Snapshot, lis
 
     Also returns the values that both changed, with the colleague's as ``before`` and the user's as ``after``.
     """
-    merged, conflicts = {key: dict(row) for key, row in now.items()}, []
+    merged = {key: dict(row) for key, row in now.items()}
+    conflicts = []
     for key, row in typed.items():
-        was, theirs = seen.get(key), now.get(key)
+        was = seen.get(key)
+        theirs = now.get(key)
         mine = {name: value for name, value in row.items() if was is None or value != was.get(name)}
         if was is None:
             merged[key] = row

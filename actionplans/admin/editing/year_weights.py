@@ -33,7 +33,9 @@ class YearWeightsForm(DeferredChangesForm):
     ) -> None:
         """A plan that waits for a decision keeps its weight, unless it is only reweighted by this very proposal."""
         waiting = {row.plan_id: row for row in PlanProposal.objects.filter(undecided(), plan__year=year)}
-        self.must_balance, self.fixed, others = True, sum_of(own.values()), {}
+        self.must_balance = True
+        self.fixed = sum_of(own.values())
+        others = {}
         for plan in year.plans.exclude(pk__in=list(own)).order_by("number"):
             proposal = waiting.get(plan.pk)
             payload = proposal.payload if proposal and proposal.decision_id == decision else None

@@ -60,7 +60,8 @@ def described(correction: PaperCorrection) -> dict[str, Any]:
 @for_who_may(["actionplans.view_actionplan", "council.view_decision"])
 def corrections_page(request: HttpRequest, year: int) -> HttpResponse:
     """``?confirm=``, ``?reject=`` and ``?withdraw=`` open that step for one correction; ``?revoke`` enters one."""
-    of_year, user = get_object_or_404(ProgramYear, year=year), signed_in_user(request)
+    of_year = get_object_or_404(ProgramYear, year=year)
+    user = signed_in_user(request)
     rows = of_year.paper_corrections.visible_to(user).select_related(
         "decision__revocation", "recorded_by", "reviewed_by"
     )
@@ -134,7 +135,8 @@ def review(request: HttpRequest, correction: PaperCorrection, step: str) -> Http
 
 @for_who_may(PERMISSION)
 def add_or_strike(request: HttpRequest, pk: int) -> HttpResponse:
-    plan, user = get_object_or_404(ActionPlan.objects.select_related("year"), pk=pk), signed_in_user(request)
+    plan = get_object_or_404(ActionPlan.objects.select_related("year"), pk=pk)
+    user = signed_in_user(request)
     year = plan.year
 
     def check() -> None:
@@ -169,7 +171,8 @@ def add_or_strike(request: HttpRequest, pk: int) -> HttpResponse:
 
 @for_who_may(PERMISSION)
 def correct_date(request: HttpRequest, year: int) -> HttpResponse:
-    of_year, user = get_object_or_404(ProgramYear, year=year), signed_in_user(request)
+    of_year = get_object_or_404(ProgramYear, year=year)
+    user = signed_in_user(request)
 
     def perform(**answers: Any) -> None:
         services.submit_correction(

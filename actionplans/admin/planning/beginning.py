@@ -48,7 +48,8 @@ def begin(posted: QueryDict, year: ProgramYear, by: User) -> int:
     """Writes what was ticked. Returns the number of new drafts; raises ValidationError when nothing was ticked."""
     year = hold_open_year(year)  # a second request waits here, and then finds what the first one made
     before = year_before(year)
-    plans, rows = set(posted.getlist("plan")), set(posted.getlist("activity"))
+    plans = set(posted.getlist("plan"))
+    rows = set(posted.getlist("activity"))
     chosen = {
         plan: [row for row in plan.activities.all() if str(row.pk) in rows]
         for plan in (plans_of(before) if before else [])

@@ -17,7 +17,8 @@ from core.forms.reasons import reason_form
 
 @for_who_may("actionplans.delete_actionplan")
 def draft_delete(request: HttpRequest, plan: ActionPlan) -> HttpResponse:
-    user, back = signed_in_user(request), reverse("admin:actionplans_year", args=[plan.year.year])
+    user = signed_in_user(request)
+    back = reverse("admin:actionplans_year", args=[plan.year.year])
 
     def check() -> None:
         if refusals := removal_refusals(plan, user):

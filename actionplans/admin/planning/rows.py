@@ -19,7 +19,8 @@ from actionplans.models.undecided import undecided
 from persian.numbers import MILLION, number
 from persian.pairs import in_language
 
-BLOCKING, ADVICE = "late", "risk"
+BLOCKING = "late"
+ADVICE = "risk"
 
 
 @dataclass

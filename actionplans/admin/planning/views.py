@@ -105,7 +105,8 @@ def plans_propose(request: HttpRequest, year: int) -> HttpResponse:
 
 def asked_plans(request: HttpRequest, year: ProgramYear) -> dict[str, Any]:
     """Preselect the plans ticked in the list, or all drafts when coming from a proposal or the planning page."""
-    decision, plans = request.GET.get("decision", ""), request.GET.getlist("plan")
+    decision = request.GET.get("decision", "")
+    plans = request.GET.getlist("plan")
     if (decision or "all" in request.GET) and not plans:
         plans = [str(key) for key in year.plans.proposable().values_list("pk", flat=True)]
     lines = Funding.objects.unproposed().filter(plan__year=year).values_list("pk", flat=True)

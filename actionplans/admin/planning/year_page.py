@@ -101,7 +101,8 @@ def save_weights(request: HttpRequest, year: ProgramYear) -> tuple[YearWeights, 
 
 
 def scale_weights(request: HttpRequest, year: ProgramYear) -> None:
-    changed, total = spread_weights(year=year), sum_of(year.plans.values_list("weight", flat=True))
+    changed = spread_weights(year=year)
+    total = sum_of(year.plans.values_list("weight", flat=True))
     if total == FULL and changed:
         messages.success(request, _("Saved. The weights were scaled proportionally to add up to 100."))
     else:
@@ -157,7 +158,8 @@ def sources(year: ProgramYear, user: User) -> list[tuple[str, str, int]]:
 
 
 def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> HttpResponse:
-    year, user = weights.year, signed_in_user(request)
+    year = weights.year
+    user = signed_in_user(request)
     has_started = year.state in (State.RUNNING, State.CLOSED)
     progress = year_progress(year, user=user) if has_started else None
     rows = plan_rows(weights, progress)

@@ -36,7 +36,8 @@ def default_year() -> ProgramYear | None:
 
     From the programme's end until the sign-off, its last year counts as the current one.
     """
-    current, years = year_of(today()), list(ProgramYear.objects.plannable().order_by("-year"))
+    current = year_of(today())
+    years = list(ProgramYear.objects.plannable().order_by("-year"))
     cluster = cluster_settings.cluster()
     if cluster and years and not cluster.allows_year(years[0].ordinal + 1):
         current = min(current, years[0].year)
@@ -51,7 +52,8 @@ def planning_url(year: int) -> str:
 
 def year_switch(user: User, chosen: ProgramYear | None) -> YearSwitch:
     """Oldest first. Readers switch between the overviews. One query."""
-    years, may_plan = list(ProgramYear.objects.order_by("year")), user.has_perm("actionplans.add_actionplan")
+    years = list(ProgramYear.objects.order_by("year"))
+    may_plan = user.has_perm("actionplans.add_actionplan")
     links = [
         (year, planning_url(year.year) if may_plan else reverse("admin:actionplans_year", args=[year.year]))
         for year in years
@@ -65,7 +67,8 @@ def year_switch(user: User, chosen: ProgramYear | None) -> YearSwitch:
 
 def years_to_open(cluster: Cluster, asked: int | None) -> dict[str, object]:
     """The year to suggest, the others that can be opened, and those that have begun after the programme's end."""
-    years, current = unopened_years(cluster), year_of(today())
+    years = unopened_years(cluster)
+    current = year_of(today())
     allowed = [year.year for year in years if cluster.allows_year(year.ordinal)]
     following = next_year_to_open(cluster, list(ProgramYear.objects.all()))
     suggested = asked if asked in allowed else following

@@ -130,9 +130,11 @@ class Describer:
 
     def row_line(self, change: Change) -> Line:
         _stored, added, removed = ROW_NAMES[change.kind]
-        title, facts = self.title(change), self.facts(change.kind, change.row)
+        title = self.title(change)
+        facts = self.facts(change.kind, change.row)
         details = format_html_join("", "<small><bdi>{}</bdi></small>", ((fact,) for fact in facts if fact))
-        summary, nothing = f"{title} ({facts[0]})", format_html("{}", DASH)
+        summary = f"{title} ({facts[0]})"
+        nothing = format_html("{}", DASH)
         if change.before is None:
             more = _("; ").join(filter(None, facts[1:]))
             return Line(str(added), "", nothing, marked("ins", title) + details, DASH, summary, details=more)
@@ -204,7 +206,8 @@ def marked_words(old: str, new: str) -> tuple[SafeString, SafeString]:
     was, now = (re.findall(r"\S+", text) for text in (old, new))
     before, after = [], []
     for action, start, end, new_start, new_end in SequenceMatcher(None, was, now, autojunk=False).get_opcodes():
-        gone, come = " ".join(was[start:end]), " ".join(now[new_start:new_end])
+        gone = " ".join(was[start:end])
+        come = " ".join(now[new_start:new_end])
         before.append(gone if action == "equal" else marked("del", gone))
         after.append(come if action == "equal" else marked("ins", come))
     first, second = (format_html_join(" ", "{}", ((part,) for part in parts if part)) for parts in (before, after))

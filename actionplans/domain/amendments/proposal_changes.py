@@ -72,7 +72,8 @@ def against_budget(change: Change, approved: Snapshot) -> Change:
 
 def amendment_lines(changes: Sequence[Change], retired: Collection[int], *, was_asked: bool = False) -> list[Line]:
     """``was_asked``: the author has said of each reworded indicator whether it is still the same."""
-    lines, noted = Describer().lines(changes), set()
+    lines = Describer().lines(changes)
+    noted = set()
     for place, change in enumerate(changes):
         if changes_wording(change) and change.key not in noted:
             noted.add(change.key)
@@ -130,5 +131,6 @@ def replaced_baseline(proposal: PlanProposal) -> Snapshot:
     baseline = proposal.plan.baselines.filter(version__lt=own).select_related("words").order_by("version").last()
     if baseline is None:
         return snapshot_of(proposal.plan)
-    activities, targets = baseline.activities.select_related("activity"), baseline.targets.select_related("indicator")
+    activities = baseline.activities.select_related("activity")
+    targets = baseline.targets.select_related("indicator")
     return snapshot_of_baseline(baseline, activities, targets)

@@ -20,7 +20,10 @@ from council.registries.subjects.values import exact
 Row = dict[str, Any]
 Snapshot = dict[str, Row]
 
-PLAN, ACTIVITIES, INDICATORS, BUDGET = "plan", "activities", "indicators", "budget"
+PLAN = "plan"
+ACTIVITIES = "activities"
+INDICATORS = "indicators"
+BUDGET = "budget"
 REMOVED = "removed"
 REDUCTIONS = "reductions"  # the part of a payload that lowers approved budget lines
 REPLACED = "replaced"  # in a payload: the numbers of those reworded indicators that measure something else

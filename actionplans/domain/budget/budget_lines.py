@@ -66,7 +66,8 @@ class BudgetLine:
 def group_lines(fundings: Iterable[Funding]) -> list[BudgetLine]:
     lines = []
     for _key, rows in grouped(fundings, lambda row: row if row.is_open and row.raised_from is None else line_key(row)):
-        approved, pending = [row for row in rows if not row.is_open], [row for row in rows if row.is_open]
+        approved = [row for row in rows if not row.is_open]
+        pending = [row for row in rows if row.is_open]
         lines.append(BudgetLine(approved, pending) if approved else BudgetLine(pending, []))
     return lines
 

@@ -92,9 +92,11 @@ def share_of_target(value: Decimal | None, indicator: Indicator) -> Decimal | No
     """
     if value is None:
         return None
-    gained, needed = value, indicator.target
+    gained = value
+    needed = indicator.target
     if indicator.direction == Indicator.Direction.DOWN:
-        gained, needed = indicator.baseline_value - value, indicator.baseline_value - indicator.target
+        gained = indicator.baseline_value - value
+        needed = indicator.baseline_value - indicator.target
     if needed <= 0:
         return Decimal(100) if meets_target(value, indicator.target, indicator.direction) else None
     return max(100 * gained / needed, Decimal(0))

@@ -67,7 +67,8 @@ def values_in(changes: list[Change]) -> list[Any]:
 
 
 def amended_part(plan: ActionPlan, payload: Row) -> Row:
-    changes, retired = amendment_changes(plan.pk, snapshot_of(plan), payload), payload.get(REPLACED, [])
+    changes = amendment_changes(plan.pk, snapshot_of(plan), payload)
+    retired = payload.get(REPLACED, [])
     return part(plan, [plan.pk], values_in(changes), lambda: list(map(as_row, amendment_lines(changes, retired))))
 
 

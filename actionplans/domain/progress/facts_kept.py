@@ -106,7 +106,10 @@ class KeptFacts:
                         self.plans[plan].note(activity, pk if is_newest else 0)
         else:
             self.plans = {}
-        self.mark, self.seen, self.baselines, self.facts = mark, seen, {}, {}
+        self.mark = mark
+        self.seen = seen
+        self.baselines = {}
+        self.facts = {}
 
     def of_year(self, year: Any, plans: list[Any]) -> YearFacts:
         """Reuse the previous object if it is equal, because computed figures are cached on it."""
@@ -166,7 +169,8 @@ def read_mark() -> dict[type, Any]:
     """Per table: the newest id, the row count of its window and the newest row's identity. One query."""
     parts = []
     for model, column in MARKED.items():
-        table, key = model._meta.db_table, model._meta.pk.column
+        table = model._meta.db_table
+        key = model._meta.pk.column
         newest = f"(SELECT MAX({key}) FROM {table})"  # noqa: S608  (our own names)
         parts += [newest, f"(SELECT COUNT(*) FROM {table} WHERE {key} > {newest} - {WINDOW})"]  # noqa: S608  (our own names)
         parts.append(f"(SELECT {column} FROM {table} WHERE {key} = {newest})")  # noqa: S608  (our own names)

@@ -83,7 +83,8 @@ def read_baselines(where: dict[str, Any]) -> dict[int, list[BaselineFacts]]:
             "profile",
         )
     )
-    heads, activities = {}, defaultdict(list)
+    heads = {}
+    activities = defaultdict(list)
     for baseline, plan, version, in_force_on, weight, decision, paper, *row in rows:
         heads[baseline] = (plan, version, in_force_on, weight, decision, paper)
         activities[baseline].append(activity_facts(*row))
@@ -132,7 +133,8 @@ def read_entries(where: dict[str, Any], up_to: Any = None) -> dict[int, list[Ent
     if up_to is not None:
         rows = rows.filter(as_of__lte=up_to)
     newest = {row[2]: row for row in rows.order_by("verifications__pk").values_list(*ENTRY)}
-    by_plan, here = defaultdict(list), timezone.get_current_timezone()
+    by_plan = defaultdict(list)
+    here = timezone.get_current_timezone()
     for plan, *row in newest.values():
         by_plan[plan].append(entry_facts(row, here))
     return by_plan

@@ -280,7 +280,8 @@ class Headline:
 
 def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) -> Headline:
     """The headline of a plan, or of an approved year."""
-    status, is_verified = figures.display_status, figures.has_verification
+    status = figures.display_status
+    is_verified = figures.has_verification
     has_open_work = any((row.planned or row.reported) and not row.is_complete for row in figures.activities)
     shown = _year_status(figures) if isinstance(figures, YearFigures) else status
     return Headline(
@@ -336,7 +337,8 @@ def _plans_left_out(year: YearFigures) -> int:
 
 
 def _of_year(year: YearFigures) -> dict[str, Any]:
-    total, left_out = len(year.plans), _plans_left_out(year)
+    total = len(year.plans)
+    left_out = _plans_left_out(year)
     return {
         "is_year": True,
         "covers": (total - left_out, total) if left_out else None,
@@ -345,7 +347,8 @@ def _of_year(year: YearFigures) -> dict[str, Any]:
 
 
 def activity_headline(row: ActivityFigures) -> Headline:
-    status, entry = row.display_status, row.verified_entry or row.reported_entry
+    status = row.display_status
+    entry = row.verified_entry or row.reported_entry
     return Headline(
         status=status,
         done=row.verified,

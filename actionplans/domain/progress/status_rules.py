@@ -19,7 +19,8 @@ from actionplans.domain.progress.facts import (
 from persian.numbers import rounded_percent
 
 FULL = 100
-ON_TRACK_POINTS, AT_RISK_POINTS = 10, 20
+ON_TRACK_POINTS = 10
+AT_RISK_POINTS = 20
 # Where a year's plans have no current verified figure. At equal weight the first names the year.
 UNKNOWN = (Unrated.UPDATE_OVERDUE, Unrated.AWAITING, Unrated.UNVERIFIED)
 CLOSING_VERDICTS = (Status.DONE, *Outcome)

@@ -31,7 +31,8 @@ class ActivityIndex:
     """A row that fits no activity, or several, is asked about if it has progress."""
 
     def __init__(self, date: ReportDate) -> None:
-        self.date, self.plans = date, PlanIndex(date.plans.values())
+        self.date = date
+        self.plans = PlanIndex(date.plans.values())
         self.by_plan: dict[ActionPlan, list[Activity]] = defaultdict(list)
         self.by_title: dict[tuple[ActionPlan, str], list[Activity]] = defaultdict(list)
         for activity in date.activities.values():
@@ -64,7 +65,8 @@ class ActivityIndex:
         return found
 
     def find_plan(self, row: PlanRow) -> ActionPlan | None:
-        line, titles = row.line, self.plans.by_title
+        line = row.line
+        titles = self.plans.by_title
         numbered = self.plans.by_number.get(row.number or 0, set())
         titled = titles.get(head_key(line.text("plan_title"))) or titles.get(head_key(row.title), set())
         fitting = (titled & numbered or titled) if titled or row.title else numbered

@@ -28,7 +28,8 @@ from spreadsheets.importing.rows import ROW_ANSWER, Line
 from spreadsheets.importing.spec import Answers, Changed, Checked, Importer, Missing, Written
 from spreadsheets.reading.sheets import Sheet
 
-FALL_REASON, SHOWN_FALLS = f"{ROW_ANSWER}fall", 10
+FALL_REASON = f"{ROW_ANSWER}fall"
+SHOWN_FALLS = 10
 
 
 def progress_importer(year: ProgramYear, by: User) -> Importer:
@@ -78,7 +79,8 @@ class ProgressFile:
     """``entries``: the file's new reports, unsaved."""
 
     def __init__(self, date: ReportDate, rows: list[PlanRow]) -> None:
-        self.date, self.rows = date, rows
+        self.date = date
+        self.rows = rows
         self.percentages = Percentages([row.line for row in rows])
         self.entries: list[ProgressEntry] = []
         self.seen: dict[Activity, ProgressEntry] = {}

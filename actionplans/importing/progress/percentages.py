@@ -14,7 +14,8 @@ from spreadsheets.reading.columns import head_key, question_key
 
 COLUMN = "progress"
 LONGEST_WORD = 100
-FRACTIONS, PERCENTAGES = "fractions", "percentages"
+FRACTIONS = "fractions"
+PERCENTAGES = "percentages"
 
 
 def percent_text(value: Decimal | int) -> str:
@@ -49,7 +50,8 @@ class Percentages:
 
     def read(self, line: Line) -> tuple[Decimal | None, str]:
         """Return the percentage and the word, if it is one. None if the cell is refused, skipped or asked about."""
-        text, value = line.text(COLUMN), line.quiet().percent(COLUMN)
+        text = line.text(COLUMN)
+        value = line.quiet().percent(COLUMN)
         if text and value is None and (LETTER.search(text) or not any(map(str.isdigit, text))):
             return self.read_word(line, text), text
         if value is None or not 0 <= value <= 100:

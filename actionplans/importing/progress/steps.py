@@ -19,7 +19,8 @@ def fold_steps(sheets: list[Sheet], rows: list[PlanRow]) -> list[PlanRow]:
     """Return one row for each merged activity, and warn of unmerged rows that may be steps."""
     in_year = {row.line for row in rows}
     continued = {line for row in rows for line in row.line.continuations}
-    folded, above = [], None
+    folded = []
+    above = None
     for row in (row for row in rows if row.line not in continued):
         line = row.line
         line.refuse_merged(COLUMN)

@@ -28,7 +28,8 @@ class LeadRowForm(WithFile):
 
     def __init__(self, *args: Any, line: Any, **kwargs: Any) -> None:
         super().__init__(*args, prefix=prefix_of(line), auto_id="%s", use_required_attribute=False, **kwargs)
-        self.line, self.about = line, line.title
+        self.line = line
+        self.about = line.title
 
     def is_filled(self, uploads: list[Any]) -> bool:
         typed = [self.data.get(self.add_prefix(name), "") for name in ("text", self.figure_name)]
@@ -36,7 +37,8 @@ class LeadRowForm(WithFile):
 
     def fingerprint(self, *, key: str, by: User) -> str:
         """The idempotency key of this row's submission."""
-        data, files = self.cleaned_data, [file.sha256 for file in self.kept]
+        data = self.cleaned_data
+        files = [file.sha256 for file in self.kept]
         return one_of_a_kind("lead", by.pk, key, self.prefix, data["text"], data[self.figure_name], *files)
 
 
@@ -48,7 +50,8 @@ class LeadForm(LeadRowForm):
     text = NormalisedCharField(label=_("What was done"), max_length=TEXT_LENGTH, widget=forms.Textarea({"rows": 2}))
 
     def send(self, by: User) -> None:
-        activity, data = Activity.objects.select_related("plan").get(pk=self.line.pk), self.cleaned_data
+        activity = Activity.objects.select_related("plan").get(pk=self.line.pk)
+        data = self.cleaned_data
         send_lead_report(activity=activity, percent=data["percent"], text=data["text"], file=self.kept_file, by=by)
 
 
@@ -63,7 +66,8 @@ class LeadValueForm(LeadRowForm):
     )
 
     def send(self, by: User) -> None:
-        indicator, data = self.line.indicator, self.cleaned_data
+        indicator = self.line.indicator
+        data = self.cleaned_data
         send_lead_value(indicator=indicator, value=data["value"], text=data["text"], file=self.kept_file, by=by)
 
 

@@ -64,7 +64,8 @@ def own_plans(request: HttpRequest) -> HttpResponse:
         failed = send(request, forms)
         if not failed:
             return redirect(request.get_full_path())
-        plans, forms = led_plans(institutions, signed_in_user(request)), failed
+        plans = led_plans(institutions, signed_in_user(request))
+        forms = failed
     elif request.method == "POST":
         messages.info(request, _("Nothing was entered, so nothing was sent."))
         return redirect(request.get_full_path())

@@ -25,9 +25,11 @@ def meeting_line(request: HttpRequest, object_id: int) -> HttpResponse:
 
     A rejection without a reason means a field error: the script then submits the form normally.
     """
-    posted, user = request.POST, request.user
+    posted = request.POST
+    user = request.user
     meeting = find_meeting(object_id, user)
-    current, receipt = number(posted.get("c-item", "")), posted.get("sent", "")
+    current = number(posted.get("c-item", ""))
+    receipt = posted.get("sent", "")
     if posted.get("who") != str(user.pk) or not RECEIPT.fullmatch(receipt):
         return JsonResponse({}, status=REFUSED)
     try:

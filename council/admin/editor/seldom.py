@@ -9,14 +9,18 @@ from council.admin.editor import kinds, rows
 from council.admin.editor.cells import Cell
 from council.models import AgendaItem, Attendance, Remark, Seat
 
-PLACE, NAMES = kinds.Text(200, one_line=True), kinds.Text(1000, one_line=True)
-TEXT, CLOCK, DAY = kinds.Text(), kinds.Clock(), kinds.Day()
+PLACE = kinds.Text(200, one_line=True)
+NAMES = kinds.Text(1000, one_line=True)
+TEXT = kinds.Text()
+CLOCK = kinds.Clock()
+DAY = kinds.Day()
 ONLINE = kinds.Choice([("", ""), ("1", "")])
 
 
 def meeting_cells(reader: Any, seats: list[Seat]) -> dict[str, Cell]:
     """The meeting's own fields, other than its date and place."""
-    meeting, presider = reader.meeting, str(reader.meeting.presider_id or "")
+    meeting = reader.meeting
+    presider = str(reader.meeting.presider_id or "")
     row = rows.MeetingRow(meeting, seats)
     known = {str(seat.pk): str(seat) for seat in seats}
     if presider and presider not in known:
@@ -35,8 +39,10 @@ def item_cells(
     reader: Any, item: AgendaItem, there: list[Attendance], spoken: list[Remark], declared: list[Attendance]
 ) -> dict[str, Cell]:
     """``there``: the attendance of every seat, also of those that are recorded in this very form."""
-    name, own = f"item-{item.pk}", rows.Row(item)
-    said, interest = rows.StatementsRow(item, there, spoken), rows.InterestRow(item, there, declared)
+    name = f"item-{item.pk}"
+    own = rows.Row(item)
+    said = rows.StatementsRow(item, there, spoken)
+    interest = rows.InterestRow(item, there, declared)
     return {
         "why": reader.cell(f"{name}-why", own, "why", TEXT, item.why),
         "said": reader.cell(f"{name}-said", said, "text", TEXT, said.text),

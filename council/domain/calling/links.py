@@ -66,7 +66,8 @@ def answer_links(meeting: Meeting, guest: Guest) -> dict[str, str]:
 
 
 def answer_token(meeting: Meeting, guest: Guest, answer: str = OPEN) -> str:
-    day, holder = dt.datetime.combine(meeting.held_on, dt.time(), timezone.get_default_timezone()), guest.holder
+    day = dt.datetime.combine(meeting.held_on, dt.time(), timezone.get_default_timezone())
+    holder = guest.holder
     key = f"{answer}-{meeting.pk}-{guest.seats[0].pk}"
     return ANSWER_LINK.token(key, user=holder.user, address=holder.address, expires=day + ANSWER_LINK.lifetime)
 

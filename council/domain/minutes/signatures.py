@@ -8,7 +8,9 @@ from django.utils.text import Truncator
 from persian.wording import gettext as _
 
 Row = dict[str, Any]
-MOST_WITH_INSTITUTION, MOST_WITH_ROLE, MOST_ON_A_PAGE = 16, 24, 50
+MOST_WITH_INSTITUTION = 16
+MOST_WITH_ROLE = 24
+MOST_ON_A_PAGE = 50
 LONGEST_AGENDA = 600  # characters
 
 

@@ -89,7 +89,8 @@ def shown_value(fact: Stored | None) -> str:
 
 def display(items: Snapshot | None) -> list[ShownItem]:
     """A snapshot in the active language, for ``council/subject.html`` and ``council/email/subject.txt``."""
-    shown, tables = [], dict[tuple[str, str], ShownItem]()
+    shown = []
+    tables = dict[tuple[str, str], ShownItem]()
     for item in items or []:
         one = shown_item(item)
         if "table" in item:

@@ -115,7 +115,8 @@ def has_lost_links(decision: Decision) -> bool:
     """Whether the proposal has no linked items, although it or a proposal that it continues had some."""
     if Decision.objects.filter(has_links(), pk=decision.pk).exists():
         return False
-    keys, thread = [decision.pk], decision.agenda_item.thread
+    keys = [decision.pk]
+    thread = decision.agenda_item.thread
     meetings = Q(meeting=decision.agenda_item.meeting_id)
     if thread:
         earlier = Decision.objects.filter(agenda_item__thread=thread, pk__lt=decision.pk, text=decision.text)

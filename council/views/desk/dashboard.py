@@ -108,7 +108,8 @@ def _describe(meeting: Any, rows: MemberRows, user: User) -> None:
     """Set what the templates read on a meeting and its agenda items."""
     meeting.is_in_term = any(seat.is_in_force(meeting.held_on) for seat in rows.terms)
     meeting.takes_replies = meeting.is_in_term and takes_answers(meeting)
-    meeting.tile, meeting.when = day_and_month(meeting.held_on), _when(meeting)
+    meeting.tile = day_and_month(meeting.held_on)
+    meeting.when = _when(meeting)
     meeting.paper_links = _paper_links(meeting, user)
     meeting.has_errors = any(row.form.is_bound for row in (*meeting.own_invitations, *meeting.agenda.all()))
     for item in meeting.agenda.all():
@@ -127,7 +128,8 @@ def _paper_links(meeting: Any, user: User) -> list[tuple[MeetingFile, str]]:
 
 def _when(meeting: Meeting) -> str:
     """For example “Monday 4 January 2027 at 10:00 (in 7 days)”."""
-    days, text = (meeting.held_on - today()).days, str(format_day(meeting.held_on, "full"))
+    days = (meeting.held_on - today()).days
+    text = str(format_day(meeting.held_on, "full"))
     if meeting.starts_at:
         text = _("%(day)s at %(time)s") % {"day": text, "time": localised(f"{meeting.starts_at:%H:%M}")}
     left = ngettext("in %(count)s day", "in %(count)s days", days) % {"count": number(days)} if days else _("today")

@@ -39,7 +39,8 @@ def site_page(request: HttpRequest, name: str) -> HttpResponse:
 @read_or_write
 def contact(request: HttpRequest) -> HttpResponse:
     """The contact form, which writes to the office or else to the facilitators."""
-    form, can_write = WriteForm(request.POST or None, initial=door.known(request)), bool(readers())
+    form = WriteForm(request.POST or None, initial=door.known(request))
+    can_write = bool(readers())
     if request.method == "POST" and not can_write:
         return closed_form(request, _("You cannot contact the secretariat from this page at the moment."), form=form)
     if form.is_valid():

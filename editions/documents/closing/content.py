@@ -46,9 +46,13 @@ class Content:
         self.has_latest = stored["format"] >= 5
         if self.has_latest:
             documents = [with_latest(document) for document in documents]
-        self.documents, self.stored, self.issued_on = documents, stored, issued_on
-        self.reader, self.results = Reader(documents[-1], get_language()), stored_results(stored["results"])
-        self.words, self.prices = self.reader.words, figures.prices_of(self.results)
+        self.documents = documents
+        self.stored = stored
+        self.issued_on = issued_on
+        self.reader = Reader(documents[-1], get_language())
+        self.results = stored_results(stored["results"])
+        self.words = self.reader.words
+        self.prices = figures.prices_of(self.results)
         self.funded = [document for document in documents if document["money"]["lines"]]
         self.unit, self.unit_name = unit_for(figures.total(figures.budget("approved"), self.funded))
         self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
@@ -120,7 +124,8 @@ class Content:
         return _("No annual report has been published for %(years)s.") % {"years": names}
 
     def handover_text(self) -> str:
-        sentence, counts = handover_sentence(self.stored, self.words), self.stored.get("sign_off_exception")
+        sentence = handover_sentence(self.stored, self.words)
+        counts = self.stored.get("sign_off_exception")
         if not counts:
             return sentence
         text = _("It was signed off by exception. Required criteria met: %(met)s of %(required)s.")
@@ -153,7 +158,8 @@ class Content:
         return text % {"count": self.words.count(len(plans)), "list": listed}
 
     def charted(self, text: Cell, title: str, read: Figure, write: Write) -> Block:
-        periods, values = [Period(self.year(one)) for one in self.documents], Series([*map(read, self.documents)])
+        periods = [Period(self.year(one)) for one in self.documents]
+        values = Series([*map(read, self.documents)])
         if not self.is_before_format_3 and all(value is None for value in values.values):
             return dict(words(text))
         return {
@@ -188,7 +194,8 @@ class Content:
         return block
 
     def surveys(self) -> Iterator[Block]:
-        surveyed, rows = self.results.surveyed, []
+        surveyed = self.results.surveyed
+        rows = []
         if not surveyed:
             return
         unit, unit_name = unit_for(max(survey.amount(name) or 0 for _year, survey in surveyed for name in AMOUNTS))
@@ -328,7 +335,8 @@ class Content:
 
     def evaluation(self) -> Iterator[Block]:
         yield chapter(_("Evaluation"), new_page=False)
-        titles, texts = {field.name: field.verbose_name for field in ClosingReport._meta.fields}, self.stored["texts"]
+        titles = {field.name: field.verbose_name for field in ClosingReport._meta.fields}
+        texts = self.stored["texts"]
         for name in CRITERIA:
             yield words(strong(capfirst(str(titles[name]))))
             *paragraphs, last = self.reader.text(texts[name]).split("\n")

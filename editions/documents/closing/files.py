@@ -56,7 +56,8 @@ def closing_data(version: ClosingVersion, text: Any = str, *, is_draft: bool) ->
     documents = [printable(json.loads(frozen[sha256]), text) for sha256 in hashes]
     issued_on = timezone.localdate(version.published_at) if version.pk else None
     content = Content(documents, printable(stored, text) | {"reports": stored["reports"]}, issued_on)
-    cluster, day = documents[-1]["cluster"], issued_on or date_of(documents[-1]["edition"]["as_of"])
+    cluster = documents[-1]["cluster"]
+    day = issued_on or date_of(documents[-1]["edition"]["as_of"])
     marks = [[_("Draft"), _("This report has not been published.")]] if is_draft else []
     if stored["is_sample"]:
         marks.append([_("Sample"), _("This report contains sample data, not real figures.")])

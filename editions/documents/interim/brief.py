@@ -21,7 +21,8 @@ from persian.jalali import format_day
 
 Block = dict[str, Any]
 LONGEST = 130  # characters of user text
-INSTITUTIONS, DECISIONS = 7, 6
+INSTITUTIONS = 7
+DECISIONS = 6
 
 
 def blocks(reader: Reader) -> Iterator[Block]:

@@ -60,8 +60,10 @@ def state_word(document: Document) -> bytes:
 @released()
 def state_workbook(document: Document) -> bytes:
     """Every table of the year as a final report would hold it; the last sheet says that nothing of it is final."""
-    data, reader = state_data(document), Reader(with_blanks(document), get_language())
-    day, year = reader.document["edition"]["as_of"], document["edition"]["year"]
+    data = state_data(document)
+    reader = Reader(with_blanks(document), get_language())
+    day = reader.document["edition"]["as_of"]
+    year = document["edition"]["year"]
     page = absolute("reports:year_detail", year) + f"?as_of={format_day(date_of(day), 'iso')}"
     about = [[data["draft"], data["note"]], [_("View online"), page]]
     if data["sample_note"]:
@@ -72,7 +74,8 @@ def state_workbook(document: Document) -> bytes:
 def state_data(document: Document) -> dict[str, Any]:
     """The content shared by the PDF and Word files."""
     reader = Reader(document, get_language())
-    day, is_sample = document["edition"]["as_of"], document["edition"]["is_sample"]
+    day = document["edition"]["as_of"]
+    is_sample = document["edition"]["is_sample"]
     found = date_of(day)
     return {
         "language": reader.language,

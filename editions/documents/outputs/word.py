@@ -33,7 +33,8 @@ def report_word(document: dict[str, Any], sha256: str, language: str, brand: Bra
 def write_report(document: dict[str, Any], sha256: str, language: str, brand: Brand) -> bytes:
     layout = legacy.blocks if is_before_schema_5(document) else None
     data = report_data(Reader(document, language), sha256, "", layout)
-    edition, cover = document["edition"], data["cover"]
+    edition = document["edition"]
+    cover = data["cover"]
     address = absolute("editions:edition_detail", edition["year"], edition["number"])
     file = WordFile(
         language=language,

@@ -19,7 +19,8 @@ def schema_text(number: int) -> bytes:
 
 def schema_8() -> Schema:
     schema: Schema = json.loads(schema_text(7))
-    top, parts = schema["properties"], schema["$defs"]
+    top = schema["properties"]
+    parts = schema["$defs"]
     schema["$id"] = top["schema"]["const"] = schema_id(8)
     top["notes"]["items"]["properties"]["subject"]["description"] += " The year, for all unverified reports."
     has_schedule = flag("False for undated work, whose planned figures only spread it evenly over the year.")

@@ -17,9 +17,11 @@ from reports.domain.wording.charts import Axis
 from reports.domain.wording.words import Words
 
 STYLES = {"planned": "context", "reported": "second", "verified": "main"}
-WIDE_HEIGHT, NARROW_HEIGHT = 336, 208  # pixels, as in charts.css
+WIDE_HEIGHT = 336  # pixels, as in charts.css
+NARROW_HEIGHT = 208  # pixels, as in charts.css
 ON_TRACK_FROM = Fraction(95, 100)
-WIDE_GAP, NARROW_GAP = 21, 30  # pixels between labels of one line, and of two
+WIDE_GAP = 21  # pixels between labels of one line
+NARROW_GAP = 30  # pixels between labels of two lines
 NOTE_MARGIN = 14  # percent of the width that a note keeps from the edge and from the labels
 NOTE_LENGTH = 22  # percent of the height
 
@@ -160,8 +162,10 @@ class ProgressChart:
         return plot.render(self._description())
 
     def table(self) -> list[dict[str, Any]]:
-        words, ends = self.words, set(month_ends(self.year.year))
-        has_reported, has_verified = self.has("reported"), self.has("verified")
+        words = self.words
+        ends = set(month_ends(self.year.year))
+        has_reported = self.has("reported")
+        has_verified = self.has("verified")
         return [
             {
                 "day": self._month(point.day) if point.day in ends else words.day(point.day),
@@ -211,7 +215,8 @@ class ProgressChart:
 
     def _labels(self, plot: Plot) -> None:
         """Each line is named beside its last known point, on one line of text on a wide screen and two on a phone."""
-        ends, names = self.ends(), {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
+        ends = self.ends()
+        names = {"planned": _("Planned"), "reported": _("Reported"), "verified": _("Verified")}
         kinds = sorted(ends, key=lambda kind: -ends[kind][1])
         heights = [plot.y(ends[kind][1]) / 100 for kind in kinds]
         wide, narrow = offsets(heights, WIDE_HEIGHT, WIDE_GAP), offsets(heights, NARROW_HEIGHT, NARROW_GAP)
@@ -219,7 +224,8 @@ class ProgressChart:
             wide, narrow = [dy + 8 for dy in wide], [dy + 14 for dy in narrow]
         for kind, wide_dy, narrow_dy in zip(kinds, wide, narrow, strict=True):
             x, value = ends[kind]
-            name, share = names[kind], self.words.share(value)
+            name = names[kind]
+            share = self.words.share(value)
             with plot.group(STYLES[kind]):
                 plot.text(x, value, f"{name} {share}", dx=11, dy=wide_dy + 5, anchor="start", css="label wide-only")
                 plot.text(x, value, name, dx=8, dy=narrow_dy - 3, anchor="start", css="remark narrow-only")
@@ -227,7 +233,8 @@ class ProgressChart:
 
     def _notes(self, plot: Plot) -> None:
         """Where work fell behind, above the lines, if there is room."""
-        since, right = self.behind_since(), self.x(report_date(self.known[-1], "verified")) - NOTE_MARGIN
+        since = self.behind_since()
+        right = self.x(report_date(self.known[-1], "verified")) - NOTE_MARGIN
         if since and self.has("verified") and NOTE_MARGIN <= (x := self.x(report_date(since, "verified"))) <= right:
             beside = value_at(self.points("planned"), x + NOTE_MARGIN)
             if (top := max(float(expected(since)) + NOTE_LENGTH, beside)) <= 100 - NOTE_MARGIN:

@@ -16,7 +16,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, back: bool, **options: Any) -> None:
         """Skips existing files, so it can be rerun. Source files are never removed."""
-        folder, shared = FolderStorage(), default_storage
+        folder = FolderStorage()
+        shared = default_storage
         if not hasattr(shared, "knock"):
             raise CommandError("Set MEDIA_STORAGE_URL first. The uploads are currently in the MEDIA_ROOT folder.")
         source, target = (shared, folder) if back else (folder, shared)

@@ -13,7 +13,8 @@ from market.models import ProcurementCase
 from persian.jalali import today, year_name, year_of
 from persian.numbers import number
 
-MIN_PURCHASES, MIN_BUYERS = 5, 3
+MIN_PURCHASES = 5
+MIN_BUYERS = 3
 
 
 @dataclass(frozen=True)
@@ -61,7 +62,8 @@ def running_year() -> PurchaseCounts | None:
 
 
 def _counts(first: int, last: int) -> list[PurchaseCounts]:
-    outside, local = Q(winner__in=ProcurementCase.OUTSIDE), Q(winner=ProcurementCase.Winner.LOCAL)
+    outside = Q(winner__in=ProcurementCase.OUTSIDE)
+    local = Q(winner=ProcurementCase.Winner.LOCAL)
     years = (
         ProcurementCase.objects.filter(outside | local, state=ProcurementCase.State.COUNTED)
         .values(year=F("quarter") / 10)

@@ -15,7 +15,8 @@ from market.models import ProcurementCase
 from persian.numbers import number, percent, rial_in_words, with_percent_sign
 
 Row = dict[str, Any]
-Winner, Supply = ProcurementCase.Winner, ProcurementCase.Supply
+Winner = ProcurementCase.Winner
+Supply = ProcurementCase.Supply
 LOCATIONS: dict[str, tuple[str, Any]] = {
     Winner.OTHER_PROVINCE: ("disagree", gettext_lazy("Other provinces")),
     Winner.ABROAD: ("is-idle", gettext_lazy("Other countries")),
@@ -26,13 +27,16 @@ ASSESSMENTS: dict[str, tuple[str, Any]] = {
     Supply.NO: ("is-idle", gettext_lazy("Could not supply")),
     Supply.UNKNOWN: ("neutral", gettext_lazy("Not known")),
 }
-MOST_SQUARES, SQUARES_IN_A_ROW, SQUARE_PITCH = 48, 8, 24
+MOST_SQUARES = 48
+SQUARES_IN_A_ROW = 8
+SQUARE_PITCH = 24
 
 
 def summary_of(document: Row) -> Row:
     """The charts of the document's newest period. A chart with a withheld part is left out."""
     figures = headline_period(document)
-    won, tables = awards(figures), figures["tables"]
+    won = awards(figures)
+    tables = figures["tables"]
     summary: Row = {"period": period_name(figures), "supply": supply(tables) if figures["outside"] else None}
     if won:
         parts = locations(tables[WINNERS], won)

@@ -30,7 +30,8 @@ def addressed_since(
 
 
 def period_of(link: FindingPlan, accepted_on: dt.date, day: dt.date, without: Decision | None) -> Period | None:
-    plan, ignored = link.plan, without.pk if without else 0
+    plan = link.plan
+    ignored = without.pk if without else 0
     if plan.approved_by is None or plan.approved_by_id == ignored:
         return None
     start = min(day, max(accepted_on, link.linked_on, plan.approved_by.adopted_on or accepted_on))

@@ -52,5 +52,6 @@ def audience_for(need: Need, firms: Iterable[Firm], *, members_only: bool = True
         need.answers.order_by().values_list("filed_by", flat=True),
         need.questions.order_by().values_list("asked_by", flat=True),
     )
-    firms, acted = list(firms), set(authors[0].union(*authors[1:]).order_by())
+    firms = list(firms)
+    acted = set(authors[0].union(*authors[1:]).order_by())
     return audience_of(firms, Topic.MARKET, acted={firm.pk: acted for firm in firms}, members_only=members_only)

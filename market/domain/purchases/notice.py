@@ -72,14 +72,16 @@ def _without_tables(text: str) -> list[str]:
 
     A table of several tenders, or one whose cells do not line up with its headings, says nothing for certain.
     """
-    pending, lines = text.split("\n")[::-1], []
+    pending = text.split("\n")[::-1]
+    lines = []
     while pending:
         line = pending.pop()
         separator = next((one for one in CELL_BREAKS if _are_headings(one.split(line))), None)
         if separator is None:
             lines.append(line)
             continue
-        heads, rows = separator.split(line), []
+        heads = separator.split(line)
+        rows = []
         while pending and (not pending[-1].strip() or _is_table_row(separator.split(pending[-1]))):
             row = pending.pop()
             rows += [separator.split(row)] if re.search(r"\w", row) else []

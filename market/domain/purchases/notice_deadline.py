@@ -12,7 +12,8 @@ from persian.typed_days import MONTHS_FA, WEEKDAYS
 
 LAST_MINUTE = "23:59"
 FARTHEST = dt.timedelta(days=180)  # for a date without a year
-LONGEST_GAP, LONGEST_TAIL = 120, 30  # characters between a phrase and its date, and between a date and its time
+LONGEST_GAP = 120  # characters between a phrase and its date
+LONGEST_TAIL = 30  # characters between a date and its time
 
 _UNITS = [
     "یک",

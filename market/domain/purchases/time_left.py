@@ -40,13 +40,16 @@ def time_left(cell: object) -> dt.timedelta | None:
 
 def copied_at(checked: Checked, answers: Answers) -> dt.datetime | None:
     """None while it is being asked. A day without a time means its start, so that no deadline is announced too late."""
-    typed, now = answers.values.get(COPIED_AT, ""), timezone.localtime()
+    typed = answers.values.get(COPIED_AT, "")
+    now = timezone.localtime()
     example = f"{format_day(now.date(), 'numeric')} {localised(f'{now:%H:%M}')}"
     hint = _("Enter a date and time that is not in the future. It is now %(moment)s.") % {"moment": example}
     try:
         day, time = moment_of(typed)
     except ValueError as error:
-        day, time, hint = None, None, str(error)
+        day = None
+        time = None
+        hint = str(error)
     if day and (moment := timezone.make_aware(dt.datetime.combine(day, time or dt.time()))) <= now:
         return moment
     title = _("The file gives the time left instead of a deadline. When was the list copied?")

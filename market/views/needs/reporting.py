@@ -18,7 +18,8 @@ def report_announcement(request: Any, need: Need) -> None:
     """The background job queues it, by the same rules. Only staff may know the names of unlisted firms."""
     matching = matching_firms(need)
     people = audience_of(matching.filter(WANTS | UNASKED), Topic.MARKET)
-    reached, unreachable = len(people.reached), len(people.unreachable)
+    reached = len(people.reached)
+    unreachable = len(people.unreachable)
     if reached:
         text = ngettext("%(count)s firm will be notified.", "%(count)s firms will be notified.", reached)
         messages.success(request, text % {"count": localised(reached)})

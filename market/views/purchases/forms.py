@@ -83,7 +83,8 @@ class PurchaseForm(DeadlineForm, forms.ModelForm):
 
     def hold_back(self) -> None:
         """Show the values without validation errors, since the form is not submitted yet."""
-        self._errors, self.cleaned_data = ErrorDict(), {}
+        self._errors = ErrorDict()
+        self.cleaned_data = {}
 
     def mark_unread(self) -> list[forms.BoundField]:
         """The fields that the notice left empty, each with a note beside it."""

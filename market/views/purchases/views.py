@@ -82,7 +82,8 @@ def tell_once(request: HttpRequest, form: PurchaseForm) -> Need:
 @for_buyers
 def purchase_correct(request: HttpRequest, number: int) -> HttpResponse:
     """A tender follows its notice in Setad."""
-    need, page = own_need(request, number), reverse("market:need_desk", args=[number])
+    need = own_need(request, number)
+    page = reverse("market:need_desk", args=[number])
     if not need.is_state_purchase:
         raise Http404
     form = TenderCorrectionForm(request.POST if request.method == "POST" else None, need=need)

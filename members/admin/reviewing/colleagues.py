@@ -37,7 +37,8 @@ def change_representative(request: Any, pk: int, act: str) -> HttpResponse:
         raise Http404
     service, title = ACTIONS[act]
     row = get_object_or_404(Representative.objects.select_related("firm", "user", "removed_by"), pk=pk)
-    form, back = ReasonForm(posted(request)), reverse("admin:members_firm_change", args=[row.firm_id])
+    form = ReasonForm(posted(request))
+    back = reverse("admin:members_firm_change", args=[row.firm_id])
     if act == "remove" and not row.is_current:
         return closed_form(request, _("This person no longer represents the firm."), back=back, form=form)
     if act == "restore" and not Representative.objects.restorable().filter(pk=pk).exists():

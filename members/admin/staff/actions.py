@@ -19,7 +19,8 @@ from members.services.staff_entry import invite_usable_contact, takeover_address
 from members.views.desk.logo import LogoForm
 from persian.direction import contact
 
-EDIT, MERGE = "members.change_firm", "members.approve_firm"
+EDIT = "members.change_firm"
+MERGE = "members.approve_firm"
 
 
 @dataclass(frozen=True)

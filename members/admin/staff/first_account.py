@@ -41,7 +41,9 @@ class AccountForm(SamePersonForm):
 @for_who_may(ADMINISTER)
 def account_page(request: Any) -> HttpResponse:
     """``?firm=`` fills in that member's contact, for an administrator who may read it."""
-    initial, context, back = {}, {}, reverse("admin:accounts_user_changelist")
+    initial = {}
+    context = {}
+    back = reverse("admin:accounts_user_changelist")
     firm = Firm.objects.filter(tracking_code=request.GET.get("firm")).first()
     if firm and request.user.has_perm("members.view_firm"):
         contact = current_contact(firm)

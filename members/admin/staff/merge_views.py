@@ -55,7 +55,8 @@ class MergeForm(forms.Form):
 @for_who_may([EDIT, MERGE])
 def merge_page(request: Any, pk: int) -> HttpResponse:
     """The record in the URL survives; ``?duplicate=`` names the other."""
-    keep, asked = get_object_or_404(Firm, pk=pk), request.GET.get("duplicate", "")
+    keep = get_object_or_404(Firm, pk=pk)
+    asked = request.GET.get("duplicate", "")
     if not (asked.isascii() and asked.isdecimal() and len(asked) < 19):
         return choose(request, keep)
     duplicate = get_object_or_404(Firm, pk=asked)
@@ -92,11 +93,13 @@ def choose(request: Any, keep: Firm) -> HttpResponse:
 
 
 def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
-    details, moving = merged_details(keep, duplicate), rules.moving()
+    details = merged_details(keep, duplicate)
+    moving = rules.moving()
     results = {name: details.values[name] for name in (*IDENTITY, *FILLED, "is_listed") if name != "wants_requests"}
     differences = []
     for name, result in (results | {"state": merged_state(keep, duplicate)}).items():
-        field, values = firm_field(name), (getattr(keep, name), getattr(duplicate, name), result)
+        field = firm_field(name)
+        values = (getattr(keep, name), getattr(duplicate, name), result)
         if values[0] != values[1]:
             differences.append((capfirst(field.verbose_name), *(in_words(field, value) for value in values)))
     for name, rows in details.lists.items():

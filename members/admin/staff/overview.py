@@ -23,7 +23,8 @@ from persian.jalali import format_day
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy
 
-Act, State = FirmReview.Act, Firm.State
+Act = FirmReview.Act
+State = Firm.State
 MEMBERSHIP = Kind("membership", gettext_lazy("Membership"))
 NETWORKS = Kind("networks", gettext_lazy("Networks"), "members")
 JOINT_ACTIONS = Kind("joint", gettext_lazy("Joint actions"), "joint")
@@ -51,7 +52,8 @@ def menu_of(firm: Firm, user: User) -> list[Action]:
     """Only what would be accepted."""
     found = []
     if user.has_perm("members.review_firm") and firm.state != State.DRAFT:
-        url, is_waiting = reverse("admin:members_review", args=[firm.pk]), firm.state == State.APPLIED
+        url = reverse("admin:members_review", args=[firm.pk])
+        is_waiting = firm.state == State.APPLIED
         found.append(Action(_("Review the application"), url, "check" if is_waiting else "", is_waiting))
     if hasattr(firm, "entry"):
         found.append(Action(_("View on site"), reverse("members:firm_detail", args=[firm.slug])))
@@ -87,9 +89,11 @@ def correction_links(firm: Firm, user: User, names: Iterable[str]) -> list[Actio
 def membership_entries(firm: Firm, _user: Any) -> list[Entry]:
     steps = list(FirmReview.objects.filter(firm__in=firm.records, act__in=MILESTONES + UNDOING).select_related("by"))
     gaps = {gap.rejoined_on: gap for gap in firm.gaps.all()} if firm.rejoined_on else {}
-    found, joinings = [], [step for step in steps if step.act in JOINING]
+    found = []
+    joinings = [step for step in steps if step.act in JOINING]
     for step in reversed(steps):
-        day, detail = localdate(step.at), [str(step.by)] if step.by else []
+        day = localdate(step.at)
+        detail = [str(step.by)] if step.by else []
         if step.act in (*JOINING, Act.REJOINED) and (gap := gaps.pop(day, None)):
             days = {"first": format_day(gap.left_on), "last": format_day(gap.rejoined_on)}
             detail.insert(0, _("Not a member from %(first)s to %(last)s") % days)
@@ -102,15 +106,19 @@ def membership_entries(firm: Firm, _user: Any) -> list[Entry]:
 
 def network_entries(firm: Firm, _user: Any) -> list[Entry]:
     """With what its networks did while it belonged to them and to the cluster, unless the firms are named."""
-    periods, found = list(firm.networks.select_related("network")), []
+    periods = list(firm.networks.select_related("network"))
+    found = []
     for row in periods:
-        url, name = reverse("members:network_detail", args=[row.network.key]), {"network": row.network}
+        url = reverse("members:network_detail", args=[row.network.key])
+        name = {"network": row.network}
         found.append(Entry(NETWORKS, row.joined_on, _("Joined “%(network)s”") % name, url=url))
         found += [Entry(NETWORKS, row.left_on, _("Left “%(network)s”") % name, url=url)] if row.left_on else []
-    left_on, gaps = left_day(firm), list(firm.gaps.all()) if firm.rejoined_on else []
+    left_on = left_day(firm)
+    gaps = list(firm.gaps.all()) if firm.rejoined_on else []
     actions = JointAction.objects.filter(network__in=[row.network_id for row in periods], firms=None)
     for action in actions.select_related("network"):
-        day, own = action.done_on, [row for row in periods if row.network_id == action.network_id]
+        day = action.done_on
+        own = [row for row in periods if row.network_id == action.network_id]
         is_away = (left_on and left_on <= day) or any(gap.left_on <= day < gap.rejoined_on for gap in gaps)
         if not is_away and any(row.joined_on <= day <= (row.left_on or day) for row in own):
             url = reverse("members:network_detail", args=[action.network.key])

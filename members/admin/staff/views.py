@@ -170,7 +170,8 @@ def member_action(request: Any, pk: int, name: str) -> HttpResponse:
         return correction_page(request, get_object_or_404(Firm, pk=pk), CORRECTIONS[name])
     if name not in ACTIONS:
         raise Http404
-    action, firm = ACTIONS[name], get_object_or_404(Firm, pk=pk)
+    action = ACTIONS[name]
+    firm = get_object_or_404(Firm, pk=pk)
     if not request.user.has_perm(action.permission) or is_barred(firm, request.user):
         raise PermissionDenied
     if not action.is_possible(firm):

@@ -75,7 +75,9 @@ def reveals_people(surveys: Surveys, year: int) -> bool:
 
 def reveals_a_firm(surveys: Surveys, year: int, comparisons: Sequence[Comparison], figures: Sequence[int]) -> bool:
     """``figures``: positions in ``Version.amounts``."""
-    compared, first, last = {one.year for one in comparisons}, year, year
+    compared = {one.year for one in comparisons}
+    first = year
+    last = year
     while first in compared:
         first -= 1
     while last + 1 in compared:

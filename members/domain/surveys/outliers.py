@@ -33,7 +33,8 @@ def large_changes(figures: Mapping[str, Any], other: FirmReturn | None) -> list[
     if other is None:
         return []
     labels = {field.name: capfirst(field.verbose_name) for field in FirmReturn._meta.fields}
-    text, year = _("%(figure)s: %(new)s, compared with %(old)s in %(year)s."), localised(other.year.year)
+    text = _("%(figure)s: %(new)s, compared with %(old)s in %(year)s.")
+    year = localised(other.year.year)
     return [
         text % {"figure": labels[name], "new": number(new), "old": number(getattr(other, name)), "year": year}
         for name in SMALLEST_CHANGE

@@ -10,8 +10,10 @@ from django.utils.translation import gettext as _
 from core.choice_lists import ChoiceList, Entry
 from persian.numbers import number
 
-MILLION, BILLION = 10**6, 10**9
-MAX_LIMITS, MAX_RIALS = 12, 10**15
+MILLION = 10**6
+BILLION = 10**9
+MAX_LIMITS = 12
+MAX_RIALS = 10**15
 Limits = tuple[int, int | None]  # in rials; the highest band has no upper limit
 BUILT_IN: dict[str, Limits] = {
     "under_1": (0, BILLION),

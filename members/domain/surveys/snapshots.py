@@ -85,7 +85,8 @@ def section_order(return_round: ReturnRound) -> tuple[int, ...]:
 
 def next_batch(published: dict[int, Version], filed: Iterable[Version]) -> list[Version]:
     """What of the filed answers may enter the totals now. ``published``: what counts so far, by firm."""
-    filed, before = list(filed), {firm: version.amounts for firm, version in published.items()}
+    filed = list(filed)
+    before = {firm: version.amounts for firm, version in published.items()}
 
     def figures_moved(new: Version) -> list[int]:
         return [place for place in PEOPLE if new.firm not in before or before[new.firm][place] != new.amounts[place]]
@@ -127,7 +128,8 @@ def with_rows_moved(
 ) -> Snapshot:
     """Bring up to date every row of the tables that can follow the totals safely."""
     rows = {name: amounts[: len(PEOPLE)] for name, amounts in (snapshot.rows or {}).items()}
-    moves, now = dict(snapshot.moves or {}), snapshot.number
+    moves = dict(snapshot.moves or {})
+    now = snapshot.number
     places = {cell: row_names(cell, section_ids) for cell in {version.cell for version in versions}}
     wanted = _rows_that_may_be_shown(snapshot.sums, section_ids)
 
@@ -145,7 +147,8 @@ def with_rows_moved(
     all_are_safe = not due or is_safe(replace(snapshot, moves=plus(due)))
     for name in due:
         if all_are_safe or is_safe(replace(snapshot, moves=plus([name]))):
-            rows[name], moves = wanted[name], plus([name])
+            rows[name] = wanted[name]
+            moves = plus([name])
     filled = {name for cell in snapshot.sums for name in places[cell]}
     rows = {name: amounts for name, amounts in rows.items() if amounts[0] or name not in filled}  # no outdated zeros
     return replace(snapshot, rows=rows, moves=moves)
@@ -160,7 +163,8 @@ def with_growth_moved(
     """
 
     def differences(own_number: int, earlier_number: int) -> dict[int, tuple[int, ...]]:
-        later, former = _answers(versions, own_number), _answers(earlier, earlier_number)
+        later = _answers(versions, own_number)
+        former = _answers(earlier, earlier_number)
         both = later.keys() & former.keys()
         return {firm: (1, *(later[firm][place] - former[firm][place] for place in PEOPLE[1:])) for firm in both}
 

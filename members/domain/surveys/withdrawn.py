@@ -13,7 +13,8 @@ from members.domain.surveys.snapshots import section_order, snapshot_of
 from members.models import ReturnRound
 from persian.jalali import year_name
 
-JOBS, SALES = "jobs", "sales"
+JOBS = "jobs"
+SALES = "sales"
 MEASURES_OF = {JOBS: GROWING, SALES: ("exports", "local_sales")}
 NOTICES = {
     JOBS: _(

@@ -51,7 +51,8 @@ class RecipientsForm(forms.Form):
 
     @staticmethod
     def brought_up_to_date(data: Any, people: list[Representative]) -> Any:
-        shown, fresh = data.get("shown", "").split(), data.copy()
+        shown = data.get("shown", "").split()
+        fresh = data.copy()
         for topic in OPTIONAL_TOPICS:
             ticked = data.getlist(topic)
             kept = [row for row in people if str(row.pk) not in shown and topic not in row.muted_topics]
@@ -70,7 +71,8 @@ class RecipientsForm(forms.Form):
 @own_firm
 def desk_people_remove(request: Any, firm: Firm, pk: int) -> HttpResponse:
     row = get_object_or_404(firm.representatives.exclude(user=request.user).select_related("user"), pk=pk)
-    form, back = ReasonForm(posted(request)), reverse("members:desk_people", args=[firm.tracking_code])
+    form = ReasonForm(posted(request))
+    back = reverse("members:desk_people", args=[firm.tracking_code])
     if not row.is_current:
         return closed_form(request, _("This person no longer represents the firm."), back=back, form=form)
     remove = partial(remove_representative, representative=row, by=request.user)

@@ -43,7 +43,8 @@ class VerdictForm(forms.Form):
 @link_view(VERDICT_LINK)
 def give_verdict(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Earlier answers are never shown: staff can change the address that such a link is sent to."""
-    firm, survey = link.subject.firm, link.subject.survey
+    firm = link.subject.firm
+    survey = link.subject.survey
     form = VerdictForm(request.POST if request.method == "POST" else None, ballot_of(firm, survey))
     form.initial = {}
     closed = why_closed(firm, survey)

@@ -102,7 +102,8 @@ def pass_on_once(request: HttpRequest, firm: Firm, facts: dict[str, Any]) -> Non
 def desk_enquiries(request: Any, firm: Firm) -> HttpResponse:
     """What was written to the firm, the newest first. POST sends a reply, or marks an enquiry as answered."""
     rows = Enquiry.objects.visible_to(request.user).filter(firm=firm)
-    form, chosen = None, None
+    form = None
+    chosen = None
     if request.method == "POST":
         try:
             chosen = forms.ModelChoiceField(rows).clean(request.POST.get("reply") or request.POST.get("answered"))

@@ -64,7 +64,8 @@ def fill_draft(draft: RegistrationDraft) -> None:
         "listing": "all",
     }
     for step in TYPED:
-        examples, entered = typed_for(step, values), typed_of(draft, step)
+        examples = typed_for(step, values)
+        entered = typed_of(draft, step)
         errors = bound(step, examples | entered, draft).errors
         typed = examples | {name: value for name, value in entered.items() if name not in errors}
         save_step(draft=draft, step=step.key, typed=typed, seen=mark_of(draft.payload.get(step.key)))

@@ -63,7 +63,8 @@ class CallForm(forms.ModelForm):
         named: dict[str, Any] = self.fields
         named["asker"].choices = [(buyer.key, buyer.name) for buyer in buyers]
         if len(buyers) == 1:
-            named["asker"].widget, named["asker"].initial = forms.HiddenInput(), buyers[0].key
+            named["asker"].widget = forms.HiddenInput()
+            named["asker"].initial = buyers[0].key
         firms = [buyer for buyer in buyers if buyer.from_firm]
         named["amount"].required = len(firms) == len(buyers)
         if not firms:
@@ -74,7 +75,9 @@ class CallForm(forms.ModelForm):
         data = super().clean() or self.cleaned_data
         if buyer := self.buyers.get(data.get("asker", "")):
             row = self.instance
-            row.from_firm, row.from_network, row.to_network = buyer.from_firm, buyer.from_network, buyer.to_network
+            row.from_firm = buyer.from_firm
+            row.from_network = buyer.from_network
+            row.to_network = buyer.to_network
             if buyer.from_firm and not data.get("amount") and "amount" not in self.errors:
                 self.add_error("amount", _("Enter the quantity your own firm needs."))
         return data

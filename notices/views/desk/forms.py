@@ -18,7 +18,8 @@ from persian.forms import JalaliDateField, LocalTimeField
 from persian.jalali import today
 from post.outcome import if_sent_lazy
 
-ALL, MOST_OTHERS = "all", 5000
+ALL = "all"
+MOST_OTHERS = 5000
 CIRCLES = {"section": Section, "capability": Capability, "to_network": Network}
 
 
@@ -77,7 +78,8 @@ class NoticeForm(forms.ModelForm):
         """Set the instance's relations and dates before model validation."""
         data = super().clean() or self.cleaned_data
         if sender := self.senders.get(data.get("sender", "")):
-            self.instance.institution, self.instance.from_network = sender.institution, sender.from_network
+            self.instance.institution = sender.institution
+            self.instance.from_network = sender.from_network
         name, _dash, key = data.get("audience", "").partition("-")
         for circle in CIRCLES:
             setattr(self.instance, f"{circle}_id", int(key) if circle == name else None)
@@ -112,7 +114,8 @@ class DoorForm(forms.Form):
 
     def __init__(self, *args: Any, notice: Notice, replies: list[NoticeReply], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.notice, self.initial["plan"] = notice, notice.plan_id
+        self.notice = notice
+        self.initial["plan"] = notice.plan_id
         boxes = {
             f"came-{reply.pk}": forms.IntegerField(
                 label=str(reply.firm),
@@ -127,9 +130,11 @@ class DoorForm(forms.Form):
         self.fields = boxes | self.fields
         for field in self.fields.values():
             field.widget = forms.TextInput({"inputmode": "numeric", "autocomplete": "off"})
-        plan, plans = PlanField(), PlanField.offered(self.initial.get("plan"))
+        plan = PlanField()
+        plans = PlanField.offered(self.initial.get("plan"))
         if plans.exists():
-            plan.queryset, self.fields["plan"] = plans, plan
+            plan.queryset = plans
+            self.fields["plan"] = plan
         self.initial["others"] = localised(notice.others_came) if notice.others_came else None
         self.keys = [reply.pk for reply in replies]
 

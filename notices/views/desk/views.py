@@ -129,7 +129,8 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
             messages.success(request, _("The gathering was cancelled"))
             report(request, notice, outcome)
             return redirect("notices:notice", notice.pk)
-    replies, may_correct = counted_replies(notice).select_related("firm"), is_current(notice)
+    replies = counted_replies(notice).select_related("firm")
+    may_correct = is_current(notice)
     context = {
         "notice": notice,
         "replies": replies,

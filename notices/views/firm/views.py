@@ -36,7 +36,8 @@ def read(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Show a notice. Only POST records a reply, because mail clients prefetch links."""
     notice, firm = link.subject
     reply = notice.replies.filter(firm=firm).first()
-    form, closed = reply_form(request, notice, reply), closed_because(notice)
+    form = reply_form(request, notice, reply)
+    closed = closed_because(notice)
     if request.method == "POST":
         if closed:
             return closed_form(request, closed, back=request.path, form=form)
@@ -119,7 +120,8 @@ def firm_panel(firm: Firm, user: User) -> dict[str, Any] | None:
     """
     if firm.state != Firm.State.ACTIVE:
         return None
-    found, may_ask = notices_for(firm), neighbours_of(firm).exists()
+    found = notices_for(firm)
+    may_ask = neighbours_of(firm).exists()
     if not found and not may_ask:
         return None
     replies = dict(NoticeReply.objects.filter(firm=firm, notice__in=found).values_list("notice", "is_coming"))

@@ -25,7 +25,8 @@ BY_MAIL = (
 
 def load_by_mail(place: Place, row: dict[str, Any], context: Context) -> None:
     """Load a ballot with its votes and result. Unlisted members vote in favour a day after it was sent."""
-    by, sent_on = context.account(place, "facilitator"), row["sent_on"]
+    by = context.account(place, "facilitator")
+    sent_on = row["sent_on"]
     with place:
         meeting = row_between(sent_on)
     item = made(AgendaItem, row, meeting=meeting, order=next_order(meeting), kind=AgendaItem.Kind.DECISION)

@@ -29,7 +29,8 @@ def grow_decisions(amount: int) -> None:
     if amount <= 0 or not room:
         return
     each = min(MOST_DECISIONS, max(FEWEST, -(-amount // room)))
-    clauses, chance = clauses_of(), Random(1403)  # noqa: S311  (the same decisions at every run)
+    clauses = clauses_of()
+    chance = Random(1403)  # noqa: S311  (the same decisions at every run)
     for place, pattern in enumerate(patterns):
         year = pattern.agenda_item.meeting.year
         share = amount * (place + 1) // len(patterns) - amount * place // len(patterns)
@@ -80,7 +81,9 @@ def hold_meeting(pattern: Decision, number: int, amount: int, clauses: list[str]
     book = Book(Decision, pattern.recorded_by)
     write_lines(book.line(row[1], "proposed", "adopted", noon(held_on)) for row in rows)
     minutes = freeze_minutes(meeting, by=pattern.recorded_by)
-    held, confirmed, by = Meeting.State.HELD, Meeting.State.CONFIRMED, pattern.recorded_by
+    held = Meeting.State.HELD
+    confirmed = Meeting.State.CONFIRMED
+    by = pattern.recorded_by
     record_change(meeting, by=by, old=held, new=confirmed, why=frozen_line(minutes), at=noon(held_on))
 
 
@@ -91,5 +94,6 @@ def decisions(
     for place in range(amount):
         number = f"{meeting.year.year}/{meeting.number:02d}-{place + 1:02d}"
         text = "؛ ".join(dict.fromkeys([chance.choice(clauses), chance.choice(clauses)]))
-        item, day = items[place // ON_AN_ITEM], meeting.held_on
+        item = items[place // ON_AN_ITEM]
+        day = meeting.held_on
         yield item.pk, number, text, Decision.State.ADOPTED, day, noon(day), True, *same

@@ -27,7 +27,9 @@ NAMED = ["id", "name", "name_en", "slug", "tracking_code", "national_id", "licen
 NAMED += ["match_key_en"]
 ENTERED = ["firm_id", "name", "name_en", "slug", "name_key", "search_text", "sort_text", "search_order", "sort_text_en"]
 OWN_SERIAL = 10_000_000  # national IDs of the sample begin with 99, which no register gives out; these are the copies'
-LONGEST_NAME, LONGEST_KEY, LONGEST_ORDER = 160, 330, 300
+LONGEST_NAME = 160
+LONGEST_KEY = 330
+LONGEST_ORDER = 300
 
 
 @dataclass(frozen=True)

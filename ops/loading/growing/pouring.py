@@ -64,7 +64,9 @@ class Book:
     """Builds audit entries like ``record_change()``, in bulk for one model and user."""
 
     def __init__(self, model: type[Model], by: User | None) -> None:
-        self.model, self.by, self.role = model._meta.label_lower, by, role_of(by)
+        self.model = model._meta.label_lower
+        self.by = by
+        self.role = role_of(by)
 
     def line(self, key: str, old: str, new: str, at: Any, why: str = "") -> tuple:
         by_id = self.by.pk if self.by else None

@@ -16,7 +16,8 @@ from ops.loading.growing.pouring import Book, next_key, pour, write_lines
 ENTRY = ["id", "activity_id", "as_of", "percent", "narrative", "obstacle", "corrective_action", "recorded_by_id",
          "recorded_at"]  # fmt: skip
 VERDICT = ["entry_id", "verdict", "percent", "reason", "by_id", "at"]
-RETURNED, WAITING = 25, 1000  # one in N is returned, or unverified
+RETURNED = 25  # one in N is returned
+WAITING = 1000  # one in N is unverified
 SEEN_AFTER = dt.timedelta(days=20)
 Verdict = Verification.Verdict
 

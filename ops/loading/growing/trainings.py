@@ -17,7 +17,8 @@ from persian.text import sort_key
 from trainings.models import Certificate, Course, CourseFeedback, CourseSession, Enrolment, Learner, SessionAttendance
 from trainings.services.certificates import CODE_GROUPS, ISSUED
 
-WEEK, AT_A_TIME = dt.timedelta(days=7), 100
+WEEK = dt.timedelta(days=7)
+AT_A_TIME = 100
 ORDER = (Learner, Course, CourseSession, Enrolment, SessionAttendance, CourseFeedback, Certificate)  # parents first
 TIMES = ("opens_on", "closes_on", "starts_on", "ends_on", "opened_at", "created_at", "changed_at")
 ADDRESS = "@sample.example"
@@ -53,14 +54,16 @@ class Poured:
 
     def add(self, row: Any, **changed: Any) -> int:
         """Queue a copy of the row with these changes and return its id."""
-        model, values = type(row), changed | {"id": changed.get("id") or self.key(type(row))}
+        model = type(row)
+        values = changed | {"id": changed.get("id") or self.key(type(row))}
         line = tuple(values.get(name, getattr(row, name)) for name in columns_of(model))
         self.rows.setdefault(model, []).append(line)
         return values["id"]
 
     def lines(self) -> Iterator[tuple]:
         """Audit entries for the new courses and certificates."""
-        courses, papers = Book(Course, None), Book(Certificate, None)
+        courses = Book(Course, None)
+        papers = Book(Certificate, None)
         slug, created = (columns_of(Course).index(name) for name in ("slug", "created_at"))
         for row in self.rows.get(Course, []):
             yield courses.line(row[slug], "", Course.State.CLOSED, row[created])
@@ -85,10 +88,12 @@ def grow_enrolments(amount: int) -> None:
     if amount <= 0 or not patterns or not weeks:
         return
     people = Learner.objects.filter(is_sample=True).exclude(email__endswith=ADDRESS).order_by("pk")
-    names, poured = mixed(list(people.values_list("full_name", flat=True))), Poured()
+    names = mixed(list(people.values_list("full_name", flat=True)))
+    poured = Poured()
     number = 0
     while amount > 0:
-        pattern, week = patterns[number % len(patterns)], weeks[number * 7 % len(weeks)]
+        pattern = patterns[number % len(patterns)]
+        week = weeks[number * 7 % len(weeks)]
         number += 1
         called = list(islice(names, len(pattern.people)))
         hold_course(pattern, number, (week - pattern.last_day).days // 7 * WEEK, called, poured)
@@ -122,10 +127,8 @@ def weeks_of_programme() -> list[dt.date]:
 def hold_course(pattern: Pattern, number: int, moved: dt.timedelta, called: list[str], poured: Poured) -> None:
     """Copy the pattern's course, shifted by whole weeks, with the given learners' names."""
     like: Any = pattern.course
-    title, title_en = (
-        f"{like.title[:150]} {localised(number)}",
-        f"{like.title_en[:150]} {number}" if like.title_en else "",
-    )
+    title = f"{like.title[:150]} {localised(number)}"
+    title_en = f"{like.title_en[:150]} {number}" if like.title_en else ""
     times = {name: getattr(like, name) + moved for name in TIMES}
     key = poured.key(Course)
     slug = f"{like.slug[:50]}-sample-{key}"
@@ -133,7 +136,8 @@ def hold_course(pattern: Pattern, number: int, moved: dt.timedelta, called: list
     sessions = {row.pk: poured.add(row, course_id=key, day=row.day + moved) for row in pattern.sessions}
     people = {}
     for row, name in zip(pattern.people, called, strict=True):
-        learner, times = poured.key(Learner), {"enrolled_at": row.enrolled_at + moved}
+        learner = poured.key(Learner)
+        times = {"enrolled_at": row.enrolled_at + moved}
         person = learner, name, f"learner-{learner}{ADDRESS}", row.learner.added_by_firm_id, True, sort_key(name)[:300]
         poured.rows.setdefault(Learner, []).append(person)
         times["ended_at"] = row.ended_at and row.ended_at + moved

@@ -94,7 +94,8 @@ class Command(BaseCommand):
         self.finish()
 
     def describe(self, manifest: dict[str, Any]) -> None:
-        rows, uploads = manifest["rows"], sum(name.startswith("files/") for name in manifest["sha256"])
+        rows = manifest["rows"]
+        uploads = sum(name.startswith("files/") for name in manifest["sha256"])
         self.stdout.write(
             f"Backup of {manifest['time'][:16]} UTC, release {manifest['version']}: "
             f"{sum(rows.values())} rows in {len(rows)} tables, {uploads} uploads."

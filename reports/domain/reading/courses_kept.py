@@ -130,7 +130,9 @@ class KeptCourses:
             courses = self.courses | courses_by_key(with_results(changed_since(self.mark)))
         if courses is None or len(courses) != mark.get("closed"):
             courses = courses_by_key(every_course())
-        self.mark, self.courses, self.periods = mark, courses, {}
+        self.mark = mark
+        self.courses = courses
+        self.periods = {}
 
 
 def may_be_taken_back() -> bool:

@@ -49,7 +49,8 @@ def bought(first: Any, last: Any) -> Any:
 
 
 def of_contracts(_plan: Any, first: Any, last: Any) -> tuple[list[str], list[list[Any]]]:
-    offers, purchases = won(first, last).distinct().count(), bought(first, last).count()
+    offers = won(first, last).distinct().count()
+    purchases = bought(first, last).count()
     return [_("Kind"), _("Contracts")], [[_("Joint bids"), offers], [_("Joint purchases"), purchases]]
 
 

@@ -35,7 +35,9 @@ def newest_photos(plans: list[int], day: dt.date) -> list[dict[str, Any]]:
 def year_photos(rows: YearRows) -> list[dict[str, Any]]:
     """Each names its plan."""
     plans = {row.plan.pk: row.plan for row in rows.progress.plans}
-    words, addresses, cards = Words(), Addresses(rows.year, rows.day), []
+    words = Words()
+    addresses = Addresses(rows.year, rows.day)
+    cards = []
     for photo in newest_photos(list(plans), rows.day):
         plan = plans[photo["plan"]]
         subject = _("Plan %(number)s") % {"number": words.digits(plan.number)}
@@ -45,13 +47,16 @@ def year_photos(rows: YearRows) -> list[dict[str, Any]]:
 
 def plan_photos(rows: PlanSummary) -> list[dict[str, Any]]:
     """Each names its activity or indicator, and leads to its report in the history."""
-    plan, figures, day = rows.progress.plan, rows.progress.figures, rows.progress.day
+    plan = rows.progress.plan
+    figures = rows.progress.figures
+    day = rows.progress.day
     if figures is None:
         return []
     indicators = {row.indicator.pk: row.indicator for row in rows.results}
     is_long = sum(count.total for count in rows.counts.values()) > REPORTS_SHOWN
     history = Addresses(plan.year, None).history(plan.number, "?reports=all" if is_long else "")
-    words, cards = Words(), []
+    words = Words()
+    cards = []
     for photo in newest_photos([plan.pk], day):
         activity = figures.baseline.by_activity.get(photo["entry__activity"])
         about = activity or indicators.get(photo["reading__indicator"]) or plan

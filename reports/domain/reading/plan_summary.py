@@ -41,8 +41,10 @@ def read_summary(year: ProgramYear, number: int, *, user: AnyUser, day: dt.date 
     if plan is None:
         return None
     plan.year = year
-    progress, withheld = plan_progress(plan, day=day), Withheld(user)
-    results, reports = read_indicators(progress), withheld.mask(newest_reports(progress))
+    progress = plan_progress(plan, day=day)
+    withheld = Withheld(user)
+    results = read_indicators(progress)
+    reports = withheld.mask(newest_reports(progress))
     rewind([plan, *(row.indicator for row in results)], year, progress.day)
     reasons = read_obstacles([plan.pk] if needs_reason(progress.figures) else [], progress.day)
     withheld.mask_values(ProgressEntry, reasons.values())

@@ -85,7 +85,8 @@ def read_section(section: Section, *, user: AnyUser) -> SectionRows:
     needs = of_section(Need.objects.open_at(timezone.now()), section, capabilities)
     findings = public_findings(user).filter(section=section).with_proof().order_by(*by_weight())
     if not modules.is_on("market"):
-        needs, findings = needs.none(), findings.none()
+        needs = needs.none()
+        findings = findings.none()
     return SectionRows(
         section=section,
         firms=search_firms(Asked(section=section.pk)),

@@ -91,7 +91,8 @@ def results_of(
 
     Several years can share ``contacts``, the result of ``days_reached``, and ``memberships``.
     """
-    survey, return_round = survey_of(year, years), round_of(year)
+    survey = survey_of(year, years)
+    return_round = round_of(year)
     verdict = verdict_of(return_round) if return_round else []
     has_sample_answers = bool(survey and survey.total.samples) or bool(verdict and return_round.is_sample)
     last = min(year.end, upto)
@@ -115,7 +116,8 @@ def results_of(
 
 def survey_of(year: ProgramYear, years: list[ProgramYear]) -> Survey | None:
     """None until its totals are public. One query while it is open."""
-    return_round, total = round_of(year), _total_of(year)
+    return_round = round_of(year)
+    total = _total_of(year)
     if total is None:
         return None
     earlier = next((row for row in years if row.year == year.year - 1), None)

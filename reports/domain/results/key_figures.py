@@ -33,7 +33,8 @@ def _jobs(results: Results) -> Figure:
     if not rows:
         return {}
     year, survey = rows[-1]
-    staff, added = survey.total.staff, survey.jobs_added
+    staff = survey.total.staff
+    added = survey.jobs_added
     jobs = ngettext("%(count)s job", "%(count)s jobs", staff) % {"count": number(staff)}
     women = _("Women hold %(share)s of the jobs.") % {"share": share(survey.total.women, staff)} if staff else ""
     figure = _source(year, survey) | {"remark": women}
@@ -50,7 +51,8 @@ def _money(results: Results, name: str) -> Figure:
     if not rows:
         return {}
     year, survey = rows[-1]
-    amount, current = rial_in_words(survey.amount(name)), survey.growth.get(name)
+    amount = rial_in_words(survey.amount(name))
+    current = survey.growth.get(name)
     if current is None:
         return _source(year, survey) | {"figure": amount, "is_long": True}
     real = results.real_growth(year, survey, name)

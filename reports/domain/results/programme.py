@@ -24,7 +24,8 @@ def programme_cards(results: Results) -> list[Card]:
 
 
 def _reach_card(results: Results) -> Card | None:
-    card, rows = record_cards.reach_card(results), [row for row in results.years if row.reached and row.members]
+    card = record_cards.reach_card(results)
+    rows = [row for row in results.years if row.reached and row.members]
     rows = [row for row in rows if not row.is_running]
     if card is None or len(rows) < 2:
         return card
@@ -34,7 +35,8 @@ def _reach_card(results: Results) -> Card | None:
 
 
 def _training_card(results: Results) -> Card | None:
-    card, rows = record_cards.training_card(results), [row for row in results.years if row.trained is not None]
+    card = record_cards.training_card(results)
+    rows = [row for row in results.years if row.trained is not None]
     rows = [row for row in rows if not row.is_running]
     if card is None or len(rows) < 2:
         return card

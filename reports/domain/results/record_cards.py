@@ -15,7 +15,8 @@ def reach_card(results: Results) -> Card | None:
     rows = [row for row in results.years if row.reached is not None and row.members]
     if not rows:
         return None
-    row, shown = _latest_full_year(rows), _charted(results, rows)
+    row = _latest_full_year(rows)
+    shown = _charted(results, rows)
     facts = {"share": share(row.reached or 0, row.members or 1), "year": year_name(row.year)}
     if row.is_running:
         heading = _("The cluster has reached %(share)s of its members so far in %(year)s") % facts
@@ -32,7 +33,8 @@ def training_card(results: Results) -> Card | None:
     rows = [row for row in results.years if row.trained is not None]
     if not rows:
         return None
-    row, shown = _latest_full_year(rows), _charted(results, rows)
+    row = _latest_full_year(rows)
+    shown = _charted(results, rows)
     before = next((one.trained for one in rows if one.year == row.year - 1), None)
     facts = {"count": number(row.trained), "year": year_name(row.year)}
     if row.is_running:
@@ -67,7 +69,9 @@ def purchases_card() -> Card | None:
     if not years:
         return None
     periods = [Period(one.period, _("of %(count)s") % {"count": number(one.total)}) for one in years]
-    outside, totals = Series([one.outside for one in years]), [one.total for one in years]
+    outside = Series([one.outside for one in years])
+    totals = [one.total for one in years]
     chart = Chart(_("Outside purchases"), periods, outside, has_columns=True, wholes=totals)
-    topic, is_sample = f"{_('Public purchases')} ({years[-1].period})", any(one.is_sample for one in years)
+    topic = f"{_('Public purchases')} ({years[-1].period})"
+    is_sample = any(one.is_sample for one in years)
     return Card("purchases", topic, years[-1].headline, plot=chart, is_sample=is_sample)

@@ -54,7 +54,8 @@ def summary(cards: list[Card], words: Words) -> str:
     clauses = defaultdict(list)
     for card in cards:
         for trend in filter(None, (card.trend, card.longer)):
-            name, sign = NAMES.get(card.key), trend.sign
+            name = NAMES.get(card.key)
+            sign = trend.sign
             clauses[trend.period].append(on_money[sign] % {"what": name} if name else on_jobs[sign])
     text = _("%(period)s, %(findings)s.")
     return sentences(*(text % {"period": period, "findings": words.listed(found)} for period, found in clauses.items()))
@@ -65,12 +66,14 @@ def jobs_card(results: Results, whole_programme: bool = False) -> Card:
     if not rows:
         return _withdrawn_card("jobs", _("Employment"), results, JOBS)
     year, latest = rows[-1]
-    total, added = latest.total, {at: survey.jobs_added for at, survey in results.surveyed}
+    total = latest.total
+    added = {at: survey.jobs_added for at, survey in results.surveyed}
     facts = {"year": year_name(year), "count": number(total.staff)}
     heading = _("Responding firms employed %(count)s people in %(year)s") % facts
     women = _("Women hold %(share)s of the jobs.") % {"share": share(total.women, total.staff)} if total.staff else ""
     card = Card("jobs", _("Employment"), heading, sentences(_response(latest), women), is_sample=bool(total.samples))
-    found, years = chains(added), _later_years(results)
+    found = chains(added)
+    years = _later_years(results)
     if found and len(years) > 1:
         card = replace(card, steps=tuple((year_name(at), added.get(at)) for at in years))
     return _with_change(card, found, _jobs_finding, years, whole_programme, withdrawal_notices(results, JOBS))
@@ -78,14 +81,16 @@ def jobs_card(results: Results, whole_programme: bool = False) -> Card:
 
 def money_card(results: Results, name: str, whole_programme: bool = False) -> Card:
     rows = [(year, survey) for year, survey in results.surveyed if survey.amount(name)]
-    topic, is_sample = str(TOPICS[name]), bool(results.surveyed[-1][1].total.samples)
+    topic = str(TOPICS[name])
+    is_sample = bool(results.surveyed[-1][1].total.samples)
     notices = withdrawal_notices(results, SALES)
     if not rows and notices:
         return _withdrawn_card(name, topic, results, SALES)
     if not rows:
         heading = _("Too few firms reported %(what)s for a total to be shown") % {"what": NAMES[name]}
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
-    (year, latest), prices = rows[-1], results.prices
+    year, latest = rows[-1]
+    prices = results.prices
     facts = {"what": NAMES[name], "amount": rial_in_words(latest.amount(name)), "year": year_name(year)}
     heading = _("Firms reported %(what)s of %(amount)s in %(year)s") % facts
     found = chains({at: survey.growth.get(name) for at, survey in rows})
@@ -100,10 +105,8 @@ def withdrawal_notices(results: Results, topic: str) -> dict[int, str]:
 
 
 def _withdrawn_card(key: str, title: str, results: Results, topic: str) -> Card:
-    note, is_sample = (
-        sentences(*withdrawal_notices(results, topic).values()),
-        bool(results.surveyed[-1][1].total.samples),
-    )
+    note = sentences(*withdrawal_notices(results, topic).values())
+    is_sample = bool(results.surveyed[-1][1].total.samples)
     return Card(key, title, _("These figures were withdrawn"), note, is_sample=is_sample)
 
 
@@ -126,7 +129,8 @@ def _with_change(
     if not found:
         return replace(level, note=sentences(level.note, gaps))
     stated = _leading(found, whole_programme) if whole_programme else found[-1].last_step
-    main, others = describe(stated), [describe(chain) for chain in reversed(found) if chain != stated]
+    main = describe(stated)
+    others = [describe(chain) for chain in reversed(found) if chain != stated]
     note = sentences(main.detail, *(f"{other.text}." for other in others), gaps, total)
     opposite = (one.trend for one in others if one.trend and main.trend and one.trend.sign != main.trend.sign)
     return replace(level, heading=main.text, note=note, trend=main.trend, longer=next(opposite, None))
@@ -164,7 +168,8 @@ def _jobs_finding(chain: Chain) -> Finding:
 
 
 def _money_finding(chain: Chain, name: str, prices: Prices) -> Finding:
-    current, period = chain.index(chain.last) - 100, (chain.first, chain.last)
+    current = chain.index(chain.last) - 100
+    period = (chain.first, chain.last)
     real = prices.in_real_terms(current, *period)
     facts = {"what": NAMES[name], "when": during(*period), "moved": moved(current if real is None else real)}
     if real is None:
@@ -181,7 +186,8 @@ def at_current_prices(percent: Decimal | Fraction, rise: Fraction | None) -> str
 
 def _index_chart(chain: Chain, prices: Prices) -> Chart:
     years = range(chain.first, chain.last + 1)
-    periods, current = [Period(year_name(at)) for at in years], [chain.index(at) for at in years]
+    periods = [Period(year_name(at)) for at in years]
+    current = [chain.index(at) for at in years]
     real = [prices.in_real_terms(chain.index(at) - 100, chain.first, at) for at in years]
     title = _("Index, %(year)s = 100") % {"year": year_name(chain.first)}
     if all(change is None for change in real[1:]):

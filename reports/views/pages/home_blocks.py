@@ -43,10 +43,12 @@ def key_figures(rows: HomeRows, words: Words) -> list[Block]:
 
 
 def members(rows: HomeRows, words: Words) -> Iterator[Block]:
-    count, sectors = rows.members["all"], len(rows.sections)
+    count = rows.members["all"]
+    sectors = len(rows.sections)
     if count:
         note = ngettext("in %(count)s sector", "in %(count)s sectors", sectors) % {"count": words.count(sectors)}
-        title, url = ngettext("member firm", "member firms", count), reverse("members:firm_list")
+        title = ngettext("member firm", "member firms", count)
+        url = reverse("members:firm_list")
         yield fact("", words.figure(count), title, note if sectors else "", url, sample=bool(rows.members["samples"]))
 
 
@@ -56,7 +58,8 @@ def employed(rows: HomeRows, words: Words) -> Iterator[Block]:
         tables = tables_of(year)
         if tables and tables.total and tables.total.staff is not None:
             values = {"firms": firms_words(tables.total.firms, words), "year": words.year_name(year.year)}
-            note, url = _("reported by %(firms)s for %(year)s") % values, Addresses(year, None).firms()
+            note = _("reported by %(firms)s for %(year)s") % values
+            url = Addresses(year, None).firms()
             if rate := response_rate(tables.total.firms, round_of(year).asked, words):
                 note = _("reported by %(firms)s for %(year)s (%(rate)s responded)") % (values | {"rate": rate})
             staff = words.figure(tables.total.staff)
@@ -67,8 +70,11 @@ def employed(rows: HomeRows, words: Words) -> Iterator[Block]:
 def of_current_year(rows: HomeRows, words: Words) -> Iterator[Block]:
     if rows.year_rows is None or rows.reach is None:
         return
-    year, money, reach = rows.year_rows.year, rows.year_rows.money, rows.reach
-    addresses, when = Addresses(year, None), _("in %(year)s") % {"year": words.year_name(year.year)}
+    year = rows.year_rows.year
+    money = rows.year_rows.money
+    reach = rows.reach
+    addresses = Addresses(year, None)
+    when = _("in %(year)s") % {"year": words.year_name(year.year)}
     if reach.trained:
         trained = words.figure(reach.trained)
         yield fact("", trained, _("people trained"), when, addresses.trainings(), sample=bool(reach.samples))
@@ -77,13 +83,12 @@ def of_current_year(rows: HomeRows, words: Words) -> Iterator[Block]:
         count = len({line.funding.institution_id for line in money if line.paid})
         note = ngettext("from %(count)s partner in %(year)s", "from %(count)s partners in %(year)s", count)
         note %= {"count": words.count(count), "year": words.year_name(year.year)}
-        title, sample = (
-            _("%(unit)s of budget paid") % {"unit": name},
-            any(line.funding.plan.is_sample for line in money),
-        )
+        title = _("%(unit)s of budget paid") % {"unit": name}
+        sample = any(line.funding.plan.is_sample for line in money)
         yield fact("", in_unit(paid, unit, words), title, note, addresses.money(), sample=sample)
     if plans := [row.plan for row in rows.year_rows.progress.plans if row.figures]:
-        title, sample = ngettext("approved plan", "approved plans", len(plans)), any(plan.is_sample for plan in plans)
+        title = ngettext("approved plan", "approved plans", len(plans))
+        sample = any(plan.is_sample for plan in plans)
         yield fact("", words.figure(len(plans)), title, when, addresses.progress("#plans"), sample=sample)
 
 

@@ -123,7 +123,8 @@ def job_apply_code(request: HttpRequest, number: int, pk: uuid.UUID) -> HttpResp
     """Entering the code submits the application. The page then confirms it to that browser."""
     rows = Application.objects.select_related("vacancy__firm", "vacancy__institution")
     application = get_object_or_404(rows.exclude(contact=""), pk=pk, vacancy__number=number)
-    vacancy, is_post = application.vacancy, request.method == "POST"
+    vacancy = application.vacancy
+    is_post = request.method == "POST"
     if application.sent_at:
         is_own = door.is_remembered(request, application)
         return show(request, "applied", vacancy, is_own=is_own, is_addition=application.addition_to_id is not None)

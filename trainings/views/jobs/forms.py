@@ -73,7 +73,8 @@ class VacancyForm(VersionedModelForm):
 
 def grouped_capabilities(firm: Firm | None) -> list[Any]:
     """The choices of a select: what the firm itself does first, then everything by branch. Two queries at most."""
-    rows, groups = list(Capability.objects.all()), []
+    rows = list(Capability.objects.all())
+    groups = []
     if firm:
         own = set(firm.capabilities.values_list("pk", flat=True))
         groups.append((_("What your firm does"), [(row.pk, str(row)) for row in rows if row.pk in own]))

@@ -188,7 +188,8 @@ def change(form: VacancyForm) -> Outcome:
     vacancy = form.instance
     vacancy.changed_at = timezone.now()
     if "capability" in form.changed_data:
-        vacancy.told_up_to, vacancy.told_at = 0, None
+        vacancy.told_up_to = 0
+        vacancy.told_at = None
     if "last_day" in form.changed_data:
         vacancy.asked_at = None
     form.save()
@@ -211,7 +212,8 @@ def form_page(request: HttpRequest, form: VacancyForm, vacancy: Vacancy | None =
 def job_desk(request: HttpRequest, number: int) -> HttpResponse:
     """One vacancy with who applied, for its own people alone. A POST replies to one applicant."""
     vacancy = own_vacancy(request, number)
-    applications, chosen = applications_to(vacancy, signed_in_user(request)), request.POST.get("application")
+    applications = applications_to(vacancy, signed_in_user(request))
+    chosen = request.POST.get("application")
     if can_open_admin(request.user) and request.user.has_perms([CHANGE, VIEW]) and not (applications or chosen):
         return record_page(request, vacancy)
     rows = [
@@ -303,7 +305,8 @@ def job_close(request: HttpRequest, number: int) -> HttpResponse:
 @read_or_write
 @for_posters
 def job_reopen(request: HttpRequest, number: int) -> HttpResponse:
-    vacancy, user = own_vacancy(request, number), signed_in_user(request)
+    vacancy = own_vacancy(request, number)
+    user = signed_in_user(request)
     return confirm_step(
         request,
         model=Vacancy,

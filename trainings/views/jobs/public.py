@@ -30,7 +30,9 @@ from persian.ordering import ranked_cities
 from persian.text import normalise
 from trainings.models import Vacancy
 
-PER_PAGE, NEWEST, GONE = 20, 50, 410
+PER_PAGE = 20
+NEWEST = 50
+GONE = 410
 FILTERS = ("kind", "city")
 EMPLOYMENT = {Vacancy.Kind.JOB: "FULL_TIME", Vacancy.Kind.INTERNSHIP: "INTERN", Vacancy.Kind.PROJECT: "OTHER"}
 
@@ -70,7 +72,8 @@ def job_list(request: HttpRequest) -> HttpResponse:
 def menus() -> list[Menu]:
     """The kinds and cities of the open vacancies, the most common first. One query."""
     rows = list(Vacancy.objects.offered().order_by().values_list(*FILTERS))
-    kinds, cities = Counter(kind for kind, _city in rows), Counter(canonical_city(city) for _kind, city in rows)
+    kinds = Counter(kind for kind, _city in rows)
+    cities = Counter(canonical_city(city) for _kind, city in rows)
     return [
         ("kind", _("Kind"), {kind: capfirst(Vacancy.Kind(kind).label) for kind, _count in kinds.most_common()}),
         ("city", _("City"), {city: city_name(city) for city in ranked_cities(cities)}),
@@ -126,7 +129,9 @@ class JobFeed(ClusterFeed):
     """Two queries."""
 
     name = gettext_lazy("Jobs and internships")
-    page, address, key = "trainings:job_list", "trainings:job_feed", "jobs"
+    page = "trainings:job_list"
+    address = "trainings:job_feed"
+    key = "jobs"
 
     def items(self) -> list[Vacancy]:
         rows = Vacancy.objects.visible_to(AnonymousUser()).select_related("firm", "institution")

@@ -28,12 +28,11 @@ frame = framed(Verification)
 def import_review(request: HttpRequest, pk: int) -> HttpResponse:
     batch = get_object_or_404(ImportBatch.objects.select_related("by"), pk=pk, kind=UndoProgress.kind)
     year = get_object_or_404(ProgramYear, year=batch.subject)
-    queue_url, ids, is_post = (
-        address("admin:actionplans_verify_desk", year),
-        set(batch.created),
-        request.method == "POST",
-    )
-    replaced, posted = replaced_entries(batch), set(request.POST.getlist("entry"))
+    queue_url = address("admin:actionplans_verify_desk", year)
+    ids = set(batch.created)
+    is_post = request.method == "POST"
+    replaced = replaced_entries(batch)
+    posted = set(request.POST.getlist("entry"))
     ticked = {one for one in ids if str(one) in posted} if is_post else ids - replaced
     if is_post:
         try:

@@ -58,7 +58,8 @@ def known_periods(chart: Chart) -> int:
 
 def trend(chart: Chart) -> Block:
     """The latest periods of a chart, with heights as shares of the highest value."""
-    periods, wholes = chart.periods[-MOST_PERIODS:], chart.wholes[-MOST_PERIODS:]
+    periods = chart.periods[-MOST_PERIODS:]
+    wholes = chart.wholes[-MOST_PERIODS:]
     series = [Series(one.values[-MOST_PERIODS:], one.name) for one in (chart.main, chart.context) if one]
     top = max(float(value or 0) for value in (*wholes, *(value for one in series for value in one.values))) or 1
     lines: list[Block] = [

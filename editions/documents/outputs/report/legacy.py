@@ -27,7 +27,8 @@ def blocks(reader: Reader) -> Iterator[Block]:
 
 
 def money(reader: Reader) -> Iterator[Block]:
-    lines, total = reader.document["money"]["lines"], reader.document["money"]["total"]
+    lines = reader.document["money"]["lines"]
+    total = reader.document["money"]["total"]
     yield heading(_("Budget (rials)"))
     if not lines:
         yield nothing(_("No budget is recorded as approved by this year’s decisions."))

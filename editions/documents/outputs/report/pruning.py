@@ -9,7 +9,8 @@ from documents.cells import Cell
 
 Block = dict[str, Any]
 DEPTHS = {"chapter": 0, "heading": 1, "plan": 1}
-SUBHEADING, CONTENT = 2, 3
+SUBHEADING = 2
+CONTENT = 3
 
 
 def pruned(blocks: Iterable[Block]) -> list[Block]:

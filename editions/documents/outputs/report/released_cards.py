@@ -30,8 +30,11 @@ def all_cards(results: Results) -> list[Card]:
 def jobs_card(results: Results) -> Card:
     rows = results.surveyed
     year, latest = rows[-1]
-    total, facts = latest.total, {"year": year_name(year), "count": number(latest.total.staff)}
-    heading, trend, overall = _("Responding firms employed %(count)s people in %(year)s") % facts, None, ""
+    total = latest.total
+    facts = {"year": year_name(year), "count": number(latest.total.staff)}
+    heading = _("Responding firms employed %(count)s people in %(year)s") % facts
+    trend = None
+    overall = ""
     of_totals = None
     if pair := _comparable(rows):
         (first, old), (last, new) = pair
@@ -45,7 +48,8 @@ def jobs_card(results: Results) -> Card:
         trend = Trend(direction(added), at - 1, at)
         overall = overall and _("%(finding)s, counting all firms that responded.") % {"finding": overall}
     elif overall:
-        heading, overall = overall, _not_the_same_firms()
+        heading = overall
+        overall = _not_the_same_firms()
     women = _("Women hold %(share)s of the jobs.") % {"share": share(total.women, total.staff)} if total.staff else ""
     years, periods = _axis(rows)
     staff = Series([years[at].total.staff if at in years else None for at in _span(rows)])
@@ -68,7 +72,8 @@ def _jobs_added(added: int) -> str:
 
 def money_card(results: Results, name: str) -> Card:
     rows = [(year, survey) for year, survey in results.surveyed if survey.amount(name)]
-    topic, is_sample = str(TOPICS[name]), bool(results.surveyed[-1][1].total.samples)
+    topic = str(TOPICS[name])
+    is_sample = bool(results.surveyed[-1][1].total.samples)
     if not rows:
         heading = _("Too few firms reported %(what)s for a total to be shown") % {"what": NAMES[name]}
         return Card(name, topic, heading, _("A total needs amounts from at least five firms."), is_sample=is_sample)
@@ -88,7 +93,8 @@ def _same_firms(results: Results, rows: Surveyed, name: str) -> tuple[str, str, 
     if not known:
         return None
     year, survey = known[-1]
-    real, facts = results.real_growth(year, survey, name), {"what": NAMES[name], "year": year_name(year)}
+    real = results.real_growth(year, survey, name)
+    facts = {"what": NAMES[name], "year": year_name(year)}
     chart = _("The chart shows all firms that responded.")
     if overall := _totals(results, rows, name):
         chart = _("%(finding)s, counting all firms that responded.") % {"finding": overall[0]}
@@ -136,7 +142,8 @@ def _comparable(rows: Surveyed) -> tuple[tuple[int, Survey], tuple[int, Survey]]
 
 
 def _money_chart(results: Results, name: str) -> Chart:
-    (years, periods), span = _axis(results.surveyed), _span(results.surveyed)
+    years, periods = _axis(results.surveyed)
+    span = _span(results.surveyed)
     current = [years[year].amount(name) if year in years else None for year in span]
     constant = [results.prices.constant(amount, year) for year, amount in zip(span, current, strict=True)]
     unit, unit_name = unit_for(max(amount or 0 for amount in (*current, *constant)))

@@ -23,8 +23,12 @@ from reports.domain.results import survey_cards
 from reports.domain.wording.units import unit_for as unit_after
 from reports.views.pages.money import unit_for
 
-MOST_ADVANCED, MOST_LATE, MOST_FUNDERS = 4, 4, 3
-TITLE, SENTENCE, QUOTE = 80, 130, 260  # characters
+MOST_ADVANCED = 4
+MOST_LATE = 4
+MOST_FUNDERS = 3
+TITLE = 80  # characters
+SENTENCE = 130  # characters
+QUOTE = 260  # characters
 
 
 def summary(reader: Reader) -> Iterator[Block]:
@@ -155,7 +159,8 @@ def _main_result(plan: Document, reader: Reader) -> Cell:
 
 
 def fell_behind(reader: Reader) -> Iterator[Block]:
-    late, is_new = late_plans(reader.document), reader.has_headlines
+    late = late_plans(reader.document)
+    is_new = reader.has_headlines
     late = [(plan, said) for plan, said in late if is_late(plan) or not is_new]
     has_reasons = not is_new or any(said.reason for _plan, said in late[:MOST_LATE])
     yield heading(_("What fell behind, and why") if has_reasons else _("What fell behind"))

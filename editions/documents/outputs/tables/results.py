@@ -32,7 +32,8 @@ def verdict(reader: Reader) -> Table | None:
 
 def results_by_year(reader: Reader) -> Table | None:
     """The exact amounts behind the report's charts. What is unknown or withheld is empty."""
-    found, rows = report_results(reader.document), []
+    found = report_results(reader.document)
+    rows = []
     for year, survey in found.surveyed:
         row: list[Any] = [year, found.prices.levels.get(year), survey.total.firms, survey.total.staff]
         for name in AMOUNTS:

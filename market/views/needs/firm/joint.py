@@ -85,7 +85,8 @@ def answer_leader(request: HttpRequest, partner: AnswerPartner | None, *, by: Us
 @link_view(JOINT_BID)
 def need_together(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Reply through a personal link. Only POST records it, because mail clients prefetch links."""
-    partner, need = link.subject, link.subject.answer.need
+    partner = link.subject
+    need = link.subject.answer.need
     if request.method == "POST":
         answer_leader(request, partner, by=link.user)
         if AnswerPartner.objects.filter(pk=partner.pk).exists():

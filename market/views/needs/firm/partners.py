@@ -72,5 +72,6 @@ def readable(rows: Iterable[AnswerPartner], need: Need, user: User | None = None
     if is_free:
         is_free = not NeedAnswer.objects.standing().behind([found[0].firm_id]).filter(need=need).exists()
     for row in found:
-        row.may_read, row.is_with_buyer = bool(row.confirmed_at or is_free), is_with_buyer
+        row.may_read = bool(row.confirmed_at or is_free)
+        row.is_with_buyer = is_with_buyer
     return found

@@ -12,7 +12,8 @@ from market.views.purchases.forms import WonForm
 from persian.digits import localised
 from persian.jalali import format_day, today
 
-Winner, Supply = ProcurementCase.Winner, ProcurementCase.Supply
+Winner = ProcurementCase.Winner
+Supply = ProcurementCase.Supply
 WINNERS: dict[str, str] = {Need.Outcome.LOCAL: Winner.LOCAL, Need.Outcome.CANCELLED: Winner.CANCELLED}
 
 

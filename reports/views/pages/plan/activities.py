@@ -28,7 +28,8 @@ def heading(activity: Any, words: Words) -> Block:
 def activity_rows(rows: PlanSummary, figures: PlanFigures, words: Words) -> list[Block]:
     found = []
     for row in figures.activities:
-        report, count = rows.reports.get(row.facts.activity), rows.counts.get(row.facts.activity)
+        report = rows.reports.get(row.facts.activity)
+        count = rows.counts.get(row.facts.activity)
         line = {
             "headline": activity_headline(row),
             "due": words.day(row.facts.finish),
@@ -70,7 +71,8 @@ def activity_histories(rows: PlanRows, entries: list[Block], words: Words) -> li
         if row.activity_id not in found:
             found[row.activity_id] = heading(row.activity, words) | {"schedule": _("Not in this version of the plan")}
     for key, history in found.items():
-        history["reports"], history["has_files"] = reports[key], any(report["evidence"] for report in reports[key])
+        history["reports"] = reports[key]
+        history["has_files"] = any(report["evidence"] for report in reports[key])
         history["count"] = report_count(words, rows.counts[key]) if key in rows.counts else ""
     return list(found.values())
 

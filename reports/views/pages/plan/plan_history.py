@@ -29,7 +29,9 @@ Block = dict[str, Any]
 
 def history_context(rows: PlanRows) -> Block:
     """The context of ``reports/plan_history.html``. No query, unless a report has no verdict."""
-    words, plan, progress = Words(year=rows.plan.year.year), rows.plan, rows.progress
+    words = Words(year=rows.plan.year.year)
+    plan = rows.plan
+    progress = rows.progress
     addresses = Addresses(plan.year, rows.day)
     people = People(rows.seats, rows.author_roles, words, rows.past_names)
     entries = entry_rows(rows, people, words)
@@ -57,7 +59,8 @@ def history_context(rows: PlanRows) -> Block:
 
 def facts(rows: PlanRows, words: Words) -> list[tuple[str, list[tuple[str, str]]]]:
     """Each term with its values, as pairs of text and URL. Terms without a value are left out."""
-    figures, pillar = rows.progress.figures, sentence(str(rows.plan.get_pillar_display()))
+    figures = rows.progress.figures
+    pillar = sentence(str(rows.plan.get_pillar_display()))
     partners = [(words.name(row.name, row.name_en), institution_url(row)) for row in sorted(rows.partners, key=by_name)]
     sectors = [
         (words.name(row.name, row.name_en), reverse("reports:section_detail", args=[row.order]))
@@ -77,6 +80,7 @@ def facts(rows: PlanRows, words: Words) -> list[tuple[str, list[tuple[str, str]]
 
 
 def left_out(rows: PlanRows, words: Words) -> str:
-    shown, total = len(rows.entries), sum(rows.counts.values())
+    shown = len(rows.entries)
+    total = sum(rows.counts.values())
     text = _("Showing %(shown)s of %(total)s reports: the latest, and those that count towards this page’s figures.")
     return text % {"shown": words.figure(shown), "total": words.figure(total)} if shown < total else ""

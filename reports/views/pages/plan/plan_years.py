@@ -37,7 +37,8 @@ def year_link(year: PlanYear, words: Words) -> Block:
 
 
 def year_card(year: PlanYear, figures: PlanFigures, words: Words) -> Block:
-    final, facts = figures.is_final, []
+    final = figures.is_final
+    facts = []
     if any(result.has_verdict for result in year.results):
         text = ngettext("%(met)s of %(all)s target met", "%(met)s of %(all)s targets met", len(year.results))
         if not final:

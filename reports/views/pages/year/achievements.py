@@ -55,7 +55,8 @@ def targets_met(results: Sequence[YearResult], words: Words) -> Block | None:
     counted = [row for row in results if not row.is_retired]
     if not any(row.has_verdict for row in counted):
         return None
-    met, missed = sum(row.is_met for row in counted), sum(row.is_missed for row in counted)
+    met = sum(row.is_met for row in counted)
+    missed = sum(row.is_missed for row in counted)
     unknown = len(counted) - met - missed
     unfinished = sum(bool(row.not_reached_by) for row in counted)
     notes = [
@@ -94,7 +95,9 @@ def misses(results: Sequence[YearResult], words: Words) -> str:
 
 
 def card(result: YearResult, addresses: Addresses, words: Words) -> Block:
-    indicator, plan, amendment = result.indicator, result.plan, result.amendment
+    indicator = result.indicator
+    plan = result.plan
+    amendment = result.amendment
     status, word = verdict(result, words)
     return {
         "name": words.name(indicator.title, indicator.title_en),

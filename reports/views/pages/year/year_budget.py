@@ -15,7 +15,8 @@ from reports.domain.wording.addresses import Addresses
 from reports.domain.wording.words import Words
 from reports.views.pages.money import CENT, institution_url, paid_of_budget, unit_for
 
-ON_PHONE, ON_WIDE_SCREEN = 3, 10  # plans that are shown unfolded
+ON_PHONE = 3  # plans that are shown unfolded
+ON_WIDE_SCREEN = 10  # plans that are shown unfolded
 Block = dict[str, Any]
 
 
@@ -31,7 +32,9 @@ def year_budget(rows: YearRows, addresses: Addresses, words: Words) -> Block | N
     """The context of ``reports/year_budget.html``; None without an approved budget."""
     if not rows.money:
         return None
-    total, plans, funders = Sums.of(rows.money), by_plan(rows, addresses, words), by_funder(rows, words)
+    total = Sums.of(rows.money)
+    plans = by_plan(rows, addresses, words)
+    funders = by_funder(rows, words)
     scale = max(share.sums.approved for share in plans + funders)
     lines = [line(share, scale, words) for share in plans]
     first = ON_PHONE if rows.progress.figures.is_final else 0  # a running year needs the room for its chart
@@ -55,7 +58,8 @@ def year_budget(rows: YearRows, addresses: Addresses, words: Words) -> Block | N
 
 
 def by_plan(rows: YearRows, addresses: Addresses, words: Words) -> list[Share]:
-    plans, shares = {row.plan.pk: row.plan for row in rows.progress.plans}, []
+    plans = {row.plan.pk: row.plan for row in rows.progress.plans}
+    shares = []
     for funded, lines in grouped(rows.money, lambda row: row.funding.plan):
         plan = plans.get(funded.pk, funded)  # the year's rows have the short titles
         name = words.name(plan.short_title or plan.title, plan.short_title_en or plan.title_en)

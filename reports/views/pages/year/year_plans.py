@@ -29,7 +29,8 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
     shown = rows if section is None else replace(rows, progress=only(rows.progress, section))
     progress = shown.progress
     in_force = [row for row in progress.plans if row.figures is not None]
-    frame, cards = year_frame(rows, words), plan_cards(progress, addresses, words)
+    frame = year_frame(rows, words)
+    cards = plan_cards(progress, addresses, words)
     context = frame | {
         "sample": frame["sample_plans"],
         "here": addresses.plans(),
@@ -56,7 +57,8 @@ def only(progress: YearProgress, section: SectionPlans) -> YearProgress:
 
 def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any]:
     """The calculation of an approved year's figures."""
-    progress, figures = rows.progress, rows.progress.figures
+    progress = rows.progress
+    figures = rows.progress.figures
     totals = {"planned": figures.planned, "reported": figures.reported, "verified": figures.verified}
     return {
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
