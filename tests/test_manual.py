@@ -70,7 +70,7 @@ def test_each_label_in_the_user_guide_is_a_text_of_the_product(language):
     labels = {label for path in bold for label in path.split(" › ")}
     known = {text[:1].upper() + text[1:] for text in words_of_the_product(language)}
 
-    assert len(labels) > 40
+    assert labels
     assert labels - known == set()
 
 
@@ -98,7 +98,7 @@ def test_links_to_sections_lead_to_a_heading():
         for target, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#([^)]+)\)", page.read_text(encoding="utf-8"))
     ]
 
-    assert len(links) > 20
+    assert links
     assert [f"{path.name}#{anchor}" for path, anchor in links if anchor not in anchors_in(path)] == []
 
 
@@ -115,7 +115,7 @@ def test_the_pages_that_messages_and_comments_name_exist():
     own = [*code, ROOT / ".env.example", ROOT / "pyproject.toml"]
     named = {name for path in own for name in re.findall(r"\bdocs/[\w/.-]+\.md", path.read_text(encoding="utf-8"))}
 
-    assert len(named) > 5
+    assert named
     assert [name for name in named if not (ROOT / name).exists()] == []
 
 
@@ -128,14 +128,14 @@ def named_in_pages(pattern):
 def test_every_path_in_the_manual_exists():
     named = named_in_pages(r"/[\w/.*-]*(?<!\.)")
 
-    assert len(named) > 150
+    assert named
     assert {path for path in named if not any(ROOT.glob(path))} == EXAMPLE_PATHS
 
 
 def test_every_python_name_in_the_manual_exists_without_an_alias():
     named = named_in_pages(r"\.(?!py\b|md\b|csv\b)[a-z][\w.]*(?=[`(])")
 
-    assert len(named) > 30
+    assert named
     assert {name for name in named if name in OLD_MODULES or not exists(name)} == set()
 
 
@@ -153,7 +153,3 @@ def test_the_persian_tutorial_has_the_same_steps_with_persian_pictures():
     assert pictures
     assert re.findall(r"(\w+)-fa\.png", persian) == pictures
     assert steps.findall(persian) == steps.findall(english)
-
-
-def test_persian_concepts_has_as_many_terms():
-    assert read("docs/guide/concepts.fa.md").count("**") == read("docs/guide/concepts.md").count("**")

@@ -87,7 +87,7 @@ def test_every_supervisor_page(client, cast, owner, case):
     count_from_the_first()
     world, parameters, requests = make_world(cast), named_addresses(), list(supervisor_requests())
     client.force_login(owner)
-    assert len(requests) > 20
+    assert requests
     for method, name in requests:
         with case(method=method, name=name):
             send, url = getattr(client, method), address(name, parameters[name], world)

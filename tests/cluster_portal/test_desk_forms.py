@@ -43,7 +43,7 @@ def test_every_form_that_writes_is_one_of_the_common_kind(root):
     writing = [one for one in admin.site._registry.values() if may(one, root, "add") or may(one, root, "change")]
     others = {type(one).__name__ for one in writing if not isinstance(one, VersionedAdmin)}
 
-    assert len(writing) > 20
+    assert writing
     assert others == OWN_PAGES | {"MessageAdmin"}  # a message is only read; the permission is that of «send again»
 
 

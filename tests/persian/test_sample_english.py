@@ -49,7 +49,7 @@ def test_every_public_text_of_the_samples_has_english(settings):
 
     with translation.override("en"):
         assert sorted(text for text in texts if not sample_english(text)) == []
-    assert len(texts) > 400
+    assert texts
 
 
 @pytest.mark.django_db

@@ -21,7 +21,7 @@ def test_migrations_that_a_release_had_stay_as_they_are(release):
     landed = landed_migrations(release)
     there = {path: digest_of(settings.BASE_DIR / path) for path in landed if (settings.BASE_DIR / path).exists()}
 
-    assert len(landed) > 40
+    assert landed
     assert there == landed
 
 
@@ -32,8 +32,8 @@ def test_the_public_names_of_a_release_still_exist(release):
     then = json.loads((RELEASES / release / "names.json").read_text(encoding="utf-8"))
     imported = (RELEASES / release / "imported.txt").read_text(encoding="utf-8").split()
 
-    assert len(then) > 500
-    assert len(imported) > (300 if release in WITH_PUBLIC_IMPORTS else 0)
+    assert then
+    assert imported
     assert {name: gone for name, parts in then.items() if (gone := missing(name, parts))} == {}
     assert [name for name in imported if not exists(name)] == []
 

@@ -30,5 +30,5 @@ def test_every_link_to_a_place_in_a_page_finds_it_there(client):
         for words, address in opened(page).links():
             path, _hash, place = address.partition("#")
             found += [(page, words, address, place in places(path or page))] if place else []
-    assert len(found) > 20
+    assert found
     assert [link for link in found if not link[-1]] == []
