@@ -12,8 +12,6 @@ from django.conf import settings
 from tests.releases.names import arguments_of, broken_calls, exists, missing, offered
 from tests.releases.stored import RELEASES, digest_of, landed_migrations
 
-WITH_PUBLIC_IMPORTS = {"5741afa", "2b71e74e", "3ce93a35", "49bef1ac"}
-
 
 @pytest.mark.parametrize("release", sorted(folder.name for folder in RELEASES.iterdir() if folder.is_dir()))
 def test_migrations_that_a_release_had_stay_as_they_are(release):
