@@ -164,7 +164,7 @@ class MessageAdmin(ListedAdmin):
         done = ngettext(
             "%(count)d message is queued to be resent.", "%(count)d messages are queued to be resent.", count
         )
-        messages.success(request, done % {"count": count})
+        messages.success(request, localised(done % {"count": count}))
 
     @admin.action(description=_("Mark selected messages as resolved"))
     def close(self, request, queryset):
@@ -173,7 +173,7 @@ class MessageAdmin(ListedAdmin):
         log_step(failed, user_id=request.user.pk, text=str(Message.State.CLOSED.label))
         count = sum(close(message) for message in queryset)
         done = ngettext("%(count)d message was closed.", "%(count)d messages were closed.", count)
-        messages.success(request, done % {"count": count})
+        messages.success(request, localised(done % {"count": count}))
 
     @admin.action(description=_("Cancel selected waiting messages"))
     @transaction.atomic
@@ -229,4 +229,4 @@ class SetAsideAdmin(ListedAdmin):
     def try_now(self, request, queryset):
         count = queryset.update(next_try_at=timezone.now())
         done = ngettext("%(count)d job will be retried.", "%(count)d jobs will be retried.", count) % {"count": count}
-        messages.success(request, done)
+        messages.success(request, localised(done))
