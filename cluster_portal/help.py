@@ -10,42 +10,90 @@ from django.views.decorators.http import require_safe
 from core import modules
 from core.admin.pages import frame
 
-PAGES = {
-    "setup": gettext_lazy("Setup guide"),
-    "late": gettext_lazy("Entering earlier years"),
-    "navigation": gettext_lazy("Finding your way around"),
-    "roles": gettext_lazy("Who does what"),
-    "leaving": gettext_lazy("When someone leaves"),
-    "year": gettext_lazy("The annual cycle"),
-    "planning": gettext_lazy("Planning a year"),
-    "figures": gettext_lazy("Planned, reported, verified"),
-    "calling": gettext_lazy("Calling a meeting"),
-    "meeting": gettext_lazy("Running a meeting on one screen"),
-    "decisions": gettext_lazy("Decisions, quorum and votes"),
-    "changes": gettext_lazy("Editing and stopping plans"),
-    "recording": gettext_lazy("Recording monthly progress"),
-    "verifying": gettext_lazy("Verification and visits"),
-    "money": gettext_lazy("Budget and payments"),
-    "minutes": gettext_lazy("Minutes, corrections and action items"),
-    "slips": gettext_lazy("Revoking and correcting"),
-    "members": gettext_lazy("Adding, editing and merging members"),
-    "visits": gettext_lazy("Visits and gatherings"),
-    "dues": gettext_lazy("Dues and course fees"),
-    "courses": gettext_lazy("Running a course"),
-    "market": gettext_lazy("Market gaps, outside purchases and requests"),
-    "ideas": gettext_lazy("From an idea to a plan"),
-    "handover": gettext_lazy("Handover to the network"),
-    "closing": gettext_lazy("The new year and closing a year"),
-    "edition": gettext_lazy("Finalising and publishing the annual report"),
-    "ending": gettext_lazy("Ending the programme"),
-}
+SECTIONS = [
+    (
+        gettext_lazy("Getting started"),
+        {
+            "setup": gettext_lazy("Setup guide"),
+            "late": gettext_lazy("Entering earlier years"),
+            "navigation": gettext_lazy("Finding your way around"),
+            "roles": gettext_lazy("Who does what"),
+            "year": gettext_lazy("The annual cycle"),
+        },
+    ),
+    (
+        gettext_lazy("Action plans"),
+        {
+            "planning": gettext_lazy("Planning a year"),
+            "figures": gettext_lazy("Planned, reported, verified"),
+            "changes": gettext_lazy("Editing and stopping plans"),
+            "recording": gettext_lazy("Recording monthly progress"),
+            "verifying": gettext_lazy("Verification and visits"),
+            "money": gettext_lazy("Budget and payments"),
+            "ideas": gettext_lazy("From an idea to a plan"),
+        },
+    ),
+    (
+        gettext_lazy("Meetings and decisions"),
+        {
+            "seats": gettext_lazy("Seats and institutions"),
+            "calling": gettext_lazy("Calling a meeting"),
+            "meeting": gettext_lazy("Running a meeting on one screen"),
+            "decisions": gettext_lazy("Decisions, quorum and votes"),
+            "minutes": gettext_lazy("Minutes, corrections and action items"),
+            "slips": gettext_lazy("Revoking and correcting"),
+        },
+    ),
+    (
+        gettext_lazy("Members"),
+        {
+            "applications": gettext_lazy("Reviewing an application"),
+            "members": gettext_lazy("Adding, editing and merging members"),
+            "visits": gettext_lazy("Visits and gatherings"),
+            "networks": gettext_lazy("Networks"),
+            "surveys": gettext_lazy("The annual survey"),
+            "dues": gettext_lazy("Dues and course fees"),
+        },
+    ),
+    (
+        gettext_lazy("Services and communication"),
+        {
+            "courses": gettext_lazy("Running a course"),
+            "jobs": gettext_lazy("Jobs and internships"),
+            "market": gettext_lazy("Market gaps, outside purchases and requests"),
+            "news": gettext_lazy("News and site pages"),
+            "messages": gettext_lazy("Messages and the outbox"),
+        },
+    ),
+    (
+        gettext_lazy("Reports and closing"),
+        {
+            "closing": gettext_lazy("The new year and closing a year"),
+            "edition": gettext_lazy("Finalising and publishing the annual report"),
+            "handover": gettext_lazy("Handover to the network"),
+            "ending": gettext_lazy("Ending the programme"),
+        },
+    ),
+    (
+        gettext_lazy("Settings"),
+        {
+            "settings": gettext_lazy("Cluster profile and categories"),
+            "users": gettext_lazy("Users and signing in"),
+            "leaving": gettext_lazy("When someone leaves"),
+            "backups": gettext_lazy("Backups and a new computer"),
+            "status": gettext_lazy("System status and the audit log"),
+        },
+    ),
+]
+PAGES = {name: title for _heading, pages in SECTIONS for name, title in pages.items()}
 
 
 @require_safe
 def help_index(request):
     """The list of the pages."""
-    pages = [link(name) for name in offered()]
-    return render(request, "admin/help/index.html", frame(request, title=_("Help"), pages=pages))
+    names = offered()
+    sections = [(heading, [link(name) for name in pages if name in names]) for heading, pages in SECTIONS]
+    return render(request, "admin/help/index.html", frame(request, title=_("Help"), sections=sections))
 
 
 @require_safe
@@ -60,7 +108,7 @@ def help_page(request, name):
         request,
         title=PAGES[name],
         is_setup_guide=name == "setup",
-        body=f"admin/help/{get_language()}/{name}.html",
+        body=template_of(name),
         previous=link(names[place - 1]) if place else None,
         following=link(names[place + 1]) if place + 1 < len(names) else None,
     )
@@ -69,6 +117,10 @@ def help_page(request, name):
 
 def offered():
     return [name for name in PAGES if modules.allows("help_pages", name)]
+
+
+def template_of(name: str) -> str:
+    return f"admin/help/{get_language()}/{name}.html"
 
 
 def link(name):

@@ -1,4 +1,4 @@
-"""Admin-wide search: a list's name opens that list, and any other query searches the rows."""
+"""Admin-wide search: a list's name opens that list, and any other query searches the rows and Help."""
 
 import re
 from collections.abc import Iterator
@@ -16,6 +16,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from cluster_portal.help_search import search_guides
 from cluster_portal.menu.items import Text
 from cluster_portal.menu.sidebar import Menu, Place, Tab
 from core.admin.titles import title_reader, with_related
@@ -68,6 +69,7 @@ def find(request: HttpRequest) -> HttpResponse:
         "is_too_short": bool(asked) and not is_long_enough,
         "lists": [found_page(place, asked) for place in pages],
         "found": list(found_rows(request, context["menu"], asked)) if is_long_enough else [],
+        "guides": found_guides(asked) if is_long_enough else [],
     }
     return render(request, "admin/find.html", context)
 
@@ -95,9 +97,16 @@ def found_page(place: Place, asked: str) -> FoundRow:
     return FoundRow(str(title), place.tab.url, " › ".join(str(part) for part in path if part))
 
 
+def found_guides(asked: str) -> list[FoundRow]:
+    if _numbered(asked):
+        return []
+    matches = search_guides(asked)
+    return [FoundRow(match.title, reverse("admin:help_page", args=[match.name]), match.heading) for match in matches]
+
+
 def found_rows(request: HttpRequest, menu: Menu, asked: str) -> Iterator[FoundIn]:
     """By each list's own search, among the rows that the user may see there. A numbered record is searched alone."""
-    numbered = {model: match for model, pattern in NUMBERED.items() if (match := pattern.fullmatch(to_latin(asked)))}
+    numbered = _numbered(asked)
     for tab in (place.tab for place in menu.places if place.tab.page.model and place.tab.page.searches_rows):
         if numbered and tab.page.model not in numbered:
             continue
@@ -113,6 +122,10 @@ def found_rows(request: HttpRequest, menu: Menu, asked: str) -> Iterator[FoundIn
         if keys := list(rows.values_list("pk", flat=True)[: SHOWN + 1]):
             first = sorted(with_related(owner, visible.filter(pk__in=keys)), key=lambda row: keys.index(row.pk))
             yield _listed(request, tab, owner, first, more=more)
+
+
+def _numbered(asked: str) -> dict[str, re.Match[str]]:
+    return {model: match for model, pattern in NUMBERED.items() if (match := pattern.fullmatch(to_latin(asked)))}
 
 
 def _with_number(rows: QuerySet[Any], match: re.Match[str]) -> QuerySet[Any]:

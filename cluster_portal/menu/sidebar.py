@@ -9,6 +9,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 
 from accounts.registries.waiting import Kind, WaitingItem
+from cluster_portal.menu.guides import GUIDES
 from cluster_portal.menu.items import Entry, Group, Page, Position, Text
 from cluster_portal.menu.last_list import last_list
 from cluster_portal.menu.shared_pages import parent_view
@@ -95,6 +96,14 @@ class Menu:
         if parent := parent_view(self.request):
             return self._place_named(parent)
         return self._named or self.place_of(self.request.path)
+
+    @property
+    def guide(self) -> str:
+        """The name of the Help page about this screen, or else about its menu page or entry."""
+        views = [self.request.resolver_match.view_name] if self.request.resolver_match else []
+        if self.here:
+            views += [self.here.tab.page.view, self.here.link.key]
+        return next((GUIDES[view] for view in views if view in GUIDES), "")
 
     @property
     def is_on_page(self) -> bool:

@@ -23,6 +23,7 @@ register(
         code=("members.views.desk.returns", "members.hooks.return_queues", "members.admin.staff.surveys"),
         message_kinds=("members.survey_*",),
         jobs=("yearly returns", "closing of surveys"),
+        help_pages=("surveys",),
         unfinished=((_("Open annual surveys"), lambda: ReturnRound.objects.open().count()),),
     )
 )

@@ -18,6 +18,7 @@ register(
         message_kinds=("trainings.vacancy*", "trainings.application*", "trainings.to_applicant", "trainings.outcome"),
         jobs=("jobs past their last day",),
         search_kinds=("job",),
+        help_pages=("jobs",),
         fields=("wants_jobs",),
         topics=("jobs",),
         unfinished=((_("Open vacancies"), lambda: Vacancy.objects.offered().count()),),

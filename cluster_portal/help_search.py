@@ -1,0 +1,73 @@
+"""Search of the admin's Help, in the active language."""
+
+import re
+from dataclasses import dataclass
+from functools import lru_cache
+from html import unescape
+
+from django.template.loader import render_to_string
+from django.utils.html import strip_tags
+
+from cluster_portal.help import PAGES, offered, template_of
+from persian.text import search_key
+
+HEADING = re.compile(r"<h2[^>]*>(.*?)</h2>", re.DOTALL)
+
+
+@dataclass(frozen=True)
+class Section:
+    """A part of a guide. The text before its first heading has an empty ``heading``."""
+
+    heading: str
+    heading_key: str
+    text_key: str
+
+
+@dataclass(frozen=True)
+class Match:
+    """``score`` counts the query as a phrase, and then its words, in the title, the heading and the text."""
+
+    name: str
+    title: str
+    heading: str
+    score: tuple[int, ...]
+
+
+def search_guides(query: str) -> list[Match]:
+    """The guides with every word of the query in one section, best first. Those of disabled modules are left out."""
+    words = _key(query).split()
+    if not words:
+        return []
+    phrase = _pattern("".join(words))
+    patterns = [_pattern(word) for word in words]
+    matches = [match for name in offered() if (match := _best_section(name, phrase, patterns))]
+    return sorted(matches, key=lambda match: match.score, reverse=True)
+
+
+def _best_section(name: str, phrase: re.Pattern[str], words: list[re.Pattern[str]]) -> Match | None:
+    title = str(PAGES[name])
+    title_key = _key(title)
+    matches = []
+    for section in _sections(render_to_string(template_of(name))):
+        parts = (title_key, section.heading_key, section.text_key)
+        as_phrase = [len(phrase.findall(part)) for part in parts]
+        if any(as_phrase) or all(any(map(word.search, parts)) for word in words):
+            as_words = [sum(bool(word.search(part)) for word in words) for part in parts]
+            matches.append(Match(name, title, section.heading, (*as_phrase, *as_words)))
+    return max(matches, key=lambda match: match.score, default=None)
+
+
+def _pattern(word: str) -> re.Pattern[str]:
+    """Matches from the start of a word, and across spaces, because Persian compounds are typed joined or apart."""
+    return re.compile(r"\b" + " ?".join(word))
+
+
+def _key(text: str) -> str:
+    """Without punctuation, so that it is also safe in a pattern."""
+    return " ".join(re.findall(r"\w+", search_key(text)))
+
+
+@lru_cache(maxsize=256)
+def _sections(html: str) -> list[Section]:
+    parts = ["", *(unescape(strip_tags(part)).strip() for part in HEADING.split(html))]
+    return [Section(heading, _key(heading), _key(text)) for heading, text in zip(parts[::2], parts[1::2], strict=True)]
