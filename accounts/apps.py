@@ -8,16 +8,19 @@ class AccountsConfig(AppConfig):
     verbose_name = _("Accounts")
 
     def ready(self):
+        from accounts.domain import roles
         from accounts.hooks import addresses_to_mend, data_checks, queues
         from accounts.notifications import morning
         from accounts.registries import start, waiting
         from accounts.services.retention import forget
+        from filing.audit.labels import name_states
         from filing.data_checks import register as register_check
         from post.tasks import clock
 
         clock.register(gettext_noop("forget what signing in needs no longer"), forget)
         clock.register(addresses_to_mend.JOB, addresses_to_mend.look_again)
         clock.register(morning.JOB, morning.write_letters)
+        name_states(roles.WORDS)
         register_check(data_checks.CHECK)
         start.on_start.register(5, start.waits_at_the_desk)
         waiting.register(90, queues.waiting_items)

@@ -3,7 +3,7 @@
 import datetime as dt
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django.apps import apps
@@ -71,6 +71,17 @@ WORDS: dict[str, Any] = {
     "fee recalculated": _("fee recalculated"),
     "follow-up done": _("follow-up done"),
     "exported": _("exported"),
+    "desk opened": _("staff access"),
+    "desk closed": _("no staff access"),
+    "all rights given": _("full access"),
+    "all rights taken": _("no full access"),
+    "account opened": _("can sign in"),
+    "account closed": _("cannot sign in"),
+    "role taken": _("role removed"),
+    "second factor": _("two-factor authentication on"),
+    "no second factor": _("two-factor authentication off"),
+    "person": _("person"),
+    "number": _("personal data erased"),
     "credentials discarded": _("password and new second factors removed"),
     "address passed on": _("email or mobile passed to someone else"),
     "invitation link copied": _("invitation link copied"),
@@ -190,6 +201,11 @@ def name_by(label: str, column: str, *, also: Iterable[str] = ()) -> None:
     ``also``: models whose keys start with that slug. Called in ``AppConfig.ready()``.
     """
     _words_of.update(dict.fromkeys([label, *also], (label, column)))
+
+
+def name_states(words: Mapping[str, Any]) -> None:
+    """Add the labels of values that another app logs. Called in ``AppConfig.ready()``."""
+    WORDS.update(words)
 
 
 def in_digits(value: str) -> str:
