@@ -35,6 +35,7 @@ from core.admin.admin import column
 from core.admin.pages import for_who_may
 from core.admin.tabs import tab_filter
 from filing.versions import VersionedAdmin
+from persian.digits import localised
 from post.channels import can_send_messages
 from post.outcome import Outcome
 
@@ -265,4 +266,4 @@ class UserAdmin(VersionedAdmin, DjangoUserAdmin):
             "%(count)d people can now sign in with a password and set up two-factor authentication again.",
             count,
         )
-        messages.success(request, done % {"count": count})
+        messages.success(request, localised(done % {"count": count}))

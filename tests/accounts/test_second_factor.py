@@ -228,11 +228,13 @@ def test_an_administrator_takes_away_what_was_lost(client, facilitator, administ
     desk = Client()
     desk.force_login(administrator)
 
-    desk.post(
+    page = desk.post(
         reverse("admin:accounts_user_changelist"),
         {"action": "remove_second_factors", "_selected_action": [facilitator.pk]},
+        follow=True,
     )
 
+    assert ["۱" in str(message) for message in page.context["messages"]] == [True]
     assert list(Authenticator.objects.values_list("user", flat=True)) == [administrator.pk]
     assert client.get(reverse("accounts:home")).status_code == 302
     line = StateChange.objects.get(model="accounts.user")
