@@ -1,8 +1,12 @@
 """The help: guides in both languages, for staff only, linked from the pages that they are about."""
 
 import re
+import shlex
 
 import pytest
+from allauth.mfa.models import Authenticator
+from django.core.management import call_command
+from django.template.loader import render_to_string
 from django.urls import reverse
 
 from cluster_portal.help import PAGES
@@ -16,7 +20,9 @@ pytestmark = pytest.mark.django_db
 
 
 def text_of(response):
-    return re.sub(r"<[^>]+>", " ", response.content.decode().partition("<article")[2].partition("</article>")[0])
+    """Without commands, which are the same in both languages."""
+    article = response.text.partition("<article")[2].partition("</article>")[0]
+    return re.sub(r"<pre.*?</pre>|<[^>]+>", " ", article, flags=re.DOTALL)
 
 
 @pytest.mark.parametrize("name", PAGES)
@@ -76,3 +82,16 @@ def test_the_desks_link_to_the_page_about_them(client, facilitator, supervisor):
     client.force_login(supervisor)
     assert 'href="/admin/help/verifying/"' in client.get("/admin/actionplans/verify/").content.decode()
     assert 'href="/admin/help/handover/"' in client.get(reverse("admin:handover_assess_list")).content.decode()
+
+
+@pytest.mark.parametrize("language", ["fa", "en"])
+def test_the_command_for_a_lost_second_factor_works_with_a_mobile_number(administrator, facilitator, language):
+    administrator.mobile = "+989161234567"
+    administrator.save()
+    for user in (administrator, facilitator):
+        Authenticator.objects.create(user=user, type=Authenticator.Type.TOTP, data={})
+    command = re.search(r"cluster-portal (shell .*)</pre>", render_to_string(f"admin/help/{language}/users.html"))[1]
+
+    call_command(*shlex.split(command.replace("ADDRESS", "09161234567")))
+
+    assert [factor.user for factor in Authenticator.objects.all()] == [facilitator]
