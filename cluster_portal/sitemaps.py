@@ -32,6 +32,7 @@ PAGES = [
     "council:accessibility",
     "members:firm_list",
     "members:network_list",
+    "members:help",
     "trainings:course_list",
     "trainings:job_list",
     "market:board",

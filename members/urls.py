@@ -9,6 +9,7 @@ from members.views.desk import colleagues, joining, logo, people, returns, tabs,
 from members.views.desk import views as desk
 from members.views.directory import confirming, views, writing
 from members.views.directory.redirects import following_merges
+from members.views.help import representative_help
 from members.views.registration import tracking
 from members.views.registration import views as registration
 
@@ -50,6 +51,7 @@ urlpatterns = [
     path("firms.csv", views.firms_csv, name="firms_csv"),
     path("networks/", views.network_list, name="network_list"),
     path("networks/<slug:key>/", views.network_detail, name="network_detail"),
+    path("help/representatives/", representative_help, name="help"),  # "help/" alone may be a firm's page
     path("confirm/<str:token>/", confirming.confirm, name="confirm"),
     path("<slug:slug>/write/", following_merges(writing.firm_write, "members:firm_write"), name="firm_write"),
     path("<slug:slug>/", following_merges(views.firm_detail, "members:firm_detail"), name="firm_detail"),

@@ -13,6 +13,7 @@ from council.admin.editor.capture import Kind, kind_of, split_head
 
 CATALOGUE = Path(settings.BASE_DIR) / "locale" / "fa" / "LC_MESSAGES" / "django.po"
 HELP = Path(settings.BASE_DIR) / "templates" / "admin" / "help"
+FIRM_HELP = Path(settings.BASE_DIR) / "templates" / "members" / "help"
 QUOTED = {"fa": re.compile("«([^»]+)»"), "en": re.compile("“([^”]+)”")}
 TYPED = re.compile(": …$")  # what is typed into the quick line, not a word of the page
 TYPED_KINDS = {
@@ -48,10 +49,10 @@ def words_of_the_product(language):
 
 
 def quoted(language):
-    """(page, quotation) of every quotation in the help of a language."""
+    """(page, quotation) of every quotation in the admin's guides and the firms' help page of a language."""
     return [
         (path.stem, text)
-        for path in sorted((HELP / language).glob("*.html"))
+        for path in [*sorted((HELP / language).glob("*.html")), FIRM_HELP / f"{language}.html"]
         for text in QUOTED[language].findall(" ".join(re.sub(r"<[^>]+>", "", path.read_text(encoding="utf-8")).split()))
     ]
 

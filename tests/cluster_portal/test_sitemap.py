@@ -85,6 +85,7 @@ def test_every_public_page_and_no_draft_is_listed_in_both_languages(client, rows
         "/council/institutions/university/",
         "/members/",
         "/members/networks/",
+        "/members/help/representatives/",
         "/members/karun/",
         "/members/networks/buyers/",
         "/trainings/",
