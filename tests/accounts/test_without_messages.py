@@ -235,3 +235,12 @@ def test_password_verifies_no_first_address():
     user = build.user(is_proved=False)
     Client().post(reverse("accounts:login"), {"login": user.email, "password": build.PASSWORD})
     assert not proved_addresses(user)
+
+
+def test_people_page_offers_no_invitation(client):
+    representative = build_firms.representative()
+    client.force_login(representative.user)
+    page = client.get(build_firms.account_url(representative.firm, "desk_people")).text
+    assert "Send the invitation" not in page
+    assert "Invite someone else" not in page
+    assert "you cannot invite a colleague" in page
