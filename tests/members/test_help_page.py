@@ -55,6 +55,10 @@ def test_account_links_to_help(client):
     assert PERSIAN in client.get(build_firms.account_url(representative.firm, "account_profile")).text
 
 
+def test_joining_page_links_to_help(client):
+    assert PERSIAN in client.get(reverse("council:joining")).text
+
+
 def test_firm_named_help_keeps_its_page(client):
     build_firms.firm("Helpful Systems", slug="help")
     assert "Helpful Systems" in client.get("/members/help/").text
