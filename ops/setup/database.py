@@ -20,6 +20,12 @@ from persian.digits import localised
 
 ANSWER_WITHIN = 5  # seconds
 TRIAL = "CREATE TABLE portal_setup_trial (id integer)"
+COUNT_ADMINISTRATORS = """
+    SELECT count(*) FROM accounts_user WHERE is_active AND (is_superuser OR (NOT is_sample AND id IN (
+        SELECT user_id FROM accounts_user_groups JOIN auth_group ON auth_group.id = group_id
+        WHERE auth_group.name = 'administrator'
+    )))
+"""
 
 
 @dataclass(frozen=True)
@@ -107,7 +113,7 @@ def creation(config: dict[str, Any]) -> str:
 def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str, int]:
     """(administrators, name of the cluster, active sample accounts) of a portal whose tables are there already."""
     try:
-        administrators = ask("SELECT count(*) FROM accounts_user WHERE is_superuser AND is_active")[0]
+        administrators = ask(COUNT_ADMINISTRATORS)[0]
         cluster = ask("SELECT name FROM council_cluster")
         samples = ask("SELECT count(*) FROM accounts_user WHERE is_sample AND is_active")[0]
     except (sqlite3.Error, psycopg.Error):

@@ -5,8 +5,10 @@ import shlex
 
 import pytest
 from django.contrib.auth.hashers import check_password
+from django.contrib.auth.models import Group
 from django.db import connection
 
+from accounts.domain import roles
 from accounts.models import User
 from core import command_name
 from ops.backups.settings_file import values_in
@@ -314,3 +316,17 @@ def test_the_command_names_its_folder_to_a_shell_that_stands_elsewhere(tmp_path,
     assert command_name.command() == "cluster-portal"
     monkeypatch.setenv("PWD", str(tmp_path))
     assert shlex.split(command_name.command()) == ["cluster-portal", "--folder", str(folder)]
+
+
+@pytest.mark.engines
+@pytest.mark.django_db(transaction=True)
+def test_a_successor_with_the_role_counts_as_an_administrator():
+    group, _ = Group.objects.get_or_create(name=roles.ADMINISTRATOR)
+    group.user_set.add(
+        User.objects.create_superuser("first@example.ir", full_name="First", is_active=False),
+        User.objects.create_user("successor@example.ir", full_name="Successor"),
+        User.objects.create_user("sample@example.ir", full_name="Sample", is_sample=True),
+    )
+    User.objects.create_user("member@example.ir", full_name="Member")
+
+    assert try_database(database_url()).administrators == 1
