@@ -60,6 +60,8 @@ GUIDES = {
     "admin:members_firm_survey_mistake": "surveys",
     "admin:members_firm_account": "users",
     "admin:password_change": "users",
+    "admin:password_change_done": "users",
+    "admin:setup": "setup",
     "admin:data_review": "status",
     "admin:find": "navigation",
 }

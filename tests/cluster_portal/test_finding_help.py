@@ -63,6 +63,8 @@ def test_every_tab_of_the_sidebar_links_to_its_guide(client, staff, supervisor, 
         ("admin:members_reviewreason_add", ["applications"]),  # its entry's
         ("admin:council_councilrule_add", ["decisions"]),  # its list's
         ("admin:actionplans_actionplan_add", ["planning"]),  # its own
+        ("admin:setup", ["setup"]),
+        ("admin:ending", ["ending"]),  # its template extends that of the setup
         ("admin:index", []),
     ],
 )
