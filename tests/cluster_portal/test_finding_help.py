@@ -1,6 +1,7 @@
 """A clerk reaches a guide from the page that she is on, or by searching for its subject."""
 
 import re
+from pathlib import Path
 
 import pytest
 from django.urls import reverse
@@ -115,6 +116,20 @@ def test_punctuation_markup_and_partial_matches_find_nothing(query):
     assert found(query, "en") == []
 
 
+@pytest.mark.parametrize(
+    ("query", "texts", "guides"),
+    [
+        ("zebra fish", {"year": "zebrafish"}, ["year"]),
+        ("zebra fish", {"year": "zebra&nbsp;fish", "setup": "fish zebra"}, ["year", "setup"]),
+        ("fish zebra", {"year": "<h2>zebra</h2>fish", "setup": "zebra fish"}, ["year", "setup"]),
+    ],
+)
+def test_compounds_are_found_and_phrases_and_headings_rank_first(monkeypatch, query, texts, guides):
+    monkeypatch.setattr("cluster_portal.help_search.render_to_string", lambda name: texts.get(Path(name).stem, ""))
+
+    assert found(query, "en") == guides
+
+
 @pytest.mark.parametrize("key", ["dues", "handover", "ideas", "jobs", "market", "surveys"])
 def test_search_leaves_out_a_module_that_is_off(key):
     with translation.override("fa"):
@@ -134,7 +149,13 @@ def test_the_search_page_names_the_guide_and_its_section(client, facilitator):
 
     assert guides_in(page, "content")[0] == "decisions"
     assert "Quorum and majority" in page.text
-    assert "No results" not in page.text
+
+
+def test_a_guide_alone_counts_as_a_result(client, facilitator):
+    client.force_login(facilitator)
+
+    assert "No results" in client.get("/en/admin/find/", {"q": "zebra"}).text
+    assert "No results" not in client.get("/en/admin/find/", {"q": "casting vote"}).text
 
 
 @pytest.mark.parametrize("query", ["plan 3", "q"])
