@@ -74,3 +74,8 @@ def test_admin_says_what_to_add_first(client):
     assert "First add to the list of programme years." in submit_form(client, url, button="Save").text
     build.year()
     assert "First add to the list" not in client.get(url).text
+
+
+def test_vacancy_form_says_what_to_add_first(client):
+    client.force_login(build_firms.representative().user)
+    assert "The secretariat must first add capabilities" in client.get(reverse("trainings:job_new")).text

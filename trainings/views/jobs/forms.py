@@ -63,7 +63,10 @@ class VacancyForm(VersionedModelForm):
         if len(posters) < 2:
             del self.fields["poster"]
         capability: Any = self.fields["capability"]
-        capability.choices = grouped_capabilities(firm)
+        choices = grouped_capabilities(firm)
+        if len(choices) > 1:  # otherwise the field keeps its empty queryset, and shows the hint
+            capability.choices = choices
+        capability.empty_hint = _("The secretariat must first add capabilities, under Settings › Categories.")
 
     def clean_last_day(self) -> dt.date:
         day = self.cleaned_data["last_day"]
