@@ -114,6 +114,7 @@ def test_one_press_lists_the_firm_and_one_takes_it_back(client, firm_a):
     assert (firm.is_listed, firm.shows_capabilities) == (True, False)
     press(client, firm, "is_listed", "no")
     assert not Firm.objects.filter(entry__isnull=False).exists()
+    assert "فهرست عمومی نمایش داده می‌شود» غیرفعال شد." in client.get(account_url(firm, "account_profile")).text
     press(client, firm, "is_listed", "yes")
 
     assert (firm.is_listed, firm.shows_about, firm.shows_capabilities) == (True, True, False)  # what it chose stays

@@ -161,7 +161,7 @@ def desk_list(request, firm):
         words = (
             profile.SWITCHES[name]
             if is_on
-            else _("Consent withdrawn: %(consent)s") % {"consent": profile.SWITCHES[name]}
+            else _("You switched off “%(consent)s”") % {"consent": profile.SWITCHES[name]}
         )
         messages.success(request, f"{words}.")
     return redirect("members:account_profile", firm.tracking_code)
