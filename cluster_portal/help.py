@@ -7,7 +7,7 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from core import modules
+from core import governance, modules
 from core.admin.pages import frame
 
 SECTIONS = [
@@ -103,11 +103,14 @@ def help_page(request, name):
         raise Http404
     modules.require("help_pages", name)
     names = offered()
+    governing = governance.active()
     place = names.index(name)
     context = frame(
         request,
         title=PAGES[name],
         is_setup_guide=name == "setup",
+        is_roles_guide=name == "roles",
+        is_renamed=bool(governing.body or governing.verifier),
         body=template_of(name),
         previous=link(names[place - 1]) if place else None,
         following=link(names[place + 1]) if place + 1 < len(names) else None,

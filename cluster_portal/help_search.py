@@ -10,8 +10,25 @@ from django.utils.html import strip_tags
 
 from cluster_portal.help import PAGES, offered, template_of
 from persian.text import search_key
+from search.words import without_question_words, words_of
 
 HEADING = re.compile(r"<h2[^>]*>(.*?)</h2>", re.DOTALL)
+# Everyday words for a guide's subject that its text may not use. They are not translations of each other.
+KEYWORDS = {
+    "applications": "ثبت‌نام تقاضا قبول تأیید عضو جدید register accept admit",
+    "backups": "بکاپ بک‌آپ کامپیوتر لپ‌تاپ فلش بازیابی recover laptop",
+    "courses": "کلاس کارگاه مدرک چاپ class workshop print",
+    "leaving": "استعفا اخراج جانشین resign quit",
+    "members": "عضو اضافه اکسل Excel",
+    "messages": "اطلاعیه اس‌ام‌اس announcement notice",
+    "money": "هزینه فاکتور اکسل expense invoice Excel",
+    "news": "درج خبر اطلاعیه post announcement",
+    "planning": "اضافه اکسل Excel",
+    "recording": "اکسل Excel",
+    "seats": "تغییر رئیس استعفا اکسل change chair resign Excel",
+    "settings": "آرم لوگو",
+    "users": "کاربر جدید اضافه پسورد رمز فراموشی new user login forgot",
+}
 
 
 @dataclass(frozen=True)
@@ -25,7 +42,7 @@ class Section:
 
 @dataclass(frozen=True)
 class Match:
-    """``score`` counts the query as a phrase, and then its words, in the title, the heading and the text."""
+    """``score`` counts the query as a phrase, and then its words, in the title, heading, keywords and text."""
 
     name: str
     title: str
@@ -34,12 +51,12 @@ class Match:
 
 
 def search_guides(query: str) -> list[Match]:
-    """The guides with every word of the query in one section, best first. Those of disabled modules are left out."""
+    """The guides with every search term in one section, best first. Those of disabled modules are left out."""
     words = _key(query).split()
     if not words:
         return []
     phrase = _pattern("".join(words))
-    patterns = [_pattern(word) for word in words]
+    patterns = [_pattern(word) for word in without_question_words(words_of(" ".join(words)))]
     matches = [match for name in offered() if (match := _best_section(name, phrase, patterns))]
     return sorted(matches, key=lambda match: match.score, reverse=True)
 
@@ -47,9 +64,10 @@ def search_guides(query: str) -> list[Match]:
 def _best_section(name: str, phrase: re.Pattern[str], words: list[re.Pattern[str]]) -> Match | None:
     title = str(PAGES[name])
     title_key = _key(title)
+    keywords = _key(KEYWORDS.get(name, ""))
     matches = []
     for section in _sections(render_to_string(template_of(name))):
-        parts = (title_key, section.heading_key, section.text_key)
+        parts = (title_key, section.heading_key, keywords, section.text_key)
         as_phrase = [len(phrase.findall(part)) for part in parts]
         if any(as_phrase) or all(any(map(word.search, parts)) for word in words):
             as_words = [sum(bool(word.search(part)) for word in words) for part in parts]

@@ -58,7 +58,7 @@ GUIDES = {
     "admin:filing_restore": "slips",
     "admin:members_firm_survey": "surveys",
     "admin:members_firm_survey_mistake": "surveys",
-    "admin:members_firm_account": "users",
+    "admin:members_firm_account": "members",
     "admin:password_change": "users",
     "admin:password_change_done": "users",
     "admin:setup": "setup",

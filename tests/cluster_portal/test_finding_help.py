@@ -9,7 +9,7 @@ from django.utils import translation
 from lxml import html
 
 from cluster_portal.help import PAGES
-from cluster_portal.help_search import search_guides
+from cluster_portal.help_search import KEYWORDS, search_guides
 from cluster_portal.menu.guides import GUIDES
 from cluster_portal.menu.items import Position
 from cluster_portal.menu.table import GROUPS
@@ -40,7 +40,7 @@ def found(query, language="fa"):
 
 def test_every_sidebar_entry_has_a_guide_that_exists():
     assert {entry.pages[0].view for entry in ENTRIES} - set(GUIDES) == set()
-    assert set(GUIDES.values()) - set(PAGES) == set()
+    assert {*GUIDES.values(), *KEYWORDS} - set(PAGES) == set()
     assert set(GUIDES) - set(named_addresses()) == set()
 
 
@@ -103,6 +103,10 @@ def test_the_index_lists_the_guides_of_the_modules_in_use(client, facilitator):
         ("fa", "پشتيبان", "backups"),  # with an Arabic yeh
         ("fa", "اصلاح برنامه", "changes"),
         ("en", "QUORUM (", "decisions"),
+        ("fa", "کامپیوتر جدید", "backups"),
+        ("fa", "چطور عضو اضافه کنم؟", "members"),
+        ("en", "how do I add a member", "members"),
+        ("en", "quorums", "decisions"),
         ("en", "backup", "backups"),
         ("en", "amendment", "changes"),
     ],

@@ -95,3 +95,24 @@ def test_the_command_for_a_lost_second_factor_works_with_a_mobile_number(adminis
     call_command(*shlex.split(command.replace("ADDRESS", "09161234567")))
 
     assert [factor.user for factor in Authenticator.objects.all()] == [facilitator]
+
+
+def test_full_access_is_explained_only_to_its_holder(client, facilitator):
+    note = "Your account has full access"
+    client.force_login(facilitator)
+    assert note not in client.get("/en/admin/help/news/").text
+
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+
+    assert [note in client.get(f"/en/admin/help/{name}/").text for name in ("news", "roles")] == [True, False]
+
+
+def test_a_guide_gives_the_new_name_of_the_council(client, facilitator):
+    cluster = build.cluster()
+    client.force_login(facilitator)
+    assert "your portal says" not in client.get("/en/admin/help/calling/").text
+
+    cluster.governance_names = {"2020-01-01": {"body": "هیئت‌مدیره", "body_en": "board"}}
+    cluster.save()
+
+    assert "your portal says “Board” and “technical supervisor”" in client.get("/en/admin/help/calling/").text
