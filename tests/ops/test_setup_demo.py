@@ -15,7 +15,9 @@ def demo(session, tmp_path):
     """The database of a folder in which the demo has run."""
     file = tmp_path / "db.sqlite3"
     with closing(sqlite3.connect(file, isolation_level=None)) as database:
-        database.execute("CREATE TABLE accounts_user AS SELECT 1 is_superuser, 1 is_active, 1 is_sample")
+        database.execute("CREATE TABLE accounts_user AS SELECT 1 id, 1 is_superuser, 1 is_active, 1 is_sample")
+        database.execute("CREATE TABLE accounts_user_groups (user_id, group_id)")
+        database.execute("CREATE TABLE auth_group (id, name)")
         database.execute("CREATE TABLE council_cluster AS SELECT 'خوشه نمونه' name")
         session.notes.file.write_text(f"SECRET_KEY=demo\nDATABASE_URL=sqlite:///{file}\n")
         yield database
@@ -43,7 +45,7 @@ def test_demo_can_be_kept(session, demo):
 @pytest.mark.parametrize("change", ["is_active = 0", "is_sample = 0"])
 def test_other_accounts_raise_no_question(session, demo, change):
     demo.execute(f"UPDATE accounts_user SET {change}")  # noqa: S608  (the test's own text)
-    demo.execute("INSERT INTO accounts_user VALUES (1, 1, 0)")
+    demo.execute("INSERT INTO accounts_user VALUES (2, 1, 1, 0)")
     assert session(["keep"]).told is not None
 
 
