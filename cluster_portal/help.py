@@ -3,12 +3,13 @@
 from django.http import Http404
 from django.shortcuts import render
 from django.urls import path
-from django.utils.translation import get_language, gettext_lazy
+from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from core import governance, modules
 from core.admin.pages import frame
+from core.governance import gettext_lazy
 
 SECTIONS = [
     (

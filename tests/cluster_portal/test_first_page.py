@@ -198,7 +198,7 @@ def test_what_cannot_be_found_says_what_to_do(client, facilitator):
     client.force_login(facilitator)
 
     assert "حداقل دو کاراکتر وارد کنید." in find(client, "ک").text
-    assert "املای دیگری جست‌وجو کنید" in find(client, "چیزی که نیست").text
+    assert "املای دیگری جست‌وجو کنید" in find(client, "زرافه").text
     assert find(client, "a" * 100_000).status_code == find(client, "%00\0_").status_code == 200
 
 
