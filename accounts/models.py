@@ -119,6 +119,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     joined_at = models.DateTimeField(_("joined at"), default=timezone.now, editable=False)
 
     invited_at = models.DateTimeField(_("invited at"), null=True, blank=True, editable=False)
+    invitation_version = models.PositiveIntegerField(default=0, db_default=0, editable=False)
     activated_at = models.DateTimeField(_("last activated at"), null=True, blank=True, editable=False)
     closed_at = models.DateTimeField(_("closed at"), null=True, blank=True, editable=False)
     former_names = models.JSONField(_("former names"), default=list, db_default=[], blank=True, editable=False)

@@ -33,10 +33,16 @@ def legacy_claim(token: str) -> Claim | None:
     return Claim(str(found[0]), user_id=found[0], address=found[1]) if found else None
 
 
+def find_user(key: str) -> User | None:
+    """None for a revoked link. Up to release 0.9.0, a key had no version."""
+    pk, _dot, version = key.partition(".")
+    return User.objects.filter(pk=pk, invitation_version=version or 0).first()
+
+
 LINK = PersonalLink(
     purpose="account",
     lifetime=OPEN_FOR,
-    find=lambda key: User.objects.filter(pk=key).first(),
+    find=find_user,
     holders=lambda user: [] if proved_addresses(user) else [user],
     legacy=legacy_claim,
 )
@@ -119,11 +125,11 @@ def invitation_url(user: User, address: str) -> str:
 
 
 def token_of(user: User, address: str) -> str:
-    return LINK.token(user.pk, user=user, address=address)
+    return LINK.token(f"{user.pk}.{user.invitation_version}", user=user, address=address)
 
 
 def find_invited(token: str) -> tuple[User, str] | None:
-    """The invited user and address; None once the address is verified or changed, or the link has expired."""
+    """The invited user and address; None if the address was verified or changed, or the link is no longer valid."""
     try:
         link = LINK.open(token)
     except LinkRefusedError:

@@ -51,7 +51,8 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> Message | None:
     user.add_former_name(before.get("full_name", ""))
     if user.is_active != before["is_active"]:
         user.closed_at = None if user.is_active else timezone.now()
-    user.save(update_fields=["former_names", "closed_at"])
+        user.invitation_version += 1  # revokes the links sent so far, which may have reached the wrong person
+    user.save(update_fields=["former_names", "closed_at", "invitation_version"])
     follow_roles(user)
     after = facts_of(user)
     given = sorted(after["groups"] - before["groups"])

@@ -4,7 +4,7 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
-from accounts.notifications.invitations import tell_appointed, token_of
+from accounts.notifications.invitations import LINK, tell_appointed, token_of
 from accounts.services.editing import account_words
 from post.delivery import deliver_due
 from post.models import Message
@@ -62,3 +62,48 @@ def test_inviting_again_reports_who_cannot_be_reached(client, invited, administr
         "Cannot be reached by email or SMS: Nader.",
     ]
     assert Message.objects.get().to == invited.email
+
+
+def close_and_reopen(administrator, user):
+    for is_active in (None, "on"):
+        edit(administrator, user, is_active=is_active)
+    user.refresh_from_db()
+    assert user.is_active
+
+
+@pytest.mark.parametrize("earlier_closures", [0, 1])
+def test_reopening_an_account_does_not_revive_its_invitation(client, invited, administrator, earlier_closures):
+    for _ in range(earlier_closures):
+        close_and_reopen(administrator, invited)
+    url = reverse("accounts:invitation", args=[token_of(invited, invited.email)])
+    assert client.get(url).status_code == 200
+
+    close_and_reopen(administrator, invited)
+
+    assert client.post(url).status_code == 410
+    assert "_auth_user_id" not in client.session
+
+
+def test_reopening_an_account_does_not_revive_a_legacy_link(client, invited, administrator):
+    token = signing.dumps([invited.pk, invited.email], salt="accounts.invitation")
+
+    close_and_reopen(administrator, invited)
+
+    assert client.post(reverse("accounts:invitation", args=[token])).status_code == 410
+
+
+def test_a_new_invitation_opens_a_reopened_account(client, invited, administrator):
+    close_and_reopen(administrator, invited)
+
+    client.post(reverse("accounts:invitation", args=[token_of(invited, invited.email)]))
+
+    assert client.session["_auth_user_id"] == str(invited.pk)
+
+
+def test_a_link_without_a_version_survives_other_edits(client, invited, administrator):
+    token = LINK.token(invited.pk, user=invited)
+    edit(administrator, invited, language="en")
+
+    client.post(reverse("accounts:invitation", args=[token]))
+
+    assert client.session["_auth_user_id"] == str(invited.pk)
