@@ -171,6 +171,12 @@ class User(AbstractBaseUser, PermissionsMixin):
         if name and not self.is_named(name) and name not in self.former_names:
             self.former_names = [*self.former_names, name][:MAX_FORMER_NAMES]
 
+    def set_active(self, *, is_active: bool) -> None:
+        """Close or reopen the account; then save. Revokes its invitations, which may have reached the wrong person."""
+        self.is_active = is_active
+        self.closed_at = None if is_active else timezone.now()
+        self.invitation_version += 1
+
     def clean(self):
         self.email = canonical_email(self.email)
         self.mobile = canonical_mobile(self.mobile)

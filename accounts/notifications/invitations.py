@@ -90,7 +90,7 @@ def tell_appointed(
             key=f"appointed/{uuid.uuid4()}",
             kind=INVITATION if is_invited else APPOINTMENT,
             about=user,
-            facts={"covers_both": len(covered) > 1} if is_invited else None,
+            facts={"covers_both": len(covered) > 1, "version": user.invitation_version} if is_invited else None,
             owner=user,
             secret_until=timezone.now() + OPEN_FOR if is_invited else None,
         )

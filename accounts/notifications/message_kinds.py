@@ -1,5 +1,6 @@
 """The kinds of message that accounts send. All are private: they would show who signs in, and when."""
 
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
@@ -8,10 +9,16 @@ from post import kinds
 from post.models import Message
 
 
+def invitation_version(message: Message) -> int:
+    """The user's ``invitation_version`` when the invitation was written. Releases up to 0.9.0 recorded none."""
+    return int((message.facts or {}).get("version", 0))
+
+
 def is_still_invited(message: Message) -> bool:
-    """Not once the person has opened the account in another way."""
-    opened = User.objects.filter(pk=message.about_id).exclude(last_login=None)
-    return not opened.filter(last_login__gt=message.created_at).exists()
+    """Not once the invitation is revoked, or the person has opened the account in another way."""
+    revoked = ~Q(invitation_version=invitation_version(message))
+    opened = Q(last_login__gt=message.created_at)
+    return not User.objects.filter(revoked | opened, pk=message.about_id).exists()
 
 
 def is_from_today(message: Message) -> bool:

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.contrib.auth.models import Group
 from django.db import transaction
-from django.utils import timezone, translation
+from django.utils import translation
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 
@@ -50,8 +50,7 @@ def settle_edit(user: User, before: dict[str, Any], by: User) -> Message | None:
     """
     user.add_former_name(before.get("full_name", ""))
     if user.is_active != before["is_active"]:
-        user.closed_at = None if user.is_active else timezone.now()
-        user.invitation_version += 1  # revokes the links sent so far, which may have reached the wrong person
+        user.set_active(is_active=user.is_active)
     user.save(update_fields=["former_names", "closed_at", "invitation_version"])
     follow_roles(user)
     after = facts_of(user)

@@ -5,7 +5,7 @@ from typing import Any
 from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
-from django.utils import timezone, translation
+from django.utils import translation
 from django.utils.translation import gettext_lazy
 
 from accounts.domain.identity import check_holder
@@ -82,8 +82,7 @@ def release_address(user: User, field: str, successor: str, by: User | None) -> 
     record_change(user, by=by, old="", new="address passed on")
     if not (user.email or user.mobile):
         user.email = placeholder_address(user.pk)
-        user.is_active = False
-        user.closed_at = timezone.now()
+        user.set_active(is_active=False)
         record_change(user, by=by, old="account opened", new="account closed")
     user.save()
     end_sessions(user)

@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 
 from accounts.domain.verified_addresses import is_reachable, proved_addresses
 from accounts.models import User
-from accounts.notifications.message_kinds import INVITATION
+from accounts.notifications.message_kinds import INVITATION, invitation_version
 from accounts.registries import address_changes, affiliations
 from accounts.services.sessions import end_sessions
 from filing.services import record_change
@@ -63,11 +63,14 @@ def needs_invitation(user: User, contact: str) -> bool:
     """Whether staff entered this unverified address and have not invited the user since it can be reached.
 
     It may be a typo, so nothing that is sent there once its channel works may open the account.
+    A revoked invitation does not count.
     """
     invitations = Message.objects.filter(owner=user, to__in=[user.email, user.mobile], kind_name=INVITATION.name)
     # Up to release 0.8.0 invitations had no facts, and were queued on a missing channel too.
     had_channel = Q(facts__isnull=False) | Q(state__in=[Message.State.WAITING, Message.State.SENT])
     last = invitations.filter(had_channel).order_by("pk").last()
+    if last and invitation_version(last) != user.invitation_version:
+        return True
     if last and (last.to == contact or (last.facts or {}).get("covers_both")):
         return False
     return user.invited_at is not None or user.formerly_verified.exists()
@@ -94,7 +97,7 @@ def take_over(user: User, contact: str, *, by_link: bool = False) -> bool:
     Raises ValidationError if the address was removed, or another verified, after the code was sent.
     """
     get_user_model().objects.select_for_update().get(pk=user.pk)
-    user.refresh_from_db(fields=["email", "mobile", "is_mobile_verified", "invited_at"])
+    user.refresh_from_db(fields=["email", "mobile", "is_mobile_verified", "invited_at", "invitation_version"])
     proved = proved_addresses(user)
     if contact in proved:
         return False

@@ -15,7 +15,9 @@ from django.db import transaction
 from django.utils.translation import get_language, override
 from django.utils.translation import gettext as _
 
+from accounts.domain.verified_addresses import proved_addresses
 from accounts.models import User, canonical
+from accounts.services.proof import take_over
 from core.paths import PROGRAM
 from core.progress import progress_dots
 from ops.setup.bootstrap import FINISH, environment_of
@@ -71,5 +73,12 @@ def make_administrator(*, name: str, address: str, password: str) -> None:
     if user is None:
         user = User.objects.create_superuser(**canonical(address), full_name=name)
         user.password = password
-    user.is_staff = user.is_superuser = user.is_active = True
+    elif not (proved_addresses(user) or user.formerly_verified.exists()):
+        # Never activated, and no other administrator is there to send an invitation.
+        (contact,) = canonical(address).values()
+        take_over(user, contact, by_link=True)
+        user.password = password
+    if not user.is_active:
+        user.set_active(is_active=True)
+    user.is_staff = user.is_superuser = True
     user.save()

@@ -1,11 +1,14 @@
 """The invitation to open an account is a personal link, and is sent only while it is needed."""
 
 import pytest
+from django.contrib.auth.hashers import make_password
 from django.core import signing
 from django.urls import reverse
 
+from accounts.models import User
 from accounts.notifications.invitations import LINK, tell_appointed, token_of
 from accounts.services.editing import account_words
+from ops.setup.finish import make_administrator
 from post.delivery import deliver_due
 from post.models import Message
 from tests.accounts.codes import code_sent_to
@@ -107,3 +110,52 @@ def test_a_link_without_a_version_survives_other_edits(client, invited, administ
     client.post(reverse("accounts:invitation", args=[token]))
 
     assert client.session["_auth_user_id"] == str(invited.pk)
+
+
+def test_only_the_new_invitation_is_sent_after_reopening(invited, administrator):
+    old = tell_appointed(invited, account_words)
+    close_and_reopen(administrator, invited)
+    new = tell_appointed(invited, account_words, is_address_checked=True)
+
+    deliver_due()
+
+    assert dict(Message.objects.values_list("pk", "state")) == {old.pk: "dropped", new.pk: "sent"}
+
+
+@pytest.mark.parametrize("is_invited_again", [False, True])
+def test_a_code_activates_a_reopened_account_only_after_a_new_invitation(
+    client, invited, administrator, is_invited_again
+):
+    tell_appointed(invited, account_words)
+    deliver_due()
+    close_and_reopen(administrator, invited)
+    if is_invited_again:
+        tell_appointed(invited, account_words, is_address_checked=True)
+
+    asked = client.post(reverse("account_request_login_code"), {"login": invited.email})
+    client.post(asked.url, {"code": code_sent_to(invited.email)})
+
+    assert ("_auth_user_id" in client.session) == is_invited_again
+
+
+def test_setup_does_not_revive_the_link_of_an_account_that_an_earlier_release_closed(client, invited):
+    invited.earlier_addresses.create(address="former@example.org", until=invited.joined_at)
+    token = LINK.token(invited.pk, user=invited)
+    User.objects.filter(pk=invited.pk).update(is_active=False, closed_at=invited.joined_at)
+
+    make_administrator(name="Sara", address=invited.email, password=make_password("typed in setup"))
+
+    assert client.get(reverse("accounts:invitation", args=[token])).status_code == 410
+    assert User.objects.values_list("is_active", "closed_at").get(pk=invited.pk) == (True, None)
+
+
+@pytest.mark.parametrize("is_activated", [False, True])
+def test_setup_sets_the_password_only_of_an_account_that_was_never_activated(client, is_activated):
+    user = build.user(email="sara@example.org", is_proved=is_activated)
+    token = token_of(user, user.email)
+
+    make_administrator(name="Sara", address=user.email, password=make_password("typed in setup"))
+
+    user.refresh_from_db()
+    assert user.check_password("typed in setup") != is_activated
+    assert client.get(reverse("accounts:invitation", args=[token])).status_code == 410
