@@ -15,7 +15,7 @@ from search.words import without_question_words, words_of
 HEADING = re.compile(r"<h2[^>]*>(.*?)</h2>", re.DOTALL)
 # Everyday words for a guide's subject that its text may not use. They are not translations of each other.
 KEYWORDS = {
-    "applications": "ثبت‌نام تقاضا قبول تأیید عضو جدید register accept admit",
+    "applications": "ثبت‌نام تقاضا قبول تأیید عضو جدید new member register accept admit",
     "backups": "بکاپ بک‌آپ کامپیوتر لپ‌تاپ فلش بازیابی recover laptop",
     "courses": "کلاس کارگاه مدرک چاپ class workshop print",
     "leaving": "استعفا اخراج جانشین resign quit",
@@ -27,7 +27,7 @@ KEYWORDS = {
     "recording": "اکسل Excel",
     "seats": "تغییر رئیس استعفا اکسل change chair resign Excel",
     "settings": "آرم لوگو",
-    "users": "کاربر جدید اضافه پسورد رمز فراموشی new user login forgot",
+    "users": "کاربر جدید اضافه پسورد رمز رمزم عوض فراموشی new user login forgot",
 }
 
 

@@ -167,3 +167,10 @@ def test_a_numbered_record_or_one_letter_finds_no_guide(client, facilitator, que
     client.force_login(facilitator)
 
     assert guides_in(client.get("/en/admin/find/", {"q": query}), "content") == []
+
+
+def test_everyday_queries_lead_to_the_right_guide():
+    switch_on(*modules.all_off())
+
+    assert "applications" in found("new member", "en")[:3]
+    assert "users" in found("چطور رمزم را عوض کنم")[:3]
