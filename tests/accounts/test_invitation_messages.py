@@ -3,11 +3,13 @@
 import pytest
 from django.contrib.auth.hashers import make_password
 from django.core import signing
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts.models import User
 from accounts.notifications.invitations import LINK, tell_appointed, token_of
 from accounts.services.editing import account_words
+from accounts.services.proof import take_over
 from ops.setup.finish import make_administrator
 from post.delivery import deliver_due
 from post.models import Message
@@ -159,3 +161,22 @@ def test_setup_sets_the_password_only_of_an_account_that_was_never_activated(cli
     user.refresh_from_db()
     assert user.check_password("typed in setup") != is_activated
     assert client.get(reverse("accounts:invitation", args=[token])).status_code == 410
+
+
+def test_a_code_is_refused_if_the_invitation_was_revoked_during_its_request(invited, administrator):
+    tell_appointed(invited, account_words)
+    stale = User.objects.get(pk=invited.pk)
+    close_and_reopen(administrator, invited)
+
+    with pytest.raises(ValidationError):
+        take_over(stale, stale.email)
+
+
+@pytest.mark.parametrize("facts", [None, {"covers_both": False}])
+def test_an_invitation_that_an_earlier_release_queued_is_sent(invited, facts):
+    tell_appointed(invited, account_words)
+    Message.objects.update(facts=facts)
+
+    deliver_due()
+
+    assert Message.objects.get().state == "sent"
