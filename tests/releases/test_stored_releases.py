@@ -16,13 +16,28 @@ from django.utils.html import strip_tags
 from accounts.domain import roles
 from accounts.models import User
 from actionplans.models import ActionPlan
+from council.models import Decision, Seat
+from council.services import adopt_decision, move_meeting
+from council.services.decisions import VOTES
 from filing.models import StateChange
 from tests.releases import stored
 from tests.reports.shown import section
+from tests.support import build
 from tests.support.walking import Walk
 
 pytestmark = [pytest.mark.engines, pytest.mark.long]
-COMMITS = ["5741afa", "2b71e74e", "3ce93a35", "49bef1ac", "2cf82383", "a54099ce", "36635e1c", "e7e6b684", "c4d5b7cb"]
+COMMITS = [
+    "5741afa",
+    "2b71e74e",
+    "3ce93a35",
+    "49bef1ac",
+    "2cf82383",
+    "a54099ce",
+    "36635e1c",
+    "e7e6b684",
+    "c4d5b7cb",
+    "f92ed8ed",
+]
 WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb"}  # they added no table or column, and changed no row
 if connection.vendor == "postgresql":
     COMMITS = [commit for commit in COMMITS if commit not in WITHOUT_SAMPLE]
@@ -39,6 +54,14 @@ PUBLISHED_SHA256 = {
     "report.pdf": "80cc3361cb90dd8a16f2dad2adad8668fcf9ddbb2ec324e872515d1fbc1f625d",
     "report.xlsx": "83051a1e3dd53226921e48551e0af6b16341db348a9fd07a6b315841d2940d9c",
     "report.csv": "34db064ac1093ce76fed407be970fd20a326ba12548f6a931ef0884d239cbd32",
+}
+# A default office after its first year, with no payments, a report in schema 10 and an open motion.
+PLANNING_OFFICE = "f92ed8ed", "used"
+UNPAID_SHA256 = {
+    "snapshot.json": "5e20c9dfb624c5728d67f31a64d6d12bfa9f9c330223fd5033f2f7687a7300da",
+    "report.pdf": "b5b64ac238901bf1fb6893af00df6d94fce8e8079332868b6ac039b1ab5ae2c7",
+    "report.xlsx": "e498f9b12ef6cafd2b60958e9b34ab2b9b67a675608abd2112a1ecd6f67431fd",
+    "report.csv": "ee2c050a35b8f377f21c32100a745f729966cbcc60980c4ba0ef4d926b070d1f",
 }
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
@@ -145,7 +168,7 @@ def test_it_opens_whole(release):
     if release.commit in WITHOUT_TREASURER:
         now["auth_group"]["rows"] -= 1
         now["auth_group"]["id"] -= Group.objects.get(name=roles.TREASURER).pk
-    if (release.commit, STORED[connection.vendor]) == ENDED_OFFICE:
+    if (release.commit, STORED[connection.vendor]) in (ENDED_OFFICE, PLANNING_OFFICE):
         now["members_directoryentry"]["is_stale"] -= 3  # its firms last confirmed their details over a year ago
     lost = {
         f"{table}.{column}": (value, now.get(table, {}).get(column))
@@ -165,6 +188,8 @@ def test_it_opens_whole(release):
         check_ended_office(visitor)
     elif (release.commit, STORED[connection.vendor]) == RUNNING_OFFICE:
         check_running_office(visitor)
+    elif (release.commit, STORED[connection.vendor]) == PLANNING_OFFICE:
+        check_planning_office(visitor)
     else:
         check_sample(visitor)
 
@@ -218,9 +243,36 @@ def check_running_office(visitor):
     check_published_report("/progress/1401/editions/1/")
 
 
-def check_published_report(address):
-    for name, digest in PUBLISHED_SHA256.items():
+def check_planning_office(visitor):
+    assert len(visitor.met) > 90
+    clerk = User.objects.get(email="clerk@cluster.example")
+    check_desks(clerk, DESKS["admin"])
+    plans = [f"/progress/1404/plans/{number}/" for number in range(1, 10)]
+    assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    assert Client().get("/certificates/6CTH-HM24-B863-TKPC-A8PD/").status_code == 200
+    check_files("/progress/1404/editions/1/", UNPAID_SHA256)
+    check_open_motion(clerk)
+
+
+def check_open_motion(clerk):
+    """It can be adopted as it was stored."""
+    motion = Decision.objects.get(state="proposed")
+    meeting = move_meeting(meeting=motion.agenda_item.meeting, state="held", by=clerk)
+    for seat in Seat.objects.exclude(person="حسن بهبهانی"):  # he was replaced
+        build.attendance(meeting, seat)
+
+    adopt_decision(decision=motion, by=clerk, votes=dict.fromkeys(VOTES) | {"by_consensus": True})
+
+    assert sorted(ActionPlan.objects.filter(approved_by=motion).values_list("number", flat=True)) == [6, 8, 9]
+
+
+def check_files(address, digests):
+    for name, digest in digests.items():
         assert hashlib.sha256(Client().get(address + name).getvalue()).hexdigest() == digest, name
+
+
+def check_published_report(address):
+    check_files(address, PUBLISHED_SHA256)
     page = " ".join(strip_tags(Client().get(f"/en{address}").text).split())
     assert "88.3% reported by the secretariat, not verified" in page
     assert "65.0% reported, not verified. Last report 20 March 2023." in page
