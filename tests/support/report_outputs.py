@@ -1,9 +1,11 @@
 """All that an annual or closing report prints, as plain values that can be stored and compared."""
 
 import datetime as dt
+import gzip
 import json
 import re
 from io import BytesIO
+from pathlib import Path
 from typing import Any
 
 from django.template.loader import render_to_string
@@ -25,6 +27,12 @@ from tests.support.word_text import Word
 Document = dict[str, Any]
 SHA256 = "0" * 64
 ISSUED_ON = dt.date(2025, 4, 5)
+
+
+def stored_report(commit: str, name: str) -> Any:
+    """An annual and a closing document, with the outputs that this commit made of them in each language."""
+    file = Path(__file__).parents[1] / "data" / f"annual-reports-{commit}.json.gz"
+    return json.loads(gzip.decompress(file.read_bytes()))[name]
 
 
 def page(document: Document, _language: str) -> Any:
