@@ -46,6 +46,7 @@ class Budget:
     approved: str
     share: Decimal
     institutions: int
+    has_payments: bool
 
 
 def year_summaries(user: User) -> list[YearSummary]:
@@ -68,6 +69,7 @@ def budget_of(year: ProgramYear, user: User) -> Budget | None:
         approved=rial_in_words(sums.approved),
         share=Decimal(100 * sums.paid) / sums.approved,
         institutions=len({line.funding.institution_id for line in lines}),
+        has_payments=bool(sums.paid),
     )
 
 

@@ -24,6 +24,7 @@ from editions.domain.document import (
     SCHEMA_8,
     SCHEMA_9,
     SCHEMA_10,
+    SCHEMA_11,
 )
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
@@ -39,7 +40,7 @@ def validator(number):
     return Draft202012Validator(json.loads(schema_text(number)))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, LATEST = map(validator, range(1, 11))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, LATEST = map(validator, range(1, 12))
 
 
 def objects(part):
@@ -66,7 +67,8 @@ def objects(part):
         (SEVENTH, SCHEMA_7),
         (EIGHTH, SCHEMA_8),
         (NINTH, SCHEMA_9),
-        (LATEST, SCHEMA_10),
+        (TENTH, SCHEMA_10),
+        (LATEST, SCHEMA_11),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -128,7 +130,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-10.json" in page
+    assert "/progress/editions/schema-11.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -142,7 +144,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-10.json" in page
+    assert "/progress/editions/schema-11.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

@@ -33,13 +33,13 @@ class Totals:
         return cls(
             pledged=millions([line.amount for line in lines]),
             approved=millions([line.amount for line in approved]),
-            paid=millions([line.paid for line in approved]),
+            paid=millions([line.paid for line in approved if line.paid]),
             left=millions([line.outstanding for line in approved]),
         )
 
     @property
     def share_paid(self) -> Decimal | None:
-        return 100 * (self.paid or 0) / self.approved if self.approved else None
+        return 100 * self.paid / self.approved if self.paid and self.approved else None
 
 
 @dataclass(frozen=True)

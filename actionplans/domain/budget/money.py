@@ -21,6 +21,14 @@ YEAR_COLUMNS = [  # the sum of the payments groups by every column that is read
 ]  # fmt: skip
 
 
+def recorded_paid(rials: int | None) -> int | None:
+    """Return a sum of payments for display: None if there is no payment, because an office need not record them.
+
+    Every payment is positive, so only an empty sum is 0.
+    """
+    return rials or None
+
+
 @dataclass(frozen=True)
 class Sums:
     """Rials of several commitments; ``cash`` and ``in_kind`` are parts of ``paid``.

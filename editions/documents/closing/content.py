@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from core.charts.trends import Period, Series
 from documents.cells import Cell, code, figure, quiet, stacked, strong
+from editions.documents.closing.budget import Budget
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import parts
 from editions.documents.outputs.report.findings import findings, purchase_cards, trend, year_cards
@@ -28,7 +29,7 @@ from editions.domain.progress import display_status, note, status_counts
 from editions.domain.released import words as released
 from editions.domain.result_lines import Document, index_source
 from editions.models.closing import CRITERIA, ClosingReport
-from persian.numbers import rial_in_words
+from persian.numbers import DASH
 from reports.domain.results import survey_cards
 from reports.domain.results.figures import AMOUNTS
 from reports.domain.results.programme import programme_cards
@@ -53,8 +54,8 @@ class Content:
         self.results = stored_results(stored["results"])
         self.words = self.reader.words
         self.prices = figures.prices_of(self.results)
-        self.funded = [document for document in documents if document["money"]["lines"]]
-        self.unit, self.unit_name = unit_for(figures.total(figures.budget("approved"), self.funded))
+        self.budget = Budget(documents, stored["format"], self.words)
+        self.unit, self.unit_name = unit_for(self.budget.approved)
         self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
         self.is_format_1 = stored["format"] == 1  # of release 0.4.0, whose text must not change
         self.is_before_format_3 = stored["format"] < 3
@@ -95,16 +96,15 @@ class Content:
             targets = targets_met(plans, self.reader, so_far=so_far)
             finding = stacked(quiet(_("Action plans")), strong(text), *self.years_with_latest(), targets)
             yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
-        if self.funded:
-            sums = {
-                name: rial_in_words(figures.total(figures.budget(name), self.funded)) for name in ("approved", "paid")
-            }
-            text = _("Of the %(approved)s approved by the council, %(paid)s has been paid.") % sums
-            partial = (
-                _("Years without a recorded budget are left out.") if len(self.funded) < len(self.documents) else ""
-            )
-            finding = stacked(quiet(_("Money")), strong(text), _("Amounts are at current prices."), partial)
-            yield self.charted(finding, f"{_('Paid')} ({self.unit_name})", figures.budget("paid"), self.amount)
+        if self.budget.funded:
+            yield self.money_finding()
+
+    def money_finding(self) -> Block:
+        budget = self.budget
+        partial = _("Years without a recorded budget are left out.") if len(budget.funded) < len(self.documents) else ""
+        notes = [*(budget.notes() if budget.with_payments else ()), _("Amounts are at current prices."), partial]
+        finding = stacked(quiet(_("Money")), strong(budget.headline()), *notes)
+        return self.charted(finding, f"{_('Paid')} ({self.unit_name})", budget.year_paid, self.amount)
 
     def years_with_latest(self) -> Iterator[str]:
         """A line for each year that the chart of verified progress alone would misstate."""
@@ -168,7 +168,7 @@ class Content:
             "chart": trend(Chart(title, periods, values, label=write, has_columns=True)),
         }
 
-    def amount(self, rials: int) -> str:
+    def amount(self, rials: int | None) -> str:
         return str(in_unit(rials, self.unit, self.words))
 
     def year(self, document: Document) -> str:
@@ -184,13 +184,13 @@ class Content:
     def signed(self, percent: Any) -> str:
         return f"{'+' if percent > 0 else ''}{self.words.percent(percent)}"
 
-    def by_year(self, columns: list[Column], foot: list[Cell] | None = None) -> Block:
+    def by_year(self, columns: list[Column]) -> Block:
         rows = [
             [self.year(document), *(self.cell(read(document), write) for _title, read, write in columns)]
             for document in self.documents
         ]
         head = [_("Year"), *(title for title, _read, _write in columns)]
-        block: Block = table(head, [0.7, *[1] * len(columns)], rows, foot)
+        block: Block = table(head, [0.7, *[1] * len(columns)], rows)
         return block
 
     def surveys(self) -> Iterator[Block]:
@@ -235,24 +235,35 @@ class Content:
             yield nothing(_("Each year is compared with the year before, for the firms that responded in both."))
 
     def money_by_year(self) -> Iterator[Block]:
-        amounts = [
-            (_("Paid, at constant prices"), figures.at_constant_prices(figures.budget("paid"), self.prices)),
-            (_("Paid"), figures.budget("paid")),
-            (_("Approved"), figures.budget("approved")),
+        funded = self.budget.funded
+        head = [_("Year"), _("Paid, at constant prices"), _("Paid"), _("Approved"), _("Price index"), _("Verified (%)")]
+        rows = [
+            [
+                self.year(document),
+                *self.money_cells([document]),
+                self.cell(self.prices.levels.get(year_of(document))),
+                self.cell(figures.verified(document), self.words.percent),
+            ]
+            for document in self.documents
         ]
-        funded = self.funded
-        totals = [self.cell(figures.total(read, funded), self.amount) for _title, read in amounts]
         is_complete = len(funded) == len(self.documents) and not self.stored.get("missing_years")
-        foot = [_("All years") if is_complete else _("Years with data"), *totals, "", ""]
-        columns: list[Column] = [(title, read, self.amount) for title, read in amounts]
-        columns.append(
-            (_("Price index"), lambda document: self.prices.levels.get(year_of(document)), self.words.figure)
-        )
-        columns.append((_("Verified (%)"), figures.verified, self.words.percent))
-        block = self.by_year(columns, foot if funded else None) | {"widths": [1, 1.3, 1.3, 1.3, 0.8, 0.8]}
+        foot = [_("All years") if is_complete else _("Years with data"), *self.money_cells(funded), "", ""]
+        block = table(head, [1, 1.3, 1.3, 1.3, 0.8, 0.8], rows, foot if funded else None)
         yield heading(_("Money and progress by year"))
-        yield self.with_latest_column(block, len(columns) + 1, figures.year_latest, self.documents)
-        yield (nothing if funded else empty)(self.unit_note(self.unit_name))
+        yield self.with_latest_column(block, len(head), figures.year_latest, self.documents)
+        yield (nothing if funded else empty)(sentences(self.unit_note(self.unit_name), *self.budget.notes()))
+
+    def money_cells(self, documents: list[Document]) -> list[Cell]:
+        """The sums of these years: paid at constant prices, paid, and approved."""
+        approved = figures.total(figures.budget("approved"), documents)
+        if approved is None:
+            return [self.cell(None)] * 3
+        paid = self.budget.year_paid
+        with_payments = [document for document in documents if paid(document) is not None]
+        if not with_payments:
+            return [figure(DASH), figure(DASH), self.cell(approved, self.amount)]
+        sums = [figures.total(read, with_payments) for read in (figures.at_constant_prices(paid, self.prices), paid)]
+        return [self.cell(rials, self.amount) for rials in (*sums, approved)]
 
     def plans(self) -> Iterator[Block]:
         yield heading(_("Money and results by plan"))
@@ -293,7 +304,7 @@ class Content:
             ),
             self.cell(plan["verified"], self.words.percent),
             self.cell(budget.get("approved"), self.amount),
-            self.cell(budget.get("paid"), self.amount),
+            figure(self.amount(self.budget.shown_paid(budget["paid"]))) if budget else self.cell(None),
             stacked(*results) if results else self.cell(None),
         ]
 

@@ -11,5 +11,6 @@ from editions.domain.document.building import (
     SCHEMA_8,
     SCHEMA_9,
     SCHEMA_10,
+    SCHEMA_11,
     edition_document,
 )

@@ -7,6 +7,7 @@ from django.utils.translation import pgettext
 from editions.domain.document.results import stored_purchases
 from editions.domain.handover_text import handover_sentence
 from editions.domain.labels import awaits_survey, label, says_one_course
+from editions.domain.payments import lacks_payments, shown_paid
 from editions.domain.result_lines import (
     count_words,
     figure_lines,
@@ -30,7 +31,7 @@ def facts(document, words):
     return {
         "decisions": [decision_row(row, words) for row in document["decisions"]],
         "meetings": [meeting_row(row, words) for row in document["meetings"]],
-        "money": money(document["money"], words),
+        "money": money(document, words),
         "trainings": trainings(document["trainings"], words, says_one_course(document)),
         "firms": firms(document["firms"], words, awaits_survey(document)),
         "withdrawals": withdrawal_notices(document),
@@ -69,13 +70,15 @@ def meeting_row(row, words):
     }
 
 
-def money(found, words):
+def money(document, words):
     """Commitments with what was paid; None where the council approved none."""
+    found = document["money"]
     if not found["lines"]:
         return None
     total = found["total"]
     return {
         "total": {kind: amount(total[kind]) for kind in ("pledged", "approved", "paid")},
+        "lacks_payments": lacks_payments(document),
         "paid_cash": rial(total["paid_cash"]),
         "paid_in_kind": rial(total["paid_in_kind"]),
         "lines": [
@@ -86,7 +89,8 @@ def money(found, words):
                 "kind": label("money", row["kind"]),
                 "subject": name(row["subject"], words),
                 "decision": decision(row["decision"], words),
-                **{kind: words.figure(row[kind]) for kind in ("pledged", "approved", "paid")},
+                **{kind: words.figure(row[kind]) for kind in ("pledged", "approved")},
+                "paid": words.figure(shown_paid(document, row)),
             }
             for row in found["lines"]
         ],

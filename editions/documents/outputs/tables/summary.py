@@ -18,6 +18,7 @@ from editions.documents.outputs.tables.reach import FIRM_SUMS, firm_cell, firm_s
 from editions.domain.document.results import stored_purchases
 from editions.domain.handover_text import handover_sentence
 from editions.domain.headlines import full_text, year_headline
+from editions.domain.payments import lacks_payments
 from editions.domain.progress import status_counts
 from editions.domain.result_lines import withdrawal_notices
 from editions.domain.told import date_of, not_recorded, year_shares
@@ -82,6 +83,9 @@ def money_lines(reader):
     total, lines = found["total"], found["lines"]
     yield part, _("Pledged"), counted(total["pledged"], lines)
     yield part, _("Approved"), counted(total["approved"], lines)
+    if lacks_payments(reader.document):
+        yield part, _("Paid"), (TEXT, _("No payments recorded"))
+        return
     yield part, _("Paid"), counted(total["paid"], lines)
     yield part, _("Paid in cash"), counted(total["paid_cash"], lines)
     yield part, _("Paid in kind"), counted(total["paid_in_kind"], lines)
