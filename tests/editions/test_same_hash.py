@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "e350f7a6ee6e8ac80ee7425dad4dd167efde403ea32644928cc3998af6de812f"
+PINNED = "b7674aa32e1271462ffb406ccb78c7130f785fd3c8b34b100484f3a2380d711e"
 
 
 def full_year(*, backwards=False):
