@@ -9,7 +9,7 @@ from accounts.models import User
 from actionplans.admin.editing.review import ReviewForm
 from actionplans.admin.editing.routes import Routes
 from actionplans.admin.editing.saving import save_edit
-from actionplans.admin.editing.workspace import Workspace, council_can_amend
+from actionplans.admin.editing.workspace import Workspace
 from actionplans.domain.paper.rules import check_amendment, may_correct
 from actionplans.models import PaperCorrection
 from actionplans.services.paper import hold_approval, submit_correction
@@ -24,9 +24,9 @@ class PaperRoute:
 
 def paper_route(workspace: Workspace, routes: Routes, user: User, *, is_ticked: bool) -> PaperRoute:
     """It is the only route once the council can no longer meet in the year, and its refusal is then raised."""
-    if not routes.sent_count or not may_correct(workspace.plan, user):
+    if not routes.sent_count or routes.replaces_work or not may_correct(workspace.plan, user):
         return PaperRoute()
-    is_only = not workspace.pending and not council_can_amend(workspace.plan)
+    is_only = not workspace.can_reach_council
     try:
         check_amendment(workspace.plan, routes.payload)
     except ValidationError as refusal:

@@ -85,6 +85,7 @@ class ProgressEffect:
     then: Decimal
     is_verified: bool
     adds_activity: bool
+    removes_activity: bool
 
 
 def progress_effect(workspace: Workspace, routes: Routes) -> ProgressEffect | None:
@@ -102,4 +103,5 @@ def progress_effect(workspace: Workspace, routes: Routes) -> ProgressEffect | No
     now = rounded_percent(figures.verified if is_verified else figures.reported)
     then = rounded_percent(sum_of(Decimal(after[key]["weight"]) * done.get(id_of(key) or 0, 0) for key in keys) / FULL)
     adds_activity = any(key not in workspace.current for key in keys)
-    return ProgressEffect(now, then, is_verified, adds_activity) if now != then else None
+    removes_activity = any(key not in keys for key in keys_of(workspace.current, ACTIVITIES))
+    return ProgressEffect(now, then, is_verified, adds_activity, removes_activity) if now != then else None

@@ -67,6 +67,10 @@ class Workspace:
     may_add_funder: bool = False
 
     @property
+    def can_reach_council(self) -> bool:
+        return self.pending is not None or council_can_amend(self.plan)
+
+    @property
     def version(self) -> tuple[Any, ...]:
         return self.mode, self.current, self.shown, self.pending and self.pending.decision_id
 

@@ -9,7 +9,7 @@ from decimal import Decimal
 from django.core.exceptions import ValidationError
 from django.db.models import Sum
 
-from actionplans.models import Funding, IndicatorReading, PlanProposal
+from actionplans.models import Funding, IndicatorReading, PlanProposal, ProgressEntry
 from council import services
 from council.models import Decision, Meeting
 from council.registries import subjects
@@ -46,11 +46,22 @@ class Amendments:
         return self.answer_identity(form.page.browser.post(url, changed(form.values, typed)).accepted(), identity)
 
     def answer_identity(self, page, identity=None):
+        self.identities = {}
         question = page.find_form("identity-asked")
         if not question or page.find_form("reviewed"):
             return page
         names = sorted(set(page.tree.xpath("//main//input[@type='radio']/@name")))
-        return question.submit({name: identity or self.pick(["same", "different"]) for name in names}).accepted()
+        self.identities = {name: identity or self.pick(["same", "different"]) for name in names}
+        return question.submit(self.identities).accepted()
+
+    def check_retitled_work(self, proposal):
+        """A reported activity takes a new title only after the answer that it is the same work."""
+        entries = ProgressEntry.objects.counting().filter(activity__plan=proposal.plan)
+        reported = set(entries.values_list("activity__number", flat=True))
+        for row in proposal.payload.get("activities", []):
+            if "title" in row and row.get("number") in reported:
+                answer = self.identities.get(f"identity-activities:{row['number']}")
+                assert answer == "same", f"“{row['title']}” inherits progress after the answer {answer}"
 
     def confirm_edit(self, plan, decision, review, *, takes_weight):
         answers = {"step": "save", "review-agenda": f"decision-{decision.pk}"}
@@ -61,6 +72,8 @@ class Amendments:
         agreed = {name: "on" for name in sorted(review.names) if "discard" in name and self.chance(0.6)}
         review.submit(answers | agreed, twice=self.chance(0.2)).accepted()
         for proposal in decision.plan_proposals.all():
+            if proposal.plan == plan:
+                self.check_retitled_work(proposal)
             self.link(decision, "amend", proposal.plan_id, EDITED, may_discard=bool(agreed))
         self.follow_pledges(decision)
 
