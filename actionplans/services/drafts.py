@@ -120,9 +120,14 @@ def replace_draft(plan: ActionPlan, draft: Draft, by: User) -> ActionPlan:
     rest.activities = merged(plan.activities.all(), draft.activities, lambda row: head_key(row.title), remove=remove)
     rest.indicators = merged(plan.indicators.all(), draft.indicators, lambda row: head_key(row.title), remove=remove)
     pledges = plan.fundings.filter(decision=None)
-    rest.fundings = merged(pledges, draft.fundings, lambda row: (row.institution_id, row.kind, row.subject), keeps=True)
+    rest.fundings = merged(pledges, draft.fundings, pledge_key, keeps=True)
     write_parts(plan, rest, by)
     return plan
+
+
+def pledge_key(pledge: Funding) -> tuple[int, str, str]:
+    """A new pledge replaces a draft's pledge that has the same key."""
+    return pledge.institution_id, pledge.kind, pledge.subject
 
 
 def merged(

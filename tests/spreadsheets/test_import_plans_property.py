@@ -3,9 +3,11 @@
 import random
 
 import pytest
+from django.db.models import Sum
 from django.utils import translation
 
 from actionplans.importing.drafting import plans_importer
+from spreadsheets.importing.inspection import INCLUDE
 from tests.spreadsheets.importers import jalali
 from tests.spreadsheets.steps import Steps
 from tests.spreadsheets.workbooks import as_xlsx
@@ -73,3 +75,23 @@ def test_no_cell_is_lost_silently(staff, case, seeds):
             steps = Steps(staff, plans_importer(year, staff), as_xlsx(page), "plans.xlsx")
             steps.write()
             assert list(lost_cells(file, page.rows[0], steps.checked, year)) == []
+
+
+@pytest.mark.parametrize(
+    "seeds", [range(20), pytest.param(range(20, 120), marks=[pytest.mark.long, pytest.mark.release])]
+)
+def test_restated_budget_keeps_the_total(staff, case, seeds):
+    year = build.year(1404, state="planning")
+    funder = build.institution(name="شرکت نمونه")
+    for seed in seeds:
+        file = RandomPlans(random.Random(seed), funder.name, has_budgets=True)  # noqa: S311  (repeatable)
+        page = file.page()
+        restated = file.indicators_page()
+        for pages in ([page], [restated], [page, restated], [restated, page]):
+            with case(seed=seed, sheets=[one.name for one in pages]):
+                steps = Steps(staff, plans_importer(year, staff), as_xlsx(*pages), "plans.xlsx")
+                if steps.questions:  # about the second sheet
+                    steps.choose(INCLUDE)
+                steps.write()
+                totals = year.plans.values_list("title").annotate(total=Sum("fundings__pledged", default=0))
+                assert dict(totals) == file.budgets()

@@ -1,5 +1,6 @@
 """Random files of plans in which no two cells are alike, so that each can be traced."""
 
+from collections import Counter
 from itertools import count
 
 from openpyxl.utils import get_column_letter
@@ -25,13 +26,15 @@ HEADINGS = {
 class RandomPlans:
     """``rows``: by row number, its plan's title and its cells."""
 
-    def __init__(self, random, funder):
+    def __init__(self, random, funder, *, has_budgets=False):
         self.random = random
         self.funder = funder
         self.serials = count(100)
         dates = random.choice([("start", "finish"), ("period",)])
         groups = [dates, ("amount", "funder"), ("indicator", "target", "unit"), ("done_when",), ("responsible",)]
         self.groups = random.sample(groups, random.randint(1, len(groups)))
+        if has_budgets and ("amount", "funder") not in self.groups:
+            self.groups.append(("amount", "funder"))
         titles = random.choice([["plan"], ["plan", "activity"]])
         self.columns = [*titles, *(name for group in self.groups for name in group)]
         self.rows = {}
@@ -86,3 +89,19 @@ class RandomPlans:
         heads = [self.random.choice(HEADINGS[name]) for name in self.columns]
         rows = [[cells.get(name) for name in self.columns] for _title, cells in self.rows.values()]
         return Page([heads, *rows], merged=self.merged)
+
+    def budgets(self):
+        totals = Counter()
+        for title, cells in self.rows.values():
+            totals[title] += cells.get("amount", 0)
+        return dict(totals)
+
+    def indicators_page(self):
+        """A second sheet, which repeats each plan's whole budget beside each of its indicators."""
+        columns = ("plan", "indicator", "target", "unit", "amount", "funder")
+        rows = [
+            [title, f"فروش {next(self.serials)}", 5, "نفر", total or None, self.funder]
+            for title, total in self.budgets().items()
+            for _indicator in range(self.random.randint(1, 3))
+        ]
+        return Page([[self.random.choice(HEADINGS[name]) for name in columns], *rows], "شاخص‌ها")
