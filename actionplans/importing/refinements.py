@@ -11,21 +11,39 @@ from spreadsheets.reading.table import Table
 
 ACTUAL = re.compile("پیشرفت|تحقق|عملکرد|وضعیت|واقعی|انجام ?شده|progress|actual|status|achieved|complete")
 FIGURE = re.compile(r"\W?\d[\d\W]*+\D{0,15}")
+NUMBERED = re.compile(r"(?P<group>\D+?) \(?(?P<number>\d\d?)\)?")
+WEEK = re.compile("هفته|week", re.IGNORECASE)
+MONTH = re.compile("ماه|month", re.IGNORECASE)
 WEIGHTS = ("weight", "plan_weight")
 
 
 def refine_columns(table: Table, names: list[str | None]) -> list[str | None]:
     refined = list(names)
+    weeks = find_week_columns(table)
     for place, (head, name) in enumerate(zip(table.heads, names, strict=True)):
         if name in (None, PASSED) or (table.columns.is_own(head) and head_key(head) != "lead"):  # also an everyday word
             continue
-        if name in WEIGHTS and is_other_percentage(table, head):
+        if place in weeks or (name in WEIGHTS and is_other_percentage(table, head)):
             refined[place] = None
         elif is_actual_beside_planned(table, names, place):
             refined[place] = PASSED
         elif name == "lead" and "activity" in names and "responsible" not in refined and varies(table, names, place):
             refined[place] = "responsible"
     return refined
+
+
+def find_week_columns(table: Table) -> set[int]:
+    """Numbers under «زمان‌بندی» are months, unless the heading names weeks, or names no unit and they run past 12."""
+    groups: dict[str, dict[int, int]] = defaultdict(dict)
+    for place, head in enumerate(table.heads):
+        if found := NUMBERED.fullmatch(head):
+            groups[found["group"]][place] = int(found["number"])
+    weeks: set[int] = set()
+    for group, numbers in groups.items():
+        is_weekly = WEEK.search(group) or (max(numbers.values()) > 12 and not MONTH.search(group))
+        if is_weekly and table.columns.named(group) == "period":
+            weeks.update(numbers)
+    return weeks
 
 
 def refine_measured(table: Table, names: list[str | None]) -> list[str | None]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from actionplans.importing.dates import DATE_COLUMNS, row_period
+from actionplans.importing.dates import DATE_COLUMNS, expand_short_dates, row_period
 from actionplans.importing.periods import named_year
 from persian.digits import localised
 from persian.jalali import year_of
@@ -46,6 +46,7 @@ def row_span(line: Line, year: int) -> Span | None:
 
 def lines_in_year(lines: list[Line], year: int) -> tuple[int, set[Line]]:
     """The year that the file is about, and the rows with work in it. The other rows are listed as skipped."""
+    expand_short_dates(lines, year)
     spans = {line: span for line in lines if (span := row_span(line, year))}
     source = file_year(lines, list(spans.values()), year)
     outside = {line: span for line, span in spans.items() if not span.touches(source)}

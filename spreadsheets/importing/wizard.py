@@ -22,7 +22,6 @@ from django.utils.translation import gettext_lazy
 from core.admin.pages import REFUSED, frame
 from core.forms.errors import refusal_in
 from filing.idempotency import claim
-from persian.digits import localised
 from spreadsheets.importing.answers import LEAVE_OUT_REST, take_answers, typed_others
 from spreadsheets.importing.history import history_context, undo_page, with_undo_link
 from spreadsheets.importing.inspection import shown_heads, survey
@@ -61,8 +60,7 @@ class Sent:
         """Read the sheets with these answers. Raises ValidationError, and changes nothing, if that is not possible."""
         sheets = find_sheets(self.source, importer.kinds, answers.heads, answers.values)
         if sum(len(sheet.table.rows) for sheet in sheets) > importer.most:
-            text = _("A file can have at most %(rows)s rows. Upload it in parts.") % {"rows": localised(importer.most)}
-            raise ValidationError({"file": text})
+            raise ValidationError({"file": too_many_rows(importer.most).messages})
         self.sheets = sheets
         self.answers = answers
 

@@ -7,20 +7,20 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from persian.jalali import read_year, today, year_of
+from persian.short_years import SHORT_DATE, match_year
 from persian.text import plain
 from spreadsheets.importing.rows import Line
 from spreadsheets.importing.values import day_of
 from spreadsheets.payments.words import years_in
 from spreadsheets.reading.cells import cell_text
 
-SHORT_DATE = re.compile(r"(?<![\d/.])(?P<year>\d{2,3})(?P<rest>([-/.])\d\d?\3\d\d?)(?![\d/.])")
 RECENT_YEARS = 10
 
 
 def full_year(text: str) -> int | None:
     """The recent or next year that ends in these two or three digits."""
     now = year_of(today())
-    return next((year for year in range(now - RECENT_YEARS, now + 2) if text in (str(year)[1:], str(year)[2:])), None)
+    return match_year(text, range(now - RECENT_YEARS, now + 2))
 
 
 def years_of_cell(cell: Any) -> list[int]:

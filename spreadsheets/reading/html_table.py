@@ -7,7 +7,15 @@ from html.parser import HTMLParser
 from persian.encodings import lost_letters
 from spreadsheets.reading.cells import LOST, Fault, judged
 from spreadsheets.reading.formats import Position
-from spreadsheets.reading.limits import ABOVE, MAX_COLUMNS, MAX_ROWS, damaged, refuse_markup, too_many_rows
+from spreadsheets.reading.limits import (
+    ABOVE,
+    MAX_COLUMNS,
+    MAX_ROWS,
+    damaged,
+    refuse_markup,
+    too_many_columns,
+    too_many_rows,
+)
 from spreadsheets.reading.workbooks import Grid
 
 Attributes = list[tuple[str, str | None]]
@@ -182,7 +190,7 @@ class TableParser(HTMLParser):
         value = Fault(LOST) if not self.is_unicode and lost_letters(text) else judged(text)
         if text and self.cell:
             if self.cell[1] >= MAX_COLUMNS:
-                raise too_many_rows()
+                raise too_many_columns()
             self.grid.put(*self.cell, value)
         elif text and not self.is_in_row:
             self.add_row([value])

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from spreadsheets.reading.columns import PASSED, Column, Columns, Placement, bare_key, head_key, question_key
 from spreadsheets.reading.headings import TopRows, find_headings, first_rows
-from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
+from spreadsheets.reading.limits import MAX_ROWS, require_fitting_sheet
 from spreadsheets.reading.skipped_rows import rows_to_skip, skip_key
 from spreadsheets.reading.source import Source, open_source
 from spreadsheets.reading.table import Table, faults_told, nothing, table_of
@@ -205,7 +205,7 @@ def find_sheets(source: Source, kinds: Sequence[Kind], matched: Matched, answers
     skipped = [name for name in tops if answers.get(heading_key(name)) == SKIP]
     found = [best_kind(name, top, known, answers) for name, top in tops.items() if name not in skipped]
     if source.book and source.book.oversized and not any(one.worth[0] and len(one.names) > 1 for one in found):
-        raise too_many_rows()
+        require_fitting_sheet(source.book.oversized.values())
     unread = source.unread + [(name, _("You chose to skip it.")) for name in skipped]
     taken = chosen(found) | {one.name: False for one in found if one.head_row is not None}
     sheets = []

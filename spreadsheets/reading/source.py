@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from spreadsheets.reading.headings import SEARCHED
-from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
+from spreadsheets.reading.limits import MAX_ROWS
 from spreadsheets.reading.table import BOOKS, faults_told, text_grid
 from spreadsheets.reading.workbooks import Book, Grid
 
@@ -56,6 +56,6 @@ def open_source(content: bytes, most: int = MAX_ROWS) -> Source:
             return Source([""], {"": text_grid(content)})
         book = Book(content)
         unread = [(name, _("The sheet is hidden.")) for name in book.hidden]
-        unread += [(name, too_many_rows(most).messages[0]) for name in book.oversized]
+        unread += [(name, excess.refusal(most).messages[0]) for name, excess in book.oversized.items()]
         names = [name for name in book.sheets if name not in book.oversized and book.sheet(name).start is not None]
         return Source(names, unread=unread, book=book)

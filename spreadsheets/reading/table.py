@@ -28,7 +28,7 @@ from spreadsheets.reading.headings import (
     text_of,
 )
 from spreadsheets.reading.html_table import html_grid
-from spreadsheets.reading.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_rows
+from spreadsheets.reading.limits import MAX_COLUMNS, MAX_ROWS, damaged, too_many_columns, too_many_rows
 from spreadsheets.reading.workbooks import Book, Grid
 
 LOOKED_AT = 20  # rows
@@ -220,7 +220,7 @@ def table_of(grid: Grid, columns: Columns, head_row: int | None = None) -> Table
     heads = headings.texts
     last = headings.last
     if len(heads) > MAX_COLUMNS:
-        raise too_many_rows()
+        raise too_many_columns()
     table = Table(heads, [], last + 1, hidden_columns=sorted(at for at in grid.hidden_columns if at < len(heads)))
     for number, row in enumerate(rows[: headings.first], 1):
         if title := " ".join(cell_text(cell) for cell in row if text_of(cell)):

@@ -15,10 +15,11 @@ from spreadsheets.reading.limits import (
     ABOVE,
     MAX_COLUMNS,
     MAX_ROWS,
-    is_beyond,
-    is_oversized,
+    Excess,
+    cell_excess,
     locked,
     old_stream,
+    sheet_excess,
     too_many_rows,
 )
 from spreadsheets.reading.markup import ods_appearances, sheet_parts, xlsx_appearance
@@ -85,17 +86,20 @@ class Book:
         self.is_ods = self.archive is not None and not self.parts
 
     @cached_property
-    def oversized(self) -> list[str]:
+    def oversized(self) -> dict[str, Excess]:
         """The sheets that exceed the limits. Those of an XLSX file are never parsed; XLS and ODS are loaded whole."""
+        return {name: excess for name in self.sheets if (excess := self.find_excess(name))}
+
+    def find_excess(self, name: str) -> Excess | None:
         if self.archive and self.parts:
-            return [name for name in self.sheets if is_oversized(self.archive, self.parts[name])]
-        ends = {name: self.book.get_sheet_by_name(name, load_merged_cells=False).end for name in self.sheets}
-        return [name for name, end in ends.items() if end and is_beyond(*end)]
+            return sheet_excess(self.archive, self.parts[name])
+        end = self.book.get_sheet_by_name(name, load_merged_cells=False).end
+        return cell_excess(*end) if end else None
 
     def sheet(self, name: str) -> "CalamineSheet":
         """Parsed once, because that is most of the work."""
         if name in self.oversized:
-            raise too_many_rows()
+            raise self.oversized[name].refusal()
         if name not in self.parsed:
             self.parsed[name] = self.book.get_sheet_by_name(name, load_merged_cells=not self.is_ods)
         return self.parsed[name]
