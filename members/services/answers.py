@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from members.domain.superseded import refuse_superseded
 from members.models import Firm, FirmReview
 from members.services.documents import keep_document
 from members.services.states import lock_firm, move_firm
@@ -33,6 +34,7 @@ def apply_again(*, firm, by, message=""):
     firm = lock_firm(firm)
     if firm.state != Firm.State.REJECTED:
         raise ValidationError(_("Only a rejected firm can reapply."), code="wrong_state")
+    refuse_superseded(firm)
     firm.round += 1
     firm.applied_at = timezone.now()
     return move_firm(firm, state=Firm.State.APPLIED, act=FirmReview.Act.APPLIED_AGAIN, by=by, message=message)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from filing.models import StateChange, StoredFile
+from members.domain.superseded import refuse_superseded
 from members.models import Firm, FirmChange, FirmReview
 from members.notifications.corrections import tell_of_withdrawn_invitation
 from members.registries import membership_changes
@@ -42,6 +43,7 @@ def reopen_application(*, firm: Firm, by: User, reason: str) -> FirmReview:
     seen = firm.state
     firm = _lock(firm, by, reason)
     _require(is_reopenable(firm) and firm.state == seen)
+    refuse_superseded(firm)
     return _undo(firm, State.APPLIED, Act.REOPENED, by, reason, undone=(Act.ASKED, Act.REJECTED))
 
 

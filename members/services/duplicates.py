@@ -5,10 +5,10 @@ from django.db.models.lookups import Contains
 from django.utils.translation import gettext as _
 
 from members.domain.similar_names import NAME_FIELDS, has_similar_name, name_keys
+from members.domain.superseded import STANDING
 from members.models import Firm
 
 State = Firm.State
-STANDING = (State.APPLIED, State.MORE_INFORMATION, State.ACTIVE, State.SUSPENDED)
 TO_SETTLE = (*STANDING, State.LEFT)  # a former member that applies again gets its old record back
 
 

@@ -17,6 +17,7 @@ from council.domain.addresses import absolute_lazy
 from members.domain import unverified
 from members.domain.codes import new_code
 from members.domain.recipients import represents
+from members.domain.superseded import refuse_superseded
 from members.models import Firm, FirmDocument, FirmReview, RegistrationDraft
 from members.notifications import message_kinds as kinds
 from members.services.drafts import StepChanged
@@ -102,6 +103,7 @@ def apply(draft, values, *, message, act, only_from):
             % {"state": firm.get_state_display()},
             code="wrong_state",
         )
+    refuse_superseded(firm)
     write_firm(firm, values)
     take_documents(draft, firm, by=by)
     if act == Act.APPLIED_AGAIN:
@@ -127,6 +129,7 @@ def reopen_application(*, firm, by, payload):
             % {"state": firm.get_state_display()},
             code="wrong_state",
         )
+    refuse_superseded(firm)
     contact = by.email or by.mobile
     found = firm.drafts.filter(sent_at=None, contact=contact).first()
     return found or RegistrationDraft.objects.create(

@@ -19,6 +19,7 @@ from core.forms.reasons import reason_field, reason_form
 from members.admin.reviewing.forms import SHOWN_REASON
 from members.admin.staff.actions import EDIT
 from members.domain.conflicts import DECIDE, REVIEW
+from members.domain.superseded import refuse_superseded
 from members.models import Firm, FirmReview, JointAction
 from members.notifications.representatives import outcome_of
 from members.services import corrections
@@ -56,6 +57,7 @@ CORRECTIONS = {
         DECIDE,
         lambda firm: firm.state == Firm.State.REJECTED and corrections.is_reopenable(firm),
         corrections.reopen_application,
+        check=refuse_superseded,
     ),
     "withdraw-question": Correction(
         _("Continue without an answer"),

@@ -19,6 +19,7 @@ from core.admin.pages import REFUSED, read_or_write
 from core.forms.errors import refusal_in, refusal_told
 from filing.versions import TRIES, RowChanged
 from members.domain.differences import diff_rows
+from members.domain.superseded import find_successor
 from members.models import Capability, Firm, FirmChange, FirmReview
 from members.services import answers, changes, leaving, profile, rejoining
 from members.views.desk.forms import AnswerForm, ChangeForm, LeaveForm, MessageForm, ProfileForm, ReviewedNowForm
@@ -143,6 +144,7 @@ def overview(request, firm, *, status=200, form=None):
         status=status,
         form=form,
         is_closed=firm.state not in (Firm.State.MORE_INFORMATION, Firm.State.REJECTED, Firm.State.LEFT),
+        is_superseded=find_successor(firm) is not None,
         steps=steps,
         asked=last_word(firm, steps),
         change=open_change(firm),

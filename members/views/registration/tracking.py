@@ -10,6 +10,7 @@ from django.views.decorators.http import require_POST, require_safe
 from accounts.services.drafts import draft_token
 from core.admin.pages import REFUSED
 from members.domain.codes import canonical_tracking_code
+from members.domain.superseded import find_successor
 from members.domain.unverified import has_unverified_contact
 from members.models import Firm, FirmReview
 from members.services.registration import reopen_application
@@ -59,18 +60,20 @@ def track(request, typed, form):
         )
     is_own = Firm.objects.of(request.user).filter(pk=firm.pk).exists()
     is_joined = firm.state == State.REJECTED and firm.reviews.filter(round=firm.round, act=Act.JOINED).exists()
+    is_superseded = find_successor(firm) is not None
     context = {
         "sample": False,
         "firm": firm,
         "is_own": is_own,
         "letter": firm.reviews.filter(act__in=LETTERS).last() if is_own else None,
-        "may_send": is_own and firm.state in OPEN,
+        "may_send": is_own and firm.state in OPEN and not is_superseded,
+        "is_superseded": is_superseded,
         "is_by_phone": not is_own and (not can_send_messages() or has_unverified_contact(firm)),
         "is_new": "sent" in request.GET,
         "code": code,
         "is_merged": code != firm.tracking_code,
         "is_joined": is_joined,
-        "is_open": firm.state in OPEN and not is_joined,
+        "is_open": firm.state in OPEN and not (is_joined or is_superseded),
     }
     return render(request, "members/register_track.html", context)
 

@@ -99,6 +99,20 @@ class Mistakes(Simulation):
         self.applicants[firm] = "applied"
         self.joined.pop(firm, None)
 
+    @invariant(every=3)
+    def a_firm_that_registers_again_is_one_firm(self):
+        rejected = [firm for firm, state in self.applicants.items() if state == "rejected"]
+        self.require(rejected)
+        old = rejected[0]
+        owner = build_firms.representative(old, build.user()).user
+        new = build_review.application(self.unique("Firm"), user=owner)
+        checklist = [*build_review.ALL_RIGHT, {"look_alike": old.tracking_code, "found": "same"}]
+        review.approve_firm(firm=new, by=self.clerk, seen=new.row_version, checklist=checklist)
+        assert "was rejected" not in self.browser(owner).open(url("accounts:home")).text
+        page = self.browser(self.clerk).open(url("admin:members_firm_action", old.pk, "reopen"))
+        assert "cannot be reopened" in page.text
+        self.reach("a rejected firm registered again")
+
     @action(weight=1.5)
     def correct_joining_date(self):
         firm = self.pick(self.joined)

@@ -33,6 +33,7 @@ from market.views.closed import closed_page
 from market.views.needs.explaining import QuestionForm, is_too_often, said_of
 from market.views.needs.firm.partners import asked_in, may_join, partners_of, readable
 from market.views.uploads import as_upload, retain_bid_file, retained_file
+from members.domain.superseded import without_superseded
 from members.models import Firm
 from members.views.desk.views import own_firm
 from persian.digits import localised
@@ -204,7 +205,7 @@ def need_page(request, firm, number, *, form=None, question=None, partner=None):
 def need_own(request, number):
     """From the public page of a need to the same need at one's own firm; who acts for several chooses."""
     need = get_object_or_404(public_needs(), number=number)
-    firms = list(Firm.objects.of(request.user).order_by("sort_text", "pk"))
+    firms = without_superseded(list(Firm.objects.of(request.user).order_by("sort_text", "pk")))
     if len(firms) == 1:
         return redirect("market:firm_need", firms[0].tracking_code, number)
     return render(request, "market/needs/firm/choose.html", {"room": "market", "need": need, "firms": firms})
