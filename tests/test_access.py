@@ -104,6 +104,8 @@ def test_each_role_meets_what_it_should_and_nothing_else(client, db, shared_cast
         wrong += [f"{role}: no link leads to {name}" for name in unreached(may, crawl.reached())]
     if role in OUTSIDERS:
         read_what_is_public(crawl, world | confidential, OUTSIDERS[role])
+    if role == "anonymous":
+        crawl.follow_queries()
     if wrong := [*wrong, *crawl.wrong, *crawl.dead_ends.found()]:
         pytest.fail("\n".join(wrong), pytrace=False)
 

@@ -1,6 +1,7 @@
 """One person goes through the whole portal: each address is asked once, and every question is put to that answer."""
 
 import logging
+import re
 from collections import Counter, defaultdict
 from contextlib import contextmanager
 from copy import copy
@@ -102,6 +103,15 @@ class Visitor:
             fault=repr(response.exc_info[1]) if response.status_code >= 500 and response.exc_info else "",
             refusal=refusal_of(response),
         )
+
+
+def query_links(links):
+    """The first public link of each kind: its view and its parameters' names, also those after a second “?”."""
+    found = {}
+    for path, name in links:
+        if "?" in path and not name.startswith("admin:"):
+            found.setdefault((name, *re.findall(r"[?&]([^=&]*)", path)), path)
+    return list(found.values())
 
 
 def refusal_of(response):
@@ -271,6 +281,24 @@ class Crawl:
         answer.content = b""
         if answer.letter == "n":
             self.wrong.append(f"{self.role} at {page}: the link to {path} leads nowhere")
+
+    def follow_queries(self):
+        """Open each kind of public link with a query, and from that page one link of each kind that has a query too.
+
+        A link that is built on the page's own address can only go wrong at the second step.
+        """
+        first = query_links(link for answer in self.asked.values() if answer.letter == "o" for link in answer.links)
+        assert first
+        for page in first:
+            for path in query_links(self._ask_once(page).links):
+                letter = self._ask_once(path).letter
+                if letter not in ("o", ">", "s"):
+                    self.wrong.append(f"{self.role} at {page}: the link to {path} fails: {MEANS.get(letter, letter)}")
+
+    def _ask_once(self, path):
+        if path not in self.asked:
+            self.asked[path] = replace(self.visitor.ask("get", path), content=b"")
+        return self.asked[path]
 
     def reached(self):
         """Names of the addresses to which links lead from the first page."""

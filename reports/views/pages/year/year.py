@@ -84,6 +84,9 @@ def summary(figures):
 
 
 def plans_title(amount, words):
+    """``amount`` counts approved plans. Without any, only staff see a list."""
+    if not amount:
+        return _("Action plans not yet approved")
     return sentence(
         ngettext("%(count)s action plan", "%(count)s action plans", amount) % {"count": words.count(amount)}
     )
