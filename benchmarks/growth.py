@@ -1,7 +1,8 @@
 """``python -m benchmarks.growth``: page times on the sample and on a hundred times as much. The aim is at most double.
 
-Two processes take turns, each on its own database; the databases differ only by what ``manage.py grow`` added. A crawl
-finds one page of each kind, for visitors and for each staff role. Every request is rendered, through all middleware.
+Two processes take turns, each on its own analysed database. The larger has what ``manage.py grow`` added, with dues and
+course fees. A crawl finds one page of each kind, for visitors and for each staff role. Every request is rendered,
+through all middleware.
 Public pages are also measured right after a verified report, and the home and progress pages after a course is closed.
 A database given in DATABASE_URL is reused by the next run.
 
@@ -38,6 +39,7 @@ from django.utils.http import urlencode
 from actionplans.models import Activity, ProgressEntry, Verification
 from benchmarks import sides
 from benchmarks.aims import report_aim
+from benchmarks.payments import add_payments
 from ops.loading.growing.trainings import grow_enrolments
 from search.indexing import refresh_entries
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, Learner, SessionAttendance
@@ -104,13 +106,21 @@ def prepare():
     if ProgressEntry.objects.count() < TIMES["entries"]:
         call_command("load_cluster", SAMPLE, sample=True, verbosity=0)
         refresh_entries()
+        add_payments()
+        analyse()
         sides.copy_database()
         call_command("grow", **TIMES)
+        add_payments()
         refresh_entries()
-    with connection.cursor() as cursor:
-        cursor.execute("VACUUM ANALYZE" if connection.vendor == "postgresql" else "ANALYZE")
+    analyse()
     connection.close()
     return small, own
+
+
+def analyse():
+    """Collect the planner's statistics, as a restore does. They can change a query's plan for the worse."""
+    with connection.cursor() as cursor:
+        cursor.execute("VACUUM ANALYZE" if connection.vendor == "postgresql" else "ANALYZE")
 
 
 class Side:

@@ -42,6 +42,16 @@ def sum_of(payments: models.QuerySet[Any]) -> Coalesce:
     return Coalesce(Subquery(total), 0, output_field=models.BigIntegerField())
 
 
+def account_keys(rows: models.QuerySet[Any], successor: str) -> models.QuerySet[Any]:
+    """For a subquery of payments: the outer row's key, and those of the rows whose ``successor`` field names it.
+
+    With OR in place of the union, an analysed SQLite reads the whole table for each account.
+    """
+    keys = rows.order_by().values("pk")
+    account = OuterRef(OuterRef("pk"))
+    return keys.filter(pk=account).union(keys.filter(**{successor: account}), all=True)
+
+
 class ChargeQuerySet(models.QuerySet["Charge"]):
     def visible_to(self, user: AnyUser) -> "ChargeQuerySet":
         """Whoever manages dues sees every member's charges; a firm's people see its own."""
@@ -50,8 +60,8 @@ class ChargeQuerySet(models.QuerySet["Charge"]):
     def with_balance(self) -> Any:
         """The charges that count, with ``fee``, net ``paid``, ``waived``, ``balance`` and ``has_pending_receipt``."""
         # By keys: a condition across the join would scan all payments for each charge.
-        own = Charge.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(merged_into=OuterRef(OuterRef("pk"))))
-        payments = Payment.objects.counting().filter(charge__in=own.values("pk"))
+        own = account_keys(Charge.objects.all(), "merged_into")
+        payments = Payment.objects.counting().filter(charge__in=own)
         listed = Case(*(When(size=size, then=F(f"schedule__{size}")) for size in Firm.Size.values))
         return self.filter(merged_into=None).annotate(
             fee=Coalesce("amount", listed),

@@ -3,11 +3,13 @@
 import datetime as dt
 
 import pytest
+from django.db import connection
 
-from dues.domain.balances import unsettled_counts
+from dues.domain.balances import overpaid_enrolments, unsettled_counts
 from dues.models import Charge
 from tests.dues import build_dues
 from tests.members import build_firms
+from tests.trainings import build_trainings
 
 
 def test_counts_separate_credits_from_arrears(firm, go_to):
@@ -24,3 +26,22 @@ def test_counts_separate_credits_from_arrears(firm, go_to):
 @pytest.mark.sqlite
 def test_balances_scan_no_table(db):
     assert "SCAN" not in Charge.objects.with_balance().order_by().explain()
+
+
+@pytest.mark.sqlite
+def test_analysed_accounts_use_their_index(firm):
+    """A restore analyses the database, in which hardly any row is merged or replaced."""
+    course = build_trainings.course(seats=30)
+    for _row in range(30):
+        build_trainings.enrolment(course)
+        build_firms.firm()
+    build_dues.fees(1404)
+    with connection.cursor() as cursor:
+        cursor.execute("ANALYZE dues_charge")
+        cursor.execute("ANALYZE trainings_enrolment")
+        charges = Charge.objects.with_balance().explain()
+        enrolments = overpaid_enrolments().explain()
+        cursor.execute("DELETE FROM sqlite_stat1")
+        cursor.execute("ANALYZE sqlite_master")  # later tests plan without these statistics
+    assert "SCAN U0" not in charges
+    assert "(replaced_by_id=?)" in enrolments
