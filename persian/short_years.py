@@ -14,3 +14,9 @@ def match_year(digits: str, years: Collection[int]) -> int | None:
 def expand_years(text: str, years: Collection[int]) -> str:
     """Write out the year of each shortened date in one of ``years``. The text must have Latin digits."""
     return SHORT_DATE.sub(lambda date: f"{match_year(date['year'], years) or date['year']}{date['rest']}", text)
+
+
+def has_year_last(text: str, years: Collection[int]) -> bool:
+    """Whether a shortened date fits ``years`` only as day/month/year, like 15/02/04."""
+    dates = SHORT_DATE.finditer(text)
+    return any(match_year(date["rest"][-2:], years) and not match_year(date["year"], years) for date in dates)

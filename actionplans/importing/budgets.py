@@ -6,10 +6,11 @@ from collections.abc import Hashable
 from django.utils.translation import gettext as _
 
 from actionplans.importing.activity_rows import TIMING
-from actionplans.importing.columns import MEASURED
+from actionplans.importing.columns import MEASURED, PAYERS
 from actionplans.importing.plans import ReadPlan
 from actionplans.models import Funding
 from actionplans.services.drafts import pledge_key
+from persian.numbers import rial
 from spreadsheets.importing.rows import Line
 from spreadsheets.reading.columns import head_key
 
@@ -21,11 +22,21 @@ def skip_repeated_budgets(plan: ReadPlan) -> None:
     amounts = drop_indicator_repeats(dict(plan.fundings))
     own_lines = {row.line for row in plan.own_rows if row.is_plan or is_indicator_row(row.line)}
     counted = drop_restated_totals(amounts, own_lines)
-    for line, _funding in plan.fundings:
-        if line not in counted:
-            line.skip(_("Another row already gives this plan’s budget, so this amount is ignored."))
+    name_skipped(dict(plan.fundings), counted)
     plan.fundings = [(line, funding) for line, funding in plan.fundings if line in counted]
     warn_of_possible_repeats(dict(plan.fundings), own_lines)
+
+
+def name_skipped(amounts: Amounts, counted: Amounts) -> None:
+    """One that matches neither the total nor a counted amount also gets a warning."""
+    total = sum(funding.pledged for funding in counted.values())
+    known = {total, *(funding.pledged for funding in counted.values())}
+    for line, funding in amounts.items():
+        if line not in counted:
+            line.skip(_("Another row already gives this plan’s budget, so this amount is ignored."))
+        if funding.pledged not in known:
+            text = _("This row gives %(amount)s, but the plan is imported with the %(total)s of its other rows.")
+            line.warn(text % {"amount": rial(funding.pledged), "total": rial(total)})
 
 
 def skip_stored_budget(plan: ReadPlan) -> None:
@@ -39,6 +50,7 @@ def skip_stored_budget(plan: ReadPlan) -> None:
     if restates(new, stored) or restates(stored, new):
         for line, _funding in plan.fundings:
             line.skip(_("The draft already has a budget with the same total, so this amount is ignored."))
+        plan.line.warn(_("The draft keeps its budget lines. To change their funders or amounts, edit the plan."))
         plan.fundings = []
     else:
         plan.line.warn(_("The draft also keeps its budget lines that are not in the file, so check its total."))
@@ -54,20 +66,22 @@ def funding_key(funding: Funding) -> Hashable:
 
 
 def drop_indicator_repeats(amounts: Amounts) -> Amounts:
-    """An activity that is listed again for its next indicator has the same title and dates."""
-    budget_sheets = {line.sheet.name for line in amounts if not is_indicator_row(line)}
+    """An activity that is listed again for its next indicator has the same title, and the same dates or none."""
+    sheets = [line.sheet for line in amounts if not is_indicator_row(line)]
+    budget_sheets = {sheet.name for sheet in sheets if sheet.kind != PAYERS.name}
     earlier: dict[Hashable, set[Hashable]] = defaultdict(set)
     counted = {}
     for line, funding in amounts.items():
-        activity = (head_key(line.text("activity")), *(str(line.cells.get(name)) for name in TIMING))
+        title = head_key(line.text("activity"))
+        dates = tuple((name, str(line.cells[name])) for name in TIMING if line.has(name))
         with_same_amount = earlier[funding_key(funding)]
         if is_indicator_row(line):
             is_on_another_sheet = bool(budget_sheets) and line.sheet.name not in budget_sheets
             is_repeat = is_on_another_sheet or bool(with_same_amount)
         else:
-            is_repeat = line.has("indicator") and activity in with_same_amount
+            is_repeat = line.has("indicator") and (title, dates) in with_same_amount
         if not is_repeat:
-            with_same_amount.add(activity)
+            with_same_amount.update([(title, dates), (title, ())])
             counted[line] = funding
     return counted
 
@@ -75,11 +89,13 @@ def drop_indicator_repeats(amounts: Amounts) -> Amounts:
 def drop_restated_totals(amounts: Amounts, own_lines: set[Line]) -> Amounts:
     """The activities' amounts count. Those of the plan's own rows follow by sheet, the most detailed first."""
     counted = {line: funding for line, funding in amounts.items() if line not in own_lines}
-    by_sheet: dict[str, Amounts] = defaultdict(dict)
+    by_source: dict[str, Amounts] = defaultdict(dict)
     for line, funding in amounts.items():
         if line in own_lines:
-            by_sheet[line.sheet.name][line] = funding
-    for part in sorted(by_sheet.values(), key=rank_detail, reverse=True):
+            # Like sheets, such as one for each half year, are one list. Any sheet of indicators may restate another.
+            source = line.sheet.name if line.sheet.kind == MEASURED.name else line.sheet.kind
+            by_source[source][line] = funding
+    for part in sorted(by_source.values(), key=rank_detail, reverse=True):
         if not restates(list(part.values()), list(counted.values())):
             counted |= part
     return counted
@@ -101,10 +117,10 @@ def restates(part: list[Funding], counted: list[Funding]) -> bool:
 
 def warn_of_possible_repeats(amounts: Amounts, own_lines: set[Line]) -> None:
     """Only the user can tell whether these are further money."""
-    is_on_several_sheets = len({line.sheet.name for line in amounts}) > 1
-    seen = set()
+    sources = {(line.sheet.name, line in own_lines) for line in amounts}
+    first_lines: dict[int, Line] = {}
     for line, funding in amounts.items():
-        may_repeat = is_on_several_sheets or funding_key(funding) in seen
-        if may_repeat and line in own_lines:
+        first = first_lines.setdefault(funding.pledged, line)
+        may_be_total = line in own_lines and (len(sources) > 1 or first is not line)
+        if may_be_total or first.sheet.name != line.sheet.name:
             line.warn(_("Other rows also give this plan a budget. This amount is added to theirs, so check the total."))
-        seen.add(funding_key(funding))

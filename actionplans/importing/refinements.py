@@ -11,8 +11,8 @@ from spreadsheets.reading.table import Table
 
 ACTUAL = re.compile("پیشرفت|تحقق|عملکرد|وضعیت|واقعی|انجام ?شده|progress|actual|status|achieved|complete")
 FIGURE = re.compile(r"\W?\d[\d\W]*+\D{0,15}")
-NUMBERED = re.compile(r"(?P<group>\D+?) \(?(?P<number>\d\d?)\)?")
-WEEK = re.compile("هفته|week", re.IGNORECASE)
+NUMBERED = re.compile(r"(?P<group>\D+?) \(?(?:(?:هفته|week|w) ?)?(?P<number>\d\d?)\)?", re.IGNORECASE)
+WEEK = re.compile(r"هفته|week|\bw ?\d", re.IGNORECASE)
 MONTH = re.compile("ماه|month", re.IGNORECASE)
 WEIGHTS = ("weight", "plan_weight")
 
@@ -33,15 +33,18 @@ def refine_columns(table: Table, names: list[str | None]) -> list[str | None]:
 
 
 def find_week_columns(table: Table) -> set[int]:
-    """Numbers under «زمان‌بندی» are months, unless the heading names weeks, or names no unit and they run past 12."""
+    """Find the weeks under a month or under «زمان‌بندی», where numbers up to 12 otherwise mean months."""
     groups: dict[str, dict[int, int]] = defaultdict(dict)
     for place, head in enumerate(table.heads):
         if found := NUMBERED.fullmatch(head):
             groups[found["group"]][place] = int(found["number"])
     weeks: set[int] = set()
     for group, numbers in groups.items():
-        is_weekly = WEEK.search(group) or (max(numbers.values()) > 12 and not MONTH.search(group))
-        if is_weekly and table.columns.named(group) == "period":
+        names_weeks = any(WEEK.search(table.heads[place]) for place in numbers)
+        exceeds_months = max(numbers.values()) > 12 and not MONTH.search(group)
+        divides_year = table.columns.named(group) == "period" and (names_weeks or exceeds_months)
+        divides_month = table.columns.is_month(group) and len(numbers) >= 4
+        if divides_year or divides_month:
             weeks.update(numbers)
     return weeks
 

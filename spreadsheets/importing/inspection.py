@@ -23,6 +23,7 @@ from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
 from spreadsheets.reading.skipped_rows import without_skipped
 from spreadsheets.reading.table import Table
 
+MOST_LISTED_SINGLY = 20  # unmatched columns
 INCLUDE = "include"
 OMIT = "omit"
 DITTO = re.compile(
@@ -97,22 +98,34 @@ def ask_about_rivals(table: Table, checked: Checked) -> None:
         checked.ask(Missing(key, title, tuple(choices)))
 
 
+def name_unmatched_columns(heads: list[str], sheet: Sheet, checked: Checked) -> None:
+    """A long run, such as a year's weeks, takes one line. Amounts are seldom a side note, so they get a warning."""
+    if len(heads) > MOST_LISTED_SINGLY:
+        text = _("These columns do not match any field in the portal: %(heads)s.")
+        checked.skipped.add(text % {"heads": _(", ").join(heads)}, sheet.name)
+        heads = [head for head in heads if factors_in(head)]
+    for head in heads:
+        findings = checked.warnings if factors_in(head) else checked.skipped
+        findings.add(_("Column “%(head)s” does not match any field in the portal.") % {"head": head}, sheet.name)
+
+
 def account_for_columns(sheet: Sheet, checked: Checked) -> None:
     table = sheet.table
     placement = sheet.table.placement
     for head in table.doubled:
         checked.refuse(sheet.name, table.head_row, head, [_("This column appears twice.")])
     ask_about_rivals(table, checked)
+    unmatched = [
+        head for at, head in enumerate(table.heads) if table.names[at] is None and at not in placement.outranked
+    ]
+    name_unmatched_columns(unmatched, sheet, checked)
     for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
         if place in placement.outranked:
             text = _("Column “%(head)s”: “%(other)s” is used instead.")
             checked.skipped.add(text % {"head": head, "other": table.heads[placement.outranked[place]]}, sheet.name)
-        elif name is None:
-            findings = checked.warnings if factors_in(head) else checked.skipped  # amounts are seldom a side note
-            findings.add(_("Column “%(head)s” does not match any field in the portal.") % {"head": head}, sheet.name)
         elif name == PASSED and head:
             checked.skipped.add(_("Column “%(head)s”: not needed.") % {"head": head}, sheet.name)
-        elif name != PASSED and place in table.hidden_columns:
+        elif name not in (None, PASSED) and place in table.hidden_columns:
             checked.warnings.add(
                 _("The column “%(head)s” is hidden but will be imported.") % {"head": head}, sheet.name
             )

@@ -25,6 +25,7 @@ REPEATS = {
     "for each indicator": ([[*MEASURED, ["Fair", *SALES, 200, "Bank"]]], [200], 3),
     "below an activity": ([[*BOTH, [None, None, *SALES, 200, "Bank"]]], [200], 3),
     "activity listed again": ([[*BOTH, ["Fair", "Stand", *SALES, 200, "Bank"]]], [200], 3),
+    "listed again without dates": ([[BOTH[0], [*BOTH[1], "مهر"], ["Fair", "Stand", *SALES, 200, "Bank"]]], [200], 3),
     "sheet of plans": ([[PLANS, ["Fair", "Sell", 200, "Bank"]], ACTIVITIES], [120, 80], 2),
     "plan's own row": ([[ACTIVITIES[0], ["Fair", None, 200, "Bank"], *ACTIVITIES[1:]]], [120, 80], 2),
     "sheet of funders": (
@@ -107,6 +108,7 @@ def test_second_file_itemises_the_budget(load):
         answer="replace",
     )
     assert millions() == [200]
+    assert "The draft keeps its budget lines." in " ".join(steps.items("warnings"))
     assert "Rows 2, 3: The draft already has a budget" in " ".join(steps.items("skipped"))
 
 
@@ -121,3 +123,26 @@ def test_remaining_lines_get_a_warning(load):
     steps = load([PLANS, ["Fair", "Sell", 50, "Park"]], answer="replace")
     assert millions() == [120, 80, 50]
     assert "The draft also keeps its budget lines" in " ".join(steps.items("warnings"))
+
+
+@pytest.mark.parametrize(
+    ("sheets", "total"),
+    [
+        ([MEASURED, [["Plan", "Pledged (million rials)", "Institution"], ["Fair", 50, "Park"]]], 250),
+        ([[ACTIVITIES[0], ["Fair", None, 250, "Bank"], *ACTIVITIES[1:]]], 450),
+        ([[["Project", "Period", *MONEY], ["Fair", month, 200, "Bank"]] for month in ("تیر", "مهر")], 400),
+        ([ACTIVITIES, [ACTIVITIES[0], ["Fair", "Prizes", 80, "Bank"]]], 280),
+    ],
+    ids=["further funder", "own row differs", "sheet for each half year", "equal activity on another sheet"],
+)
+def test_doubtful_amount_is_added(load, sheets, total):
+    steps = load(*sheets)
+    assert sum(millions()) == total
+    assert "so check the total" in " ".join(steps.items("warnings"))
+
+
+@pytest.mark.parametrize("restated", [200, 500])
+def test_differing_restatement_gets_a_warning(load, restated):
+    steps = load(ACTIVITIES, [MEASURED[0], ["Fair", *VISITS, restated, "Bank"]])
+    warning = f"gives {restated},000,000 rials, but the plan is imported with the 200,000,000 rials"
+    assert (warning in " ".join(steps.items("warnings"))) == (restated != 200)

@@ -54,3 +54,7 @@ def test_other_years_are_asked(upload):
     assert "shortened year" not in wizard.text()
     [box] = wizard.form("answer").xpath(".//input[contains(@name, 'period')]/@name")
     assert periods(wizard.press("answer", {box: "04/02/15"})) == [("1404/02/15", "1404/04/31")]
+
+
+def test_day_first_file_is_asked(upload):
+    assert "What period does “05/02/04” mean?" in upload(["05/02/04", "31/04/04"]).text()

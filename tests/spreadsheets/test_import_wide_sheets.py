@@ -38,7 +38,8 @@ def chart(width):
 @pytest.mark.parametrize("ending", FORMATS)
 def test_weeks_are_listed_as_unread(staff_client, ending):
     wizard = Wizard(staff_client, "plans", FORMATS[ending](chart(78)), f"plans.{ending}")
-    assert "Week 74" in " ".join(wizard.items("skipped"))
+    [skipped] = wizard.items("skipped")
+    assert skipped.count("Week") == 74
     assert wizard.accept() == IMPORTED
 
 
@@ -59,3 +60,14 @@ def test_numbered_weeks_are_not_months(staff_client, group):
     wizard = Wizard(staff_client, "plans", Page(rows, merged=["A1:A2", "B1:B2", "C1:BB1"]))
     assert wizard.questions == {}
     assert wizard.accept() == [("Fair", "Stand", 100, "1404/01/01", "1404/12/29")]
+
+
+@pytest.mark.parametrize(
+    ("group", "week"), [("خرداد", "{}"), ("خرداد", "هفته {}"), ("زمان‌بندی", "هفته {}"), ("زمان‌بندی", "W{}")]
+)
+def test_grouped_weeks_raise_no_question(staff_client, group, week):
+    rows = [[*HEADS, group], [*[None] * 4, *map(week.format, range(1, 5))], [*ROW, *"xxxx"]]
+    wizard = Wizard(staff_client, "plans", Page(rows, merged=["A1:A2", "B1:B2", "C1:C2", "D1:D2", "E1:H1"]))
+    assert wizard.questions == {}
+    assert len(wizard.items("skipped")) == 4
+    assert wizard.accept() == IMPORTED
