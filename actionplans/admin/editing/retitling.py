@@ -22,13 +22,23 @@ def find_reported_keys(plan: ActionPlan) -> set[str]:
 
 
 def find_retitled(workspace: Workspace, routes: Routes) -> dict[str, Change]:
-    """Return the new main titles of reported work that go to the council.
+    """Return the new main titles of reported work that go to the council, and unrelated short titles.
 
     Those of a pending amendment are included, so that a mistaken answer can be changed and a later report is noticed.
     """
-    changes = [change for change in routes.council if change.field == "title"]
+    changes = [change for change in routes.at_once if is_unrelated_short_title(change)]
+    changes += [change for change in routes.council if change.field == "title"]
     reported = find_reported_keys(workspace.plan) if changes else set()
     return {change.key: change for change in changes if change.key in reported}
+
+
+def is_unrelated_short_title(change: Change) -> bool:
+    """Public lists show a short title in place of the plan's, so one that shares no word with it may be other work."""
+    if change.field not in ("short_title", "short_title_en"):
+        return False
+    title = search_key(change.row[change.field.removeprefix("short_")]).split()
+    short_title = search_key(change.after).split()
+    return bool(title and short_title) and set(title).isdisjoint(short_title)
 
 
 def refuse_moved_titles(workspace: Workspace, wanted: Snapshot) -> None:

@@ -168,3 +168,8 @@ def test_different_plan_saves_nothing(editor, plan):
     assert form_with(page, "seen")["title"] == [NEW]
     assert plan.contact == ""
     assert not PlanProposal.objects.filter(act="amend").exists()
+
+
+@pytest.mark.parametrize(("short_title", "is_asked"), [("Build a website", True), ("University", False)])
+def test_unrelated_short_title_asks(editor, plan, short_title, is_asked):
+    assert (QUESTION in edit(editor, plan, short_title_en=short_title).text) == is_asked
