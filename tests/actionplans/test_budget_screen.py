@@ -31,7 +31,7 @@ def test_totals_count_approved_lines_and_standing_payments(desk, staff):
     approved_funding(2 * MILLION, kind="in_kind")
     approved_funding(70 * MILLION, plan=approved_plan(year=build.year(1402, state="closed")))
     page = desk.get(BUDGET)
-    assert [row.totals for row in page.context["rows"]] == [Totals(8, 8, 2, 6), Totals(2, 2, 0, 2)]
+    assert [row.totals for row in page.context["rows"]] == [Totals(8, 8, 2, 6), Totals(2, 2, None, 2)]
     assert page.context["totals"] == Totals(10, 10, 2, 8)
     assert "20.0%" in page.text
 

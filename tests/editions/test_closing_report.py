@@ -50,7 +50,7 @@ def media(shared_media):
 @pytest.fixture(scope="module")
 def edition(shared, shared_media):
     made, firms = build_editions.ready_year(), members(10)
-    build.funding(made.one, approved=4_321_000, decision=made.decision)
+    build.payment(build.funding(made.one, approved=4_321_000, decision=made.decision), 1_234_000)
     survey(1402, firms, local_sales=BILLION)
     survey(1403, firms, local_sales=2 * BILLION, staff=12, verdict=["agree"] * 7 + ["neutral"] * 2 + ["disagree"])
     index(1402, 100)
@@ -137,8 +137,8 @@ def test_the_tables_give_rounded_amounts_and_leave_out_empty_columns(edition):
         ["2024/25", "10 (100%)", "20", "20"],
     ]
     assert found["Yearly change in the same firms"] == [["2024/25", "20", "+37.9", "+100.0"]]
-    assert found["Money and progress by year"][0][2:5] == ["0", "4.32", "145"]
-    assert [row[1:4] for row in found["Money and results by plan"]] == [["40.0", "4.32", "0"], ["No data"] * 3]
+    assert found["Money and progress by year"][0][2:5] == ["1.23", "4.32", "145"]
+    assert [row[1:4] for row in found["Money and results by plan"]] == [["40.0", "4.32", "1.23"], ["No data"] * 3]
     assert found["The cluster’s reach"][1] == ["2024/25", "6", "10"]
     assert found["Members’ verdict"][0] == ["Membership is worth our time", "10", "7", "2", "1"]
 

@@ -317,7 +317,7 @@ def test_budget_shares_scale_and_unit(client, unit, name):
 
     assert f"in {name} rials" in budget.text
     assert texts(budget, "h3") == ["99% went to Plan", "Paid by Host"]
-    assert texts(budget, "li") == ["Plan 0.50 of 0.60", "Plan 0.002 of 0.90", "Plan 0 of 0.50", "Host 0.50 of 2.00"]
+    assert texts(budget, "li") == ["Plan 0.50 of 0.60", "Plan 0.002 of 0.90", "Plan — of 0.50", "Host 0.50 of 2.00"]
     assert [bar_of(bar)["track"] for bar in budget.all(class_="meter")] == ["30%", "45%", "25%", "100%"]
 
 
@@ -333,14 +333,14 @@ def test_midyear_report_is_not_final(year, state):
 def test_zero_budget_has_no_percentage(client):
     build.funding(plan_with(), approved=0)
 
-    assert key_figures(client.get(PAGE))[-1] == "0 rials paid The approved budget is zero"
+    assert key_figures(client.get(PAGE))[-1] == "0 rials approved No payments recorded"
     assert "—%" not in section(client.get(f"{PAGE}plans/1/"), "money").text
 
 
 def test_unpaid_budget_names_no_leader(client):
     build.funding(plan_with(), approved=MILLION)
 
-    assert texts(section(client.get(PAGE), "money"), "h3") == ["No payments are recorded"] * 2
+    assert texts(section(client.get(PAGE), "money"), "h3") == ["No payments recorded"] * 2
 
 
 def test_share_needs_several_rows(client):
