@@ -49,7 +49,7 @@ def account_keys(rows: models.QuerySet[Any], successor: str) -> models.QuerySet[
     """
     keys = rows.order_by().values("pk")
     account = OuterRef(OuterRef("pk"))
-    return keys.filter(pk=account).union(keys.filter(**{successor: account}), all=True)
+    return keys.filter(pk=account).union(keys.filter(**{successor: account}), all=True).order_by()
 
 
 class ChargeQuerySet(models.QuerySet["Charge"]):
