@@ -70,7 +70,8 @@ class DecisionAdmin(ReplacedFormAdmin):
         return proposal_url(row) if request.user.has_perm(needed) else ""
 
     def get_record_fieldsets(self, request, obj):
-        votes = ["by_consensus"] if obj.by_consensus else ["votes_for", "votes_against", "votes_abstain"]
+        uncounted = [name for name in ("by_consensus", "by_majority") if getattr(obj, name)]
+        votes = uncounted or ["votes_for", "votes_against", "votes_abstain"]
         result = [] if obj.is_open else ["adopted_on", *votes, "shown_recorder", "recorded_at", "source"]
         return [(_("Details"), {"fields": self.fields}), (_("result"), {"fields": result})]
 

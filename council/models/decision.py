@@ -40,6 +40,9 @@ CHAIR_DECIDED = {
 }
 
 
+BY_MAJORITY = gettext_lazy("by a majority; not counted")
+
+
 def chair_words(vote):
     """How the chair decided a tie; empty where the chair's vote decided nothing."""
     return str(CHAIR_DECIDED.get(vote, ""))
@@ -152,6 +155,7 @@ class Decision(models.Model):
     votes_against = models.PositiveSmallIntegerField(_("votes against"), null=True, blank=True)
     votes_abstain = models.PositiveSmallIntegerField(_("abstentions"), null=True, blank=True)
     by_consensus = models.BooleanField(_("by consensus"), default=False)
+    by_majority = models.BooleanField(BY_MAJORITY, default=False, db_default=False)
     chair_vote = models.CharField(  # NULL where it decided nothing: most decisions, and all of before it was asked
         _("chair’s casting vote"),
         max_length=7,
@@ -205,10 +209,18 @@ class Decision(models.Model):
     def clean(self):
         if self.by_consensus and any([self.votes_for, self.votes_against, self.votes_abstain]):
             raise ValidationError({"by_consensus": _("Enter the votes or tick “by consensus”, but not both.")})
+        self.require_one_method()
         if self.supersedes_id:
             self.require_superseding()
         if self._state.adding and self.agenda_item_id:
             self.require_not_moved()
+
+    def require_one_method(self, *, has_names: bool = False) -> None:
+        """An uncounted majority has no counts, not even zeros."""
+        has_counts = any(count is not None for count in (self.votes_for, self.votes_against, self.votes_abstain))
+        if self.by_majority and (has_counts or has_names or self.by_consensus):
+            text = _("“By a majority; not counted” cannot be combined with votes or consensus. Choose one of them.")
+            raise ValidationError({"by_majority": text})
 
     def require_not_moved(self):
         """Once an item has gone to another meeting, its proposals are made there."""

@@ -7,7 +7,7 @@ from decimal import Decimal
 from accounts.domain import roles
 from actionplans.models import Verification
 from council.models import Seat
-from council.models.decision import chair_words, paper_note
+from council.models.decision import BY_MAJORITY, chair_words, paper_note
 from editions.domain.headlines import has_headlines
 from editions.domain.labels import is_before_schema_8, is_before_schema_9, label
 from editions.domain.progress import comparable, display_status, expected
@@ -97,11 +97,13 @@ SIDES = ("for", "against", "abstain")
 
 
 def votes(found, words):
-    """«by consensus», or the three counts and who decided a tie; empty where nobody counted."""
+    """Consensus, an uncounted majority, or the three counts and who decided a tie; empty where that is unknown."""
     if found is None:
         return ""
     if found == "consensus":
         return _("by consensus")
+    if found == "majority":
+        return str(BY_MAJORITY)
     if "paper" in found:
         return paper_note(found["paper"])
     counts = {side: words.figure(count) for side, count in found.items() if side in SIDES}

@@ -182,7 +182,7 @@ MEETINGS = Table(
 # Decisions -------------------------------------------------------------------
 KEPT_BACK = (
     "text", "text_en", "votes_for", "votes_against", "votes_abstain", "by_consensus", "chair_vote", "electors",
-    "present", "needed",
+    "present", "needed", "by_majority",
 )  # fmt: skip
 YEAR_OF, MEETING_OF = "agenda_item__meeting__year__year", "agenda_item__meeting__number"
 
@@ -247,7 +247,7 @@ DECISIONS = Table(
         ),
         whole(
             "votes_for",
-            gettext_noop("Votes in favour; null if adopted by consensus or if votes were not reported."),
+            gettext_noop("Votes in favour; null if adopted by consensus or if votes were not counted or reported."),
             7,
             **CLOSED,
         ),
@@ -286,6 +286,7 @@ DECISIONS = Table(
             "entered_by", gettext_noop("The office that entered it from paper."), "کارشناس شهرک‌های صنعتی", optional=True
         ),
         text("entered_by_en", gettext_noop("That office in English."), "industrial parks staff", optional=True),
+        flag("by_majority", gettext_noop("Whether it was adopted by a majority that was not counted."), **CLOSED),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403, YEAR_OF),

@@ -43,8 +43,10 @@ def closing_blocks(*names):
     return Content([report["document"] for report in reports], stored).blocks()
 
 
-def test_schema_adds_no_field():
-    assert json.loads(schema_text(11).replace(b"edition/11", b"edition/10")) == json.loads(schema_text(10))
+def test_schema_adds_only_the_majority():
+    schema = json.loads(schema_text(11).replace(b"edition/11", b"edition/10"))
+    assert schema["$defs"]["decision"]["properties"]["votes"]["anyOf"].pop()["const"] == "majority"
+    assert schema == json.loads(schema_text(10))
 
 
 def test_page_gives_no_amount_paid():

@@ -228,7 +228,9 @@ def write_remark(board, line, found, by):
 
 def write_decision(board, line, found, by):
     require(by, "council.add_decision")
-    decision = Decision(agenda_item=line.item, text=found.text, by_consensus=found.by_consensus)
+    decision = Decision(
+        agenda_item=line.item, text=found.text, by_consensus=found.by_consensus, by_majority=found.by_majority
+    )
     decision.full_clean()
     decision.save()
 

@@ -3,6 +3,7 @@
 ``صمت: …`` is a remark of the institution of that name, ``رئیس: …`` what that member said, ``مصوبه: …`` or
 ``مصوبه به اجماع: …`` a proposal, ``پیگیری نایل ۱۵ تیر: …`` an action item with its owner and last day, ``بند: …`` a new
 agenda item, ``یادداشت: …`` a working note that is never published; any other line is text of the item in the minutes.
+``مصوبه به اکثریت آرا: …`` is a proposal whose votes were not counted.
 """
 
 import re
@@ -13,6 +14,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from council.models import Institution, Seat
+from council.models.decision import BY_MAJORITY
 from persian.digits import to_latin
 from persian.jalali import MONTHS_EN, MONTHS_FA, days_in_month, format_day, parse_any_day, to_gregorian, to_jalali
 from persian.text import normalise, search_key
@@ -38,6 +40,7 @@ WORDS = {
 COLON = re.compile("[:：]")
 MOST_WORDS = 4  # of a day: «چهارشنبه ۲۶ اردیبهشت ۱۴۰۳»
 CONSENSUS = {search_key(word) for word in ("اجماع", "consensus")}
+MAJORITY = {search_key(word) for word in ("اکثریت", "majority")}
 UNTIL = re.compile(r"(?:^|\s)(?:تا|until|by)\s*$")
 
 
@@ -56,6 +59,7 @@ class Captured:
     owner: str = ""
     due_on: object = None
     by_consensus: bool = False
+    by_majority: bool = False
 
 
 def understand(line, *, owners, held_on, asked=Kind.AUTO):
@@ -76,7 +80,8 @@ def understand(line, *, owners, held_on, asked=Kind.AUTO):
         rest, due_on = split_due(after_word(head), held_on)
         return Captured(kind, text, owner=find_owner(rest, owners), due_on=due_on)
     if kind == Kind.DECISION and word == Kind.DECISION:
-        return Captured(kind, text, by_consensus=bool(CONSENSUS & set(search_key(head).split())))
+        words = set(words_of(search_key(head)))
+        return Captured(kind, text, by_consensus=bool(CONSENSUS & words), by_majority=bool(MAJORITY & words))
     return Captured(kind, text if word == kind else line)
 
 
@@ -210,6 +215,8 @@ def in_words(captured, owners):
         parts.append(str(_("never public")))
     if captured.by_consensus:
         parts.append(str(_("by consensus")))
+    if captured.by_majority:
+        parts.append(str(BY_MAJORITY))
     if captured.kind == Kind.ACTION:
         named = {value: seat.shown_person if seat else str(row) for value, seat, row in owners}
         parts.append(named.get(captured.owner) or str(_("owner not identified yet")))

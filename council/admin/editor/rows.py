@@ -244,13 +244,15 @@ class DecisionRow(Row):
         self.votes = {vote.seat_id: vote for vote in votes}
         self.named = {}
 
-    stands_for = {"by_consensus": "mode", "supersedes": "superseded"}
-    CONSENSUS, COUNTED, NAMED = "c", "v", "n"
+    stands_for = {"by_consensus": "mode", "by_majority": "mode", "supersedes": "superseded"}
+    CONSENSUS, MAJORITY, COUNTED, NAMED = "c", "m", "v", "n"
 
     @property
     def mode(self):
         if self.votes:
             return self.NAMED
+        if self.instance.by_majority:
+            return self.MAJORITY
         return self.CONSENSUS if self.instance.by_consensus else self.COUNTED
 
     @property
@@ -262,6 +264,7 @@ class DecisionRow(Row):
             self.named[int(column.removeprefix("vote-"))] = value
         elif column == "mode":
             self.instance.by_consensus = value == self.CONSENSUS
+            self.instance.by_majority = value == self.MAJORITY
             if value != self.COUNTED:
                 self.instance.votes_for = self.instance.votes_against = self.instance.votes_abstain = None
                 self.instance.chair_vote = None

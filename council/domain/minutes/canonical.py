@@ -181,6 +181,7 @@ def decision_facts(decision):
         "source": decision.source.number if decision.source else None,
         "is_sample": decision.is_sample,
         **known(
+            by_majority=decision.by_majority,
             chair_vote=decision.chair_vote,
             reason=decision.reason,
             revoked=revocation_facts(decision.revocation) if decision.is_revoked else None,

@@ -16,7 +16,16 @@ from persian.jalali import today
 MOST_MEETINGS = MOST_DECISIONS = 99  # in a year, in a meeting: numbers have two digits
 FEWEST = 8  # decisions of a meeting
 ON_AN_ITEM = 12
-LIKE = ["by_consensus", "votes_for", "votes_against", "votes_abstain", "chair_vote", "snapshot", "recorded_by_id"]
+LIKE = [
+    "by_consensus",
+    "by_majority",
+    "votes_for",
+    "votes_against",
+    "votes_abstain",
+    "chair_vote",
+    "snapshot",
+    "recorded_by_id",
+]
 COLUMNS = ["agenda_item_id", "number", "text", "state", "adopted_on", "recorded_at", "is_sample", *LIKE]
 CLAUSE = re.compile(r"[.؛;\n]+\s*")
 
