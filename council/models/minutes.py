@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from council.models.meeting import Meeting
 from filing.append_only import AppendOnlyQuerySet
 from persian.fields import NormalisedTextField, required_link, user_link
+from persian.pairs import shown
 
 
 class MinutesQuerySet(AppendOnlyQuerySet):
@@ -75,10 +76,15 @@ class TakenBackMinutes(models.Model):
 
 
 class Correction(models.Model):
-    """A dated note on confirmed minutes, never an edit of them. Append-only (a trigger)."""
+    """A dated note on confirmed minutes, never an edit of them. Append-only (a trigger).
+
+    A note that the portal drafted has ``facts``: for each decision's number, the keys of the changes that it states.
+    """
 
     meeting = required_link(Meeting, _("meeting"), related_name="corrections", editable=False)
     text = NormalisedTextField(_("correction"))
+    text_en = NormalisedTextField(_("text in English"), blank=True, db_default="", editable=False)
+    facts = models.JSONField(null=True, blank=True, editable=False)
     by = user_link(_("by"), editable=False)
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
@@ -91,3 +97,5 @@ class Correction(models.Model):
 
     def __str__(self):
         return self.text[:60]
+
+    shown_text = shown("text")

@@ -23,15 +23,15 @@ def freeze_minutes(meeting, *, by):
 
 
 @transaction.atomic
-def add_correction(*, meeting, text, by):
+def add_correction(*, meeting, text, by, text_en="", facts=None):
     """Add a dated note to confirmed minutes; the minutes stay as they are. Raises ValidationError."""
     meeting = Meeting.objects.select_for_update(of=("self",)).select_related("year").get(pk=meeting.pk)
     if meeting.state not in SETTLED:
         raise ValidationError(_("The minutes have not been finalised yet. Correct them in the editor."), code="open")
     last = meeting.corrections.order_by("-pk").first()
-    if last and last.text == normalise(text):
+    if last and last.text == normalise(text) and last.facts == facts:
         raise ValidationError(_("This correction has already been added."), code="twice")
-    correction = Correction(meeting=meeting, text=text, by=by)
+    correction = Correction(meeting=meeting, text=text, text_en=text_en, facts=facts, by=by)
     correction.full_clean()
     correction.save(force_insert=True)
     record_change(meeting, by=by, old=meeting.state, new=meeting.state, why=f"{CORRECTED}: {correction.text}")

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from core.charts.bars import stacked_bar
 from council.domain import proposal_links as links
 from council.domain.calling.proposals import shown_proposals
+from council.domain.minutes.shown import format_decision_numbers
 from council.domain.rule_sentences import MAIL_RULE, MEETING_RULE
 from council.models import Cluster, MailRule
 from council.registries import subjects
@@ -95,6 +96,9 @@ def vote_counts(snapshot):
     """“8 for, 1 against, 1 abstained”."""
     counts = {name: localised(snapshot.get(name) or 0) for name in ("for", "against", "abstain")}
     return _("%(for)s for, %(against)s against, %(abstain)s abstained") % counts
+
+
+register.filter("decision_numbers", format_decision_numbers)
 
 
 @register.filter

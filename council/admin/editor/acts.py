@@ -12,6 +12,7 @@ from council.registries.table_words import report_words
 from council.services.agendas import next_order
 from council.services.decisions import as_shown, changed_meanwhile
 from council.services.early_start import hold_today
+from council.services.finalising import CONTRADICTED, NEEDS_NOTE
 from persian.text import normalise
 
 MAY_MOVE = {
@@ -33,6 +34,10 @@ ITEM_STATES = {
     "shelve": AgendaItem.State.WITHDRAWN,
     "reopen": AgendaItem.State.OPEN,
 }
+
+
+class NoteNeededError(Exception):
+    """The minutes are finalised on the page that shows their public note."""
 
 
 def perform(act, *, board, posted, by):
@@ -66,7 +71,15 @@ def move(board, state, posted, by):
         raise ValidationError(_("Choose one of the steps below."))
     require(by, MAY_MOVE[state])
     why = normalise(posted.get("why", ""), one_line=True)
-    board.outcome = services.move_meeting(meeting=board.meeting, state=state, by=by, why=why).outcome
+    try:
+        board.outcome = services.move_meeting(meeting=board.meeting, state=state, by=by, why=why).outcome
+    except ValidationError as refusal:
+        if getattr(refusal, "code", None) not in (CONTRADICTED, NEEDS_NOTE):
+            raise
+        if by.has_perm("council.add_correction"):
+            raise NoteNeededError from refusal
+        text = _("These minutes need a public note. Ask someone who can correct minutes to finalise them.")
+        raise ValidationError(text) from refusal
     return "desk"
 
 

@@ -15,11 +15,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_POST
 
-from accounts.models import User
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_told
 from council.admin.editor import capture, drafts
-from council.admin.editor.acts import SETTLE, number, perform
+from council.admin.editor.acts import SETTLE, NoteNeededError, number, perform
 from council.admin.editor.adoption_preview import adoption_preview
 from council.admin.editor.board import Board
 from council.admin.editor.cells import BASE, base_of, conflicts, fill, unsaved
@@ -29,11 +28,10 @@ from council.admin.editor.saving import save_form
 from council.admin.editor.steps import lead_of, may_take, next_steps, stages_of
 from council.documents.paper import unreached
 from council.domain.calling.proposals import last_sent
-from council.domain.minutes.contradictions import Contradiction, find_in_draft
+from council.domain.minutes.contradictions import describe_all, find_in_draft
 from council.models import AgendaItem, Decision, EditorDraft, Meeting
 from council.registries.panels import meeting_panels
 from council.services.early_start import can_hold_today
-from council.services.finalising import NEEDS_NOTE
 from council.templatetags.council import meeting_name
 from persian.digits import localised
 from persian.direction import reference
@@ -130,19 +128,15 @@ def act_on(request, board, act):
     try:
         with transaction.atomic():
             anchor = perform(act, board=board, posted=request.POST, by=request.user)
+    except NoteNeededError:
+        return redirect("admin:council_meeting_finalise", meeting.pk)
     except ValidationError as refusal:
-        if may_add_note(refusal, request.user):
-            return redirect("admin:council_meeting_finalise", meeting.pk)
         return sent_back(request, board, refusals=refusal.messages)
     if board.refused_decisions:
         return sent_back(request, board)
     drafts.settle(meeting=meeting, user=request.user, posted=request.POST, used=taken_by(act))
     tell(request, act, board)
     return back(meeting, anchor, stays_current(act, anchor, board, current), request.POST.get("sent"))
-
-
-def may_add_note(refusal: ValidationError, user: User) -> bool:
-    return getattr(refusal, "code", None) == NEEDS_NOTE and user.has_perm("council.add_correction")
 
 
 def taken_by(act):
@@ -231,7 +225,10 @@ def step_only(request, meeting):
         raise PermissionDenied
     board = Reader(meeting, request.user).read()
     with refusal_told(request):
-        perform(act, board=board, posted=request.POST, by=request.user)
+        try:
+            perform(act, board=board, posted=request.POST, by=request.user)
+        except NoteNeededError:
+            return redirect("admin:council_meeting_finalise", meeting.pk)
         tell(request, act, board)
     return back(meeting, "desk")
 
@@ -291,9 +288,9 @@ def follow_ups(board, user):
     return meeting_panels.of(board.meeting, user) if has_adopted else []
 
 
-def find_contradictions(board: Board) -> list[Contradiction]:
+def find_contradictions(board: Board) -> list[str]:
     decisions = [line.decision for item in board.items for line in item.decisions]
-    return find_in_draft(board.roll_call, decisions) if board.meeting.state == State.HELD else []
+    return describe_all(find_in_draft(board.roll_call, decisions)) if board.meeting.state == State.HELD else []
 
 
 def context_of(board, user):
