@@ -28,7 +28,7 @@ class Module:
     ``jobs``: scheduled jobs to skip; never list one that deletes expired personal data. ``fields``: form fields to
     hide. ``topics``: what visitors can follow. ``requires``: the key of a module without which this one is off too.
     ``unfinished``: pairs of a label and a function that counts what people still wait on; staff see the counts before
-    they switch the module off.
+    they switch the module off. ``except_urls``: names that match ``urls`` but do not belong to the module.
     """
 
     key: str
@@ -38,6 +38,7 @@ class Module:
     is_on_by_default: bool = True
     requires: str = ""
     urls: tuple[str, ...] = ()
+    except_urls: tuple[str, ...] = ()
     published: tuple[str, ...] = ()
     always_open: tuple[str, ...] = ()
     code: tuple[str, ...] = ()
@@ -102,7 +103,8 @@ def matches(name: str, patterns: Iterable[str]) -> bool:
 
 @lru_cache(maxsize=4096)
 def owners(part: Part, name: str) -> tuple[Module, ...]:
-    return tuple(module for module in registered().values() if matches(name, getattr(module, part)))
+    matching = [module for module in registered().values() if matches(name, getattr(module, part))]
+    return tuple(module for module in matching if part != "urls" or not matches(name, module.except_urls))
 
 
 def blocking(part: Part, name: str) -> Module | None:

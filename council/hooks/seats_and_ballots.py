@@ -1,5 +1,6 @@
 """What elections and ballots register with the rest of the portal."""
 
+import datetime as dt
 from collections.abc import Iterator
 
 from django.urls import reverse
@@ -42,6 +43,24 @@ def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
     return [waiting.WaitingItem(len(seats), title, url, names, kind=waiting.Kind.LATE)]
 
 
+def former_supervisors(user: User) -> list[waiting.WaitingItem]:
+    """From their seat's last day, for those who can remove a role or end a seat. One query."""
+    may_remove = user.has_perm("accounts.change_user")
+    if not (may_remove or user.has_perm("council.change_seat")):
+        return []
+    seats = Seat.objects.filter(user__isnull=False)
+    continuing = seats.overlapping(today() + dt.timedelta(days=1))
+    people = User.objects.filter(is_active=True, groups__name=roles.SUPERVISOR, pk__in=seats.values("user"))
+    title = _("%(person)s still has the supervisor’s role")
+    hint = _("The role does not end with the seat. An administrator can remove it.")
+    help_url = reverse("admin:help_page", args=["leaving"])
+    items = []
+    for person in people.exclude(pk__in=continuing.values("user")).order_by("pk"):
+        url = reverse("admin:accounts_user_change", args=[person.pk]) if may_remove else help_url
+        items.append(waiting.WaitingItem(1, title % {"person": person}, url, hint, kind=waiting.Kind.LATE))
+    return items
+
+
 def seats_and_institutions(user: User) -> Iterator[Affiliation]:
     for seat in user.seats.all():
         yield Affiliation(_("the seat of %(person)s") % {"person": seat.shown_person}, seat.has_ended(today()))
@@ -54,6 +73,7 @@ def register() -> None:
     subjects.register("elections", describe=describe_elections, move=move_elections, order=90)
     waiting.register(11, ballots_to_vote_in, is_cacheable=True)
     waiting.register(12, seats_to_fill, is_cacheable=True)
+    waiting.register(12, former_supervisors, is_cacheable=True)
     address_changes.register("seats", erasing.follow_address)
     affiliations.register("council", seats_and_institutions)
     access.register_withheld_readers("seats", lambda user: Seat.objects.in_force(today()).filter(user=user))

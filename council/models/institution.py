@@ -124,6 +124,7 @@ class Seat(models.Model):
     firm_name_en = NormalisedCharField(_("firm’s name in English"), max_length=200, blank=True, db_default="")
     person = NormalisedCharField(_("person"), max_length=120)
     person_en = NormalisedCharField(_("person’s name in English"), max_length=120, blank=True)
+    former_names = models.JSONField(_("former names"), default=list, db_default=[], blank=True, editable=False)
     user = user_link(_("user"), null=True, blank=True, related_name="seats")
     role = models.CharField(_("role"), max_length=12, choices=Role.choices)
     is_voting = models.BooleanField(_("has a vote"), default=True)
@@ -151,7 +152,7 @@ class Seat(models.Model):
     row_version = models.PositiveIntegerField(default=0, editable=False)
 
     objects = SeatQuerySet.as_manager()
-    history = HistoricalRecords()
+    history = HistoricalRecords(excluded_fields=["former_names"])
 
     class Meta:
         verbose_name = _("seat")
@@ -214,23 +215,28 @@ class Seat(models.Model):
     shown_firm = shown("firm_name")
 
     @property
+    def spellings(self) -> list[str]:
+        """The holder's name, and earlier ones that staff confirmed to mean the same person."""
+        return [self.person, *self.former_names]
+
+    @property
     def affiliation(self) -> str:
         """The firm that the member sits for, or else the institution."""
         return str(self.shown_firm or self.institution or "")
 
     def clean(self):
         if self.alternate_for_id and self.alternate_for.alternate_for_id:
-            raise ValidationError(
-                {"alternate_for": _("An alternate can stand in only for a member, not for another alternate.")}
-            )
+            text = _("An alternate can stand in only for a member, not for another alternate.")
+            raise ValidationError({"alternate_for": text})
         if (
             self.alternate_for_id
             and self.valid_from
             and not self.alternate_for.overlaps(self.valid_from, self.valid_to)
         ):
-            raise ValidationError(
-                {"alternate_for": _("This seat is vacant in that period, so it cannot have an alternate.")}
+            text = _(
+                "This seat is vacant in that period, so it cannot have an alternate. For a successor, leave this empty."
             )
+            raise ValidationError({"alternate_for": text})
         if self.valid_from and self.alternate_for_id is None:
             self.require_one_role()
 

@@ -11,6 +11,7 @@ register(
         description=_("Tasks and criteria for handing the cluster over to its members’ network."),
         order=50,
         urls=("handover:*", "admin:handover_*"),
+        except_urls=("admin:handover_networkofficer_*",),
         published=("handover:scorecard",),
         code=("handover.*",),
         help_pages=("handover",),

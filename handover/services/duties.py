@@ -6,6 +6,7 @@ from django.db.models import Max, Q
 from django.utils.translation import gettext as _
 
 from accounts.notifications.invitations import tell_appointed
+from core import modules
 from core.db.periods import in_force
 from core.refusals import require_reason
 from council.models import Seat
@@ -142,6 +143,9 @@ def appoint_officer(*, officer, by):
     officer.full_clean()
     officer.save(force_insert=True)
     record_change(officer, by=by, old="", new=officer.role)
+    if not modules.is_on("handover"):
+        tell_appointed(officer.user, lambda: _("You now represent %(network)s.") % {"network": officer.network})
+        return officer
     tell_appointed(
         officer.user,
         lambda: (

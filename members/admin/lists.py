@@ -8,7 +8,6 @@ from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
-from core import modules
 from core.admin.actions import Action
 from core.admin.admin import column
 from core.admin.cells import Link, badge, short_date
@@ -132,7 +131,7 @@ class NetworkAdmin(CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
     def record_actions(self, request, obj):
         view = "admin:handover_networkofficer_changelist"
         url = reverse(view, query={"network__id__exact": obj.pk})
-        is_offered = modules.allows("urls", view) and request.user.has_perm("handover.view_networkofficer")
+        is_offered = request.user.has_perm("handover.view_networkofficer")
         return [Action("officers", _("Officers"), url=url, is_offered=is_offered)]
 
     def record_lists(self, request, obj):

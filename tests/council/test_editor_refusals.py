@@ -131,9 +131,9 @@ def test_nobody_sits_in_for_somebody_who_is_no_member(client, staff, desk):
     seat = Seat(person="جانشین", role="actor", alternate_for=former, valid_from=dt.date(2024, 1, 1))
     with pytest.raises(ValidationError) as refused:
         seat.full_clean()
-    assert refused.value.message_dict == {
-        "alternate_for": ["این سمت در این دوره متصدی ندارد و نمی‌توان برای آن جانشین تعیین کرد."]
-    }
+    [message] = refused.value.message_dict["alternate_for"]
+    assert message.startswith("این سمت در این دوره متصدی ندارد")
+    assert message.endswith("این قسمت را خالی بگذارید.")
 
 
 # What it costs ----------------------------------------------------------------

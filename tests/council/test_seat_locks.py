@@ -42,7 +42,11 @@ def decision(meeting, staff):
 def assert_refused(client, seat, values):
     page = submit_form(client, seat_url(seat), values)
     assert not page.was_redirected
-    assert set(values) <= set(page.response.context["adminform"].form.errors)
+    if no := page.tree.xpath("//input[@name='same_holder'][starts-with(@value, 'no')]/@value"):
+        page = page.form("same_holder").submit({"same_holder": no[0]})
+        assert "add a new one" in page.text
+    else:
+        assert set(values) <= set(page.response.context["adminform"].form.errors)
     return page
 
 

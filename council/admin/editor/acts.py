@@ -13,6 +13,7 @@ from council.services.agendas import next_order
 from council.services.decisions import as_shown, changed_meanwhile
 from council.services.early_start import hold_today
 from council.services.finalising import CONTRADICTED, NEEDS_NOTE
+from persian.jalali import today
 from persian.text import normalise
 
 MAY_MOVE = {
@@ -102,9 +103,14 @@ def fill_seats(board, posted, by):
 
 
 def rest_present(board, posted, by):
-    """Whoever is not recorded yet and announced nothing else was there: one press and the exceptions."""
+    """Whoever is not recorded yet and announced nothing else was there, so the meeting was held."""
     require(by, "council.change_attendance")
-    services.record_rest_present(meeting=board.meeting)
+    meeting = services.hold_meeting(board.meeting)
+    services.record_rest_present(meeting=meeting)
+    is_due = meeting.state in (Meeting.State.DRAFT, Meeting.State.CALLED) and meeting.held_on <= today()
+    if is_due and by.has_perm(MAY_MOVE[Meeting.State.HELD]):
+        services.move_meeting(meeting=meeting, state=Meeting.State.HELD, by=by)
+        board.was_marked_held = True
     return "attendance"
 
 

@@ -158,8 +158,9 @@ def stays_current(act, anchor, board, current):
 def tell(request, act, board):
     """What a step or a decision came to; smaller acts are seen where they happened."""
     verb, _dash, key = act.partition("-")
-    if verb == "move":
-        messages.success(request, _("The meeting’s status is now “%(state)s”.") % {"state": State(key).label})
+    if verb == "move" or board.was_marked_held:
+        state = State.HELD if board.was_marked_held else State(key)
+        messages.success(request, _("The meeting’s status is now “%(state)s”.") % {"state": state.label})
     elif act == "today":
         messages.success(request, _("The meeting was moved to today and marked as held."))
     elif act == "carry":
