@@ -1,5 +1,6 @@
 """Money and goods for a plan: pledged by an institution, approved by a decision, paid in parts."""
 
+import datetime as dt
 from functools import cached_property
 
 from django.core.exceptions import ValidationError
@@ -137,6 +138,10 @@ class Funding(models.Model):
         if self.pledged_on is not None and self.pledged_on > jalali.today():
             raise ValidationError({"pledged_on": _("The date is in the future. Enter the date the pledge was made.")})
 
+    def is_payable_on(self, day: dt.date | None) -> bool:
+        """A stopped row still takes what was paid up to the day of the stop."""
+        return self.ended_on is None or (day is not None and day <= self.ended_on)
+
     def left(self):
         """What may still be paid of the approved amount, in rials. One query."""
         return (self.approved or 0) - (self.payments.counting().aggregate(total=Sum("amount"))["total"] or 0)
@@ -197,7 +202,7 @@ class Payment(models.Model):
                     "be paid."
                 )
             )
-        if self.funding.ended_on is not None:
+        if not self.funding.is_payable_on(self.paid_on):
             raise ValidationError(
                 _("Payments on this budget line have been stopped: %(why)s Resume payments first.")
                 % {"why": self.funding.ended_because}

@@ -23,17 +23,17 @@ PAYMENTS_IMPORT = "payments"
 def pay_line(
     *, funding: Funding, amount: int, paid_on: dt.date, by: User, note: str = "", file: StoredFile | None = None
 ) -> list[Payment]:
-    """Spread a payment, oldest first, over the line's rows that were approved by its date and are not stopped.
+    """Spread a payment, oldest first, over the line's rows that were approved and not stopped by its date.
 
     Every part gets the note and the file. Raises ValidationError keyed by field.
     """
     rows = lock_line(funding)
     balances = {row.pk: row.left() for row in rows}
     unpaid = [row for row in rows if balances[row.pk] > 0]
-    payable = [row for row in unpaid if row.ended_on is None]
+    payable = [row for row in unpaid if row.is_payable_on(paid_on)]
     if not payable:  # the model says why: not approved, stopped or paid in full
-        Payment(funding=(unpaid or rows)[0], amount=amount).clean()
-    oldest = next(row for row in rows if row.ended_on is None)
+        Payment(funding=(unpaid or rows)[0], amount=amount, paid_on=paid_on).clean()
+    oldest = next(row for row in rows if row.is_payable_on(paid_on))
     check_without_balance(Payment(funding=oldest, amount=amount, paid_on=paid_on))
     parts = []
     rest = amount
@@ -83,11 +83,11 @@ def reverse_whole_payment(*, payment: Payment, reason: str, by: User) -> None:
 
 
 @transaction.atomic
-def end_line(*, funding: Funding, reason: str, by: User) -> None:
+def end_line(*, funding: Funding, reason: str, by: User, ended_on: dt.date | None = None) -> None:
     """Stop payments on every row that has something left. With none, ``end_funding`` refuses."""
     rows = [row for row in lock_line(funding) if row.ended_on is None and row.left() > 0]
     for row in rows or [funding]:
-        end_funding(funding=row, reason=reason, by=by)
+        end_funding(funding=row, reason=reason, by=by, ended_on=ended_on)
 
 
 @transaction.atomic

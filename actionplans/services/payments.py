@@ -69,7 +69,8 @@ def record_payments(*, payments: list[Payment], balances: Mapping[int, int], by:
     for funding in fundings:
         if funding.left() != balances[funding.pk]:
             raise ValidationError(_("A balance has just changed. Check the preview and import again."))
-        Payment(funding=funding, amount=sum(payment.amount for payment in groups[funding.pk])).clean()
+        total = sum(payment.amount for payment in groups[funding.pk])
+        Payment(funding=funding, amount=total, paid_on=groups[funding.pk][0].paid_on).clean()
         for payment in groups[funding.pk]:
             payment.funding = funding
             payment.recorded_by = by

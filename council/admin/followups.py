@@ -22,7 +22,8 @@ from filing.file_types import ACCEPTED
 from filing.uploads import store_file
 from filing.versions import VersionedAdmin
 from persian.digits import localised
-from persian.jalali import today
+from persian.forms import JalaliDateField
+from persian.jalali import format_day, today
 
 State = ActionItem.State
 
@@ -35,6 +36,22 @@ DUE = {
     "reported": (gettext_lazy("open and reported as done"), lambda rows: rows.reported()),
 }
 DueFilter = choice_filter(gettext_lazy("due on"), "due", DUE)
+
+
+class ClosingForm(forms.Form):
+    on = JalaliDateField(label=gettext_lazy("Date"), required=False, initial=today)
+    hides_optional = True
+
+    def __init__(self, item, **kwargs):
+        super().__init__(**kwargs)
+        self.first_day = min(item.meeting.held_on, today())
+
+    def clean_on(self):
+        day = self.cleaned_data["on"]
+        if day and not self.first_day <= day <= today():
+            days = {"first": format_day(self.first_day), "last": format_day(today())}
+            raise forms.ValidationError(_("Choose a date from %(first)s to %(last)s.") % days)
+        return day
 
 
 @admin.register(ActionItem)
@@ -84,20 +101,21 @@ class ActionItemAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHi
         close = partial(services.close_action_item, item=obj, by=request.user, note=obj.closing_note)
         finish, cancel = partial(close, state=State.DONE), partial(close, state=State.CANCELLED)
         reopen = partial(services.reopen_action_item, item=obj, by=request.user)
+        closing = partial(action, form_class=partial(ClosingForm, obj), is_offered=is_open)
         return [
-            action("done", _("Mark as done"), perform=finish, is_offered=is_open, is_primary=True),
-            action("cancel", _("Mark as cancelled"), perform=cancel, is_offered=is_open),
+            closing("done", _("Mark as done"), perform=finish, is_primary=True),
+            closing("cancel", _("Mark as cancelled"), perform=cancel),
             action("reopen", _("Reopen"), perform=reopen, form_class=ReasonForm, is_offered=not is_open),
         ]
 
     def has_close_permission(self, request):
         return request.user.has_perm("council.close_actionitem")
 
-    @admin.action(description=gettext_lazy("Done"), permissions=["close"])
+    @admin.action(description=gettext_lazy("Done today"), permissions=["close"])
     def mark_done(self, request, queryset):
         self.close_each(request, queryset, State.DONE)
 
-    @admin.action(description=gettext_lazy("Cancelled"), permissions=["close"])
+    @admin.action(description=gettext_lazy("Cancelled today"), permissions=["close"])
     def mark_cancelled(self, request, queryset):
         self.close_each(request, queryset, State.CANCELLED)
 

@@ -14,6 +14,7 @@ from council.admin.pages import find_meeting
 from council.forms import SecondCallForm
 from council.models import Meeting
 from council.templatetags.council import meeting_name
+from persian.jalali import today
 
 
 @for_who_may("council.call_meeting")
@@ -34,8 +35,14 @@ def meeting_second_call(request: HttpRequest, object_id: int) -> HttpResponse:
         form_class=SecondCallForm,
         button=_("Create meeting"),
         perform=partial(services.call_second_time, meeting=meeting, by=signed_in_user(request)),
-        done=lambda second: _("Invitations for %(meeting)s are ready to send.") % {"meeting": meeting_name(second)},
+        done=describe_result,
         success_url=lambda second: reverse("admin:council_meeting_board", args=[second.pk]),
         back=reverse("admin:council_meeting_board", args=[meeting.pk]),
         context={"help_page": "calling"},
     )
+
+
+def describe_result(second: Meeting) -> str:
+    if second.held_on < today():
+        return _("Saved.")
+    return _("Invitations for %(meeting)s are ready to send.") % {"meeting": meeting_name(second)}

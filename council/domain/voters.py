@@ -62,6 +62,12 @@ class Voter:
         return self.guest.address if self.guest else ""
 
     @property
+    def is_eligible(self) -> bool:
+        """Whether staff can record their vote. A seat that ended after the deadline still counts, at one query."""
+        last_day = self.paper.ballot.last_day
+        return bool(self.seats or (last_day < today() and own_seats(self.paper, voting_seats(last_day))))
+
+    @property
     def is_awaited(self) -> bool:
         return bool(self.seats) and not self.paper.choice
 

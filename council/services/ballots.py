@@ -209,7 +209,7 @@ def propose_again_by_mail(*, decision: Decision, by: User) -> Decision:
 def answer_ballot(*, paper: BallotPaper, choice: str, by: User | None = None) -> BallotPaper:
     """A member's own vote; ``by``: who records one that came another way. It may be changed until the end.
 
-    Once a member has left, their vote stays as it is. Raises ValidationError.
+    If a member left before the deadline, their vote stays as it is. Raises ValidationError.
     """
     lock(paper.ballot.decision, while_asked=True)
     paper = (
@@ -220,7 +220,7 @@ def answer_ballot(*, paper: BallotPaper, choice: str, by: User | None = None) ->
     if by is None and not paper.ballot.takes_answers:
         raise ValidationError(_("The voting deadline has passed."), code="over")
     voter = voter_of(paper)
-    if not (voter.seats if by else voter.guest):
+    if not (voter.is_eligible if by else voter.guest):
         raise ValidationError(_("%(person)s can no longer vote.") % {"person": paper.person}, code="left")
     confirms_recorded = by is None and paper.recorded_by_id  # it becomes the member's own, which staff cannot remove
     if choice and choice == paper.choice and not confirms_recorded:

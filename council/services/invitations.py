@@ -93,10 +93,10 @@ def last_round(meeting):
 def withdraw(meeting, why):
     """Tell everybody who was invited, if anybody was, that the meeting is cancelled; ``meeting.outcome`` counts them.
 
-    Called by the step that cancels it, under its lock.
+    Called by the step that cancels it, under its lock. Nobody is told once its day is over.
     """
     earlier = Earlier(meeting)
-    if earlier.last:
+    if earlier.last and meeting.held_on >= today():
         meeting.outcome = call_off(meeting, earlier, earlier.people(), why=why)
 
 

@@ -91,7 +91,7 @@ def test_deleted_seat_is_for_review(seat):
     assert "can still read" in finding.problem
 
 
-def test_form_tells_alternate_from_successor(staff_client):
+def test_form_tells_alternate_from_successor(staff_client, seat):
     page = staff_client.get("/admin/council/seat/add/").text
 
     assert "عضو علی‌البدل" in page

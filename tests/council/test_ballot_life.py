@@ -342,3 +342,17 @@ def test_a_ballot_among_sample_members_goes_with_the_sample(desk, decision):
     remove_council()
 
     assert (Ballot.objects.count(), Message.objects.count()) == (0, 0)
+
+
+@pytest.mark.parametrize("days_short", [0, 1])
+def test_late_entry_goes_by_the_deadline(desk, decision, seats, noon, days_short):
+    end(seats[0], Ballot.objects.get().last_day - dt.timedelta(days=days_short))
+    noon.move_to(Ballot.objects.get().last_day + dt.timedelta(days=3))
+    paper = BallotPaper.objects.get(seat=seats[0])
+    url = reverse("admin:council_decision_ballot_record", args=[decision.pk, paper.pk])
+    desk.force_login(Ballot.objects.get().sent_by)
+
+    response = desk.post(url, {"choice": "for"}, follow=True)
+
+    assert (url in response.text) == (not days_short)
+    assert BallotPaper.objects.get(pk=paper.pk).choice == ("" if days_short else "for")

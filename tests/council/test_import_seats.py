@@ -128,3 +128,12 @@ def test_accepts_both_secretary_labels(staff_client, label):
     go_on(staff_client, page)
 
     assert Seat.objects.get().role == "secretary"
+
+
+def test_completed_name_is_not_imported_again(staff_client):
+    build.seat("علی احمدی", former_names=["مهندس احمدی"])
+    rows = [["نام", "نقش", "از"], ["مهندس احمدی", "actor", "1403/1/1"], ["سارا کریمی", "رئیس", "1403/1/1"]]
+
+    go_on(staff_client, send(staff_client, reverse(ADDRESS), xlsx(rows)))
+
+    assert set(Seat.objects.values_list("person", flat=True)) == {"علی احمدی", "سارا کریمی"}

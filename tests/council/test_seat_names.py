@@ -47,7 +47,7 @@ def rename(client, seat, name):
 def test_one_question_without_a_default(staff_client, seat):
     page = submit_form(staff_client, seat_url(seat), {"person": FULL})
 
-    assert f"“{SHORT}” becomes “{FULL}”." in page.text
+    assert f"“\u2068{SHORT}\u2069” becomes “\u2068{FULL}\u2069”." in page.text
     assert [one.get("checked") for one in radios(page)] == [None, None]
     assert not radios(page, "same_person")
     answer(page, "yes").accepted()

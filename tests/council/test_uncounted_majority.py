@@ -25,7 +25,7 @@ from tests.support.report_outputs import annual_output, stored_report
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 WORDS = "by a majority; not counted"
-API = "/api/v1/decisions/1403-01-01/"
+API = "/api/v1/decisions/1403-01-01"
 COUNTS = ("votes_for", "votes_against", "votes_abstain")
 NO_VOTES = dict.fromkeys(COUNTS) | {"by_consensus": False}
 
@@ -61,7 +61,7 @@ def test_open_data_gives_empty_counts(staff_client, meeting):
     adopt(staff_client, propose(meeting))
 
     record = staff_client.get(API).json()
-    [row] = csv.DictReader(io.StringIO(staff_client.get("/api/v1/decisions.csv").getvalue().decode()))
+    [row] = csv.DictReader(io.StringIO(staff_client.get("/open-data/decisions.csv").getvalue().decode()))
 
     assert record["by_majority"] is True
     assert [record[name] for name in COUNTS] == [None] * 3

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from actionplans import services
-from actionplans.admin.desks.money_forms import PaymentForm
+from actionplans.admin.desks.money_forms import PaymentForm, StopPaymentsForm
 from actionplans.domain.budget.budget_lines import BudgetLine, approved_rows
 from actionplans.domain.budget.money import running_payments
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
@@ -147,17 +147,27 @@ def pay(request, funding, form):
     messages.success(request, text % {"amount": rial(data["amount"]), "parts": amounts})
 
 
-@require_POST
-@permission_required("actionplans.add_payment", raise_exception=True)
+@for_who_may("actionplans.add_payment")
 def funding_end(request, pk):
     """Say that no more is paid of a budget line, or take that back; both with the reason."""
     funding = find_funding(request.user, pk)
     asked = request.GET.get("step") or ("resume" if funding.ended_on else "stop")  # the page may be out of date
-    act = resume_line if asked == "resume" else end_line
-    with refusal_told(request):
-        act(funding=funding, reason=request.POST.get("why", ""), by=request.user)
-        messages.success(request, _("Saved."))
-    return redirect(PAYMENTS, pk)
+    page = partial(
+        confirm_step, request, model=Funding, subject=funding, back=reverse(PAYMENTS, args=[pk]), done=_("Saved.")
+    )
+    if asked == "resume":
+        return page(
+            title=_("Resume payments"), perform=lambda why: resume_line(funding=funding, reason=why, by=request.user)
+        )
+    return page(
+        title=_("Stop payments on this budget line"),
+        consequences=[
+            _("Payments already made stay on record, and the balance is removed from the dashboard. You can undo this.")
+        ],
+        form_class=StopPaymentsForm,
+        button=_("Save"),
+        perform=lambda why, ended_on: end_line(funding=funding, reason=why, ended_on=ended_on, by=request.user),
+    )
 
 
 @for_who_may("actionplans.reverse_payment")

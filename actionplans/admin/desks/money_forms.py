@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from actionplans.forms.desks.attachments import keep_files, kept_token
 from actionplans.forms.desks.forms import TEXT_LENGTH, Refusable, one_of_a_kind
 from actionplans.models import ActionPlan
+from core.forms.reasons import ReasonForm
 from filing.file_types import ACCEPTED
 from filing.idempotency import new_key
 from filing.same_payment import SeparatePaymentForm
@@ -68,6 +69,12 @@ class PaymentForm(SeparatePaymentForm, UploadForm):
         facts = [self.cleaned_data["amount"], self.cleaned_data["paid_on"].isoformat(), self.cleaned_data["note"]]
         files = [file.sha256 for file in self.kept]
         return one_of_a_kind("payment", self.by.pk, self.cleaned_data["key"], funding.pk, *facts, *files)
+
+
+class StopPaymentsForm(ReasonForm):
+    ended_on = JalaliDateField(label=_("payments stopped on"), required=False, initial=today)
+    field_order = ["ended_on"]
+    hides_optional = ("ended_on",)
 
 
 def long_text(label, *, required):

@@ -91,9 +91,7 @@ def plan_rows(sheet: Sheet, spans: list[tuple[dt.date, dt.date]]) -> list[PlanRo
     returned = returned_entries(sheet)
     plans = [*blocks, *sheet.later]
     rows = {plan.pk: PlanRow(plan, blocks.get(plan), sent[plan.pk], returned[plan.pk]) for plan in plans}
-    for line in indicator_lines(
-        [plan for plan in plans if plan.current_state != ActionPlan.State.STOPPED], sheet.as_of
-    ):
+    for line in indicator_lines([plan for plan in plans if not plan.is_stopped_on(sheet.as_of)], sheet.as_of):
         row = rows[line.indicator.plan_id]
         row.returned += line.awaiting
         row.waiting_readings += bool(line.last and not line.last["verdict"])

@@ -40,14 +40,16 @@ class AgendaForm(DeferredChangesForm):
             (f"meeting-{one.pk}", f"{one} · {format_day(one.held_on)}"): one for one in open_meetings(self.plan)
         }
         choices += [choice for choice, meeting in meetings.items() if meeting.held_on >= today()]
-        if today() <= last and user.has_perm("council.add_meeting"):
+        if first <= last and user.has_perm("council.add_meeting"):
             choices.append((NEW_MEETING, _("A new meeting…")))
-            day = max(first, min(today() + NOTICE, last))
+            day = max(first, min(today() + NOTICE, last)) if today() <= last else None
             self.fields["held_on"] = JalaliDateField(label=_("Date of the new meeting"), required=False, initial=day)
         if first <= today() <= last and MailRule.objects.in_force(today()):
             choices.append((BY_MAIL, _("A vote by correspondence")))
         choices += [choice for choice, meeting in reversed(meetings.items()) if meeting.held_on < today()]
         own = [key for one in asked for key in (f"decision-{one.pk}", f"meeting-{one.agenda_item.meeting_id}")]
+        if last < today():
+            choices.sort(key=lambda choice: choice[0] == NEW_MEETING)
         choices.sort(key=lambda choice: choice[0] not in own)
         self.fields["agenda"] = forms.ChoiceField(
             label=_("Add to the agenda of"),

@@ -31,6 +31,7 @@ from actionplans.domain.paper.rules import may_correct
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided, undecided
 from actionplans.services.drafts import next_number
+from core import cluster_settings
 from council.models import Meeting, ProgramYear
 from persian.jalali import today
 
@@ -110,7 +111,7 @@ def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
         return Mode.DRAFT
     if plan.year.state == ProgramYear.State.CLOSED:
         return Mode.CORRECTIONS
-    if not plan.is_in_progress or not user.has_perms(MAY_PROPOSE):
+    if not (plan.is_in_progress or has_meeting_before_stop(plan)) or not user.has_perms(MAY_PROPOSE):
         return Mode.DETAILS
     if pending:
         return Mode.AMEND if pending.act == PlanProposal.Act.AMEND else Mode.DETAILS
@@ -118,7 +119,18 @@ def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
 
 
 def council_can_amend(plan: ActionPlan) -> bool:
-    return today() <= last_day(plan) or open_meetings(plan).exists()
+    """A meeting can be entered after the year's end. A year that was kept wholly on paper is corrected instead."""
+    if today() <= last_day(plan):
+        return True
+    set_up_on = getattr(cluster_settings.cluster(), "set_up_on", None)
+    ended_before_setup = set_up_on is not None and plan.year.end < set_up_on
+    is_paper_year = ended_before_setup and plan.approved_by is not None and plan.approved_by.paper
+    return not is_paper_year or open_meetings(plan).exists()
+
+
+def has_meeting_before_stop(plan: ActionPlan) -> bool:
+    """Whether minutes are open of a meeting between the decision to stop the plan and its stop date."""
+    return plan.stopped_by is not None and open_meetings(plan).filter(held_on__gte=plan.stopped_by.adopted_on).exists()
 
 
 def can_add_rows(kind: str, mode: Mode) -> bool:

@@ -94,7 +94,8 @@ class DecisionActions:
         if not (matter.editor and matter.editor.find_form(button=button)):
             self.open_editor(decision)
         form, matter.editor, before = matter.editor.form(button=button), None, decided_values()
-        page = form.submit({"act": button[1], f"dec-{decision.pk}-mode": "c"}, twice=self.chance(0.2))
+        mode = "m" if decision.pk % 2 else "c"  # an uncounted majority, or consensus
+        page = form.submit({"act": button[1], f"dec-{decision.pk}-mode": mode}, twice=self.chance(0.2))
         if not self.was_adopted(decision, before):
             self.settle_at_times(decision)
             raise RefusedError("; ".join(page.errors) or page.text[:200])

@@ -15,7 +15,7 @@ from tests.support import build
 
 
 def plain_name(person):
-    return person.replace("Dr ", "")
+    return person.replace("Dr ", "").replace(" Dezfuli", "")
 
 
 class LateEdits:
@@ -72,12 +72,21 @@ class LateEdits:
         else:
             raise AssertionError("A seat that a decision counted was rewritten")
 
+    @action(weight=1)
+    def complete_name(self):
+        decision, _meeting = self.awaiting_minutes()
+        seat = self.pick(Seat.objects.filter(pk__in=[one["seats"][0] for one in decision.snapshot["electors"]]))
+        form = self.browser(self.staff).open(admin_url("council_seat_change", seat.pk)).form("valid_to")
+        page = form.submit({"person": f"{seat.person} Dezfuli"})
+        [yes] = page.tree.xpath("//input[@name='same_holder'][starts-with(@value, 'yes')]/@value")
+        page.form("same_holder").submit({"same_holder": yes}).accepted()
+
     def finalise(self, meeting):
         """Follow the refusal's advice, which must always lead to final minutes."""
         try:
             self.move(meeting, "confirmed")
         except ValidationError as refusal:
-            if refusal.code == "needs note":
+            if refusal.code == "needs note" or (refusal.code == "contradicted" and self.chance(0.5)):
                 self.submit(admin_url("council_meeting_finalise", meeting.pk), "note", {"note": "She had left."})
                 self.reach("minutes finalised with a note")
             elif refusal.code == "contradicted":
@@ -99,6 +108,19 @@ class LateEdits:
                     if decision["number"] and "revoked" not in decision and decision["number"] not in notes:
                         self.check_agreement(minutes.document, item, decision)
         assert data_checks.open_findings("council.contradicted_decisions") == []
+
+    @invariant(every=3)
+    def newest_note_admits_a_lost_quorum(self):
+        for minutes in Minutes.objects.filter(document__quorum__is_met=False):
+            lines = [line for row in minutes.meeting.corrections.all() for line in row.text_en.splitlines()]
+            for decision in Decision.objects.adopted().filter(agenda_item__meeting=minutes.meeting):
+                assert "was not met" in [line for line in lines if decision.number in line][-1]
+
+    @invariant(every=3)
+    def uncounted_majority_has_no_figures(self):
+        for decision in Decision.objects.adopted().filter(by_majority=True):
+            assert decision.snapshot["by_majority"]
+            assert [decision.snapshot[side] for side in ("for", "against", "abstain")] == [None] * 3
 
     def check_agreement(self, document, item, decision):
         number = decision["number"]
