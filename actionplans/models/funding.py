@@ -25,6 +25,7 @@ from persian.numbers import rial
 from persian.pairs import shown
 
 MOST_RIALS = 10**17  # far above any budget, far below what a big integer holds when a year is summed
+SAME_LINE = ("institution", "kind", "subject")  # what the rows of one budget line share, besides the plan
 
 
 class FundingQuerySet(models.QuerySet):
@@ -138,6 +139,12 @@ class Funding(models.Model):
         if self.pledged_on is not None and self.pledged_on > jalali.today():
             raise ValidationError({"pledged_on": _("The date is in the future. Enter the date the pledge was made.")})
 
+    @cached_property
+    def first_payment_day(self) -> dt.date:
+        """The year's first day, or the first decision on this row's budget line if that is earlier."""
+        line = self.plan.fundings.approved().filter(**{name: getattr(self, name) for name in SAME_LINE})
+        return min([self.plan.year.start, *line.values_list("decision__adopted_on", flat=True)])
+
     def is_payable_on(self, day: dt.date | None) -> bool:
         """A stopped row still takes what was paid up to the day of the stop."""
         return self.ended_on is None or (day is not None and day <= self.ended_on)
@@ -192,7 +199,7 @@ class Payment(models.Model):
         return f"{self.funding}: {rial(self.amount)}"
 
     def clean(self):
-        """Only what a decision approved is paid: not before its day, not ahead of time, no more than is left."""
+        """Only what a decision approved is paid: not before its year, not ahead of time, no more than is left."""
         if self.funding_id is None:
             return
         if self.funding.approved is None:
@@ -216,13 +223,11 @@ class Payment(models.Model):
             raise ValidationError(errors)
 
     def _day_problem(self):
-        adopted_on = self.funding.decision.adopted_on
         if self.paid_on > jalali.today():
             return _("The date is in the future. Record the payment after it has been made.")
-        if self.paid_on < adopted_on:
-            return _("The payment cannot be earlier than the decision, dated %(day)s.") % {
-                "day": jalali.format_day(adopted_on)
-            }
+        is_advance = self.paid_on < self.funding.decision.adopted_on
+        if is_advance and self.paid_on < (first_day := self.funding.first_payment_day):
+            return _("Check the date. It cannot be before %(day)s.") % {"day": jalali.format_day(first_day)}
         return None
 
     def _amount_problem(self):

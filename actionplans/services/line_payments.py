@@ -1,7 +1,6 @@
 """Paying a whole budget line, which has one ``Funding`` row for each decision that added to it."""
 
 import datetime as dt
-from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -13,7 +12,6 @@ from actionplans.models import Funding, Payment
 from actionplans.services.funding import end_funding, resume_funding, reverse_payment
 from actionplans.services.payments import check_without_balance, lock_line, record_payments
 from filing.models import ImportBatch, StoredFile
-from persian.jalali import format_day
 from persian.numbers import rial
 
 PAYMENTS_IMPORT = "payments"
@@ -23,7 +21,7 @@ PAYMENTS_IMPORT = "payments"
 def pay_line(
     *, funding: Funding, amount: int, paid_on: dt.date, by: User, note: str = "", file: StoredFile | None = None
 ) -> list[Payment]:
-    """Spread a payment, oldest first, over the line's rows that were approved and not stopped by its date.
+    """Spread a payment, oldest first, over the line's rows that were not stopped by its date.
 
     Every part gets the note and the file. Raises ValidationError keyed by field.
     """
@@ -38,28 +36,15 @@ def pay_line(
     parts = []
     rest = amount
     for row in payable:
-        if rest and row.decision.adopted_on <= paid_on:
+        if rest:
             share = min(rest, balances[row.pk])
             parts.append(Payment(funding=row, amount=share, paid_on=paid_on, note=note, file=file))
             rest -= share
     if rest:
-        raise shortfall_error(payable, amount=amount, covered=amount - rest, paid_on=paid_on)
+        text = _("This exceeds the remaining approved amount. Remaining: %(left)s.")
+        raise ValidationError({"amount": text % {"left": rial(amount - rest)}})
     record_payments(payments=parts, balances=balances, by=by)
     return parts
-
-
-def shortfall_error(payable: list[Any], *, amount: int, covered: int, paid_on: dt.date) -> ValidationError:
-    """Say whether the amount is too high for the line, or only for its date."""
-    left = sum(row.left() for row in payable)
-    if amount > left:
-        text = _("This exceeds the remaining approved amount. Remaining: %(left)s.")
-        return ValidationError({"amount": text % {"left": rial(left)}})
-    day = next(row.decision.adopted_on for row in payable if row.decision.adopted_on > paid_on)
-    text = _(
-        "Only %(left)s is left of what was approved by this date. More was approved on %(day)s. Check the date. If a "
-        "later payment is already recorded, reverse it and record both in date order."
-    )
-    return ValidationError({"paid_on": text % {"left": rial(covered), "day": format_day(day)}})
 
 
 def payment_parts(payment: Payment) -> list[Payment]:

@@ -43,7 +43,7 @@ def paid():
 
 
 def stop(row, by):
-    services.end_funding(funding=row, reason="No funds", by=by)
+    services.end_funding(funding=row, reason="No funds", by=by, ended_on=RAISED_ON)
 
 
 def test_budget_tab_shows_one_line(desk, first, increase):
@@ -104,8 +104,7 @@ def test_double_click_pays_once(desk, first, increase):
     ("amount", "day", "error"),
     [
         (3001, "1403/06/10", "Remaining: 3,000 rials"),
-        (301, "1403/05/31", "Only 300 rials is left of what was approved by this date"),
-        (100, "1403/01/10", "cannot be earlier than the decision"),
+        (100, "1402/12/29", "cannot be before 20 March 2024"),
         (100, "1410/01/10", "in the future"),
         (0, "1403/06/10", "greater than"),
     ],

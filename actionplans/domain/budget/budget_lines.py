@@ -15,22 +15,17 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from actionplans.domain.amendments.snapshots import BUDGET, REDUCTIONS, Change, Row
+from actionplans.domain.budget.line_history import line_key
 from actionplans.domain.budget.money import grouped
 from actionplans.models import Funding, PlanProposal
+from actionplans.models.funding import SAME_LINE
 from council.models import Decision
 from filing.audit import dry_run
 from persian.direction import reference
 from persian.numbers import rial
 
-SAME_LINE = ("institution", "kind", "subject")
 RAISED_FROM = "raised_from"  # in a payload's budget row: the line's amount that it adds to
 LOWERED_FROM = "lowered_from"  # in a payload's reduction: the line's amount that it takes from
-LineKey = tuple[int, int, str, str]
-
-
-def line_key(funding: Any) -> LineKey:
-    """Identify the line of a row, or of one of its historical records."""
-    return funding.plan_id, funding.institution_id, funding.kind, funding.subject
 
 
 @dataclass(frozen=True)

@@ -4,10 +4,11 @@ Every reader gets the same lines: those in force on the day. A sum of a day take
 made up to that day, as they are known today: what was reversed since counts nowhere.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db.models import Q, Sum
 
+from actionplans.domain.budget.line_history import allocate_paid, find_advances, join_parts, line_key
 from actionplans.domain.budget.reductions import amount_on, reductions_of
 from actionplans.domain.progress.figures import default_day
 from actionplans.models import Funding, Payment
@@ -82,18 +83,20 @@ def funding_lines(fundings, *, user, day):
 
 
 def seen_fundings(fundings, user, day):
+    """With the rows that were approved after the day, because they may hold its payments."""
     return (
         fundings.visible_to(user)
         .approved()
-        .filter(decision__adopted_on__lte=day)
         .with_paid(upto=day)
+        .annotate(paid_ever=Sum("payments__amount", filter=Q(payments__reversal__isnull=True), default=0))
         .select_related("institution", "decision")
     )
 
 
-def lines_of(rows, user, day):
-    reductions = reductions_of(rows)
-    return [line_on(row, day, reductions.get(row.pk, ())) for row in rows]
+def lines_of(rows, user, day, reductions=None):
+    reductions = reductions_of(rows) if reductions is None else reductions
+    paid = allocate_paid(rows, day)
+    return [replace(line_on(row, day, reductions.get(row.pk, ())), paid=paid[row.pk]) for row in rows if row.pk in paid]
 
 
 def line_on(funding, day, reductions=()):
@@ -127,7 +130,7 @@ def pending_lines(year, *, user, day):
 
 def running_payments(payments):
     """Payments in the order of their days, each with ``running``: the sum of what counts up to it."""
-    total, rows = 0, sorted(payments, key=lambda payment: (payment.paid_on, payment.pk))
+    total, rows = 0, sorted(payments, key=lambda payment: (payment.paid_on, -payment.amount, payment.pk))
     for payment in rows:
         payment.is_reversed = hasattr(payment, "reversal")
         total += 0 if payment.is_reversed else payment.amount
@@ -136,12 +139,19 @@ def running_payments(payments):
 
 
 def plan_money(plan, *, user, day):
-    """(lines, payments with their running sum) of a plan up to the page's day. Two queries."""
+    """(lines, payments with ``running`` and ``is_advance``) of a plan up to the page's day. Two queries."""
     until = day_of_money(plan.year, day)
     fundings = [row for row in fundings_of(user, plan.year_id, until) if row.plan_id == plan.pk]
-    lines = lines_of(fundings, user, until)
+    reductions = reductions_of(fundings)
+    lines = lines_of(fundings, user, until, reductions)
+    in_force = {line_key(line.funding) for line in lines}
     payments = Payment.objects.visible_to(user).filter(funding__plan=plan, paid_on__lte=until)
-    return lines, running_payments(attach(payments.select_related("reversal"), "funding", fundings))
+    payments = attach(payments.select_related("reversal"), "funding", fundings)
+    payments = join_parts(payment for payment in payments if line_key(payment.funding) in in_force)
+    advances = find_advances(payments, fundings, reductions)
+    for payment in payments:
+        payment.is_advance = payment.pk in advances
+    return lines, running_payments(payments)
 
 
 def year_money(year, *, user, day):
