@@ -47,14 +47,14 @@ def require_no_messages(firm: Firm | None = None, contact: str = "") -> None:
 def create_member_account(
     *, firm: Firm, full_name: str, contact: str, by: User, same_person: str | None = None
 ) -> User:
-    """Make a person the firm's only representative, with a new account unless they have one. Raises ValidationError.
+    """Make a person a representative of the firm, with a new account unless they have one. Raises ValidationError.
 
     ``same_person``: see ``account_for()``. Without it, an account under another name is refused.
     """
     lock_holder(contact)
     firm = lock_firm(firm)
     require_no_messages(firm, contact)
-    if not unrepresented(Firm.objects.filter(pk=firm.pk)).exists():
+    if firm.state != Firm.State.ACTIVE:
         raise ValidationError(_("This is not possible for this member now."))
     user = account_for(
         address=contact,
@@ -69,6 +69,8 @@ def create_member_account(
     if same_person is None and match_key(user.full_name) != match_key(full_name):
         text = _("This belongs to the account of “%(name)s”. To use that account, enter the same name.")
         raise ValidationError({"contact": text % {"name": user.full_name}})
+    if firm.representatives.current().filter(user=user).exists():
+        raise ValidationError(_("This person already represents the firm."), code="acts")
     Representative.objects.create(firm=firm, user=user)
     give_role(user=user, role=FIRM_REPRESENTATIVE, by=by)
     record_change(firm, by=by, old="", new="representative joined", why=user.key)

@@ -68,10 +68,25 @@ def test_only_administrators(client, firm, staff):
     assert URL not in client.get(reverse("admin:members_firm_change", args=[firm.pk])).text
 
 
-def test_only_unrepresented_members(administrator):
-    for firm in (build_firms.representative().firm, build_firms.firm(state=Firm.State.APPLIED)):
-        with pytest.raises(ValidationError, match="not possible"):
-            create_member_account(firm=firm, full_name="Reza", contact="reza@example.org", by=administrator)
+def test_only_active_members(administrator):
+    firm = build_firms.firm(state=Firm.State.APPLIED)
+
+    with pytest.raises(ValidationError, match="not possible"):
+        create_member_account(firm=firm, full_name="Reza", contact="reza@example.org", by=administrator)
+
+
+def test_second_representative(client, firm):
+    first = build_firms.representative(firm).user
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+    url = f"{URL}?firm={firm.tracking_code}"
+    assert url in client.get(reverse("admin:members_firm_change", args=[firm.pk])).text
+    assert client.get(url).context["form"].initial == {"firm": firm}
+    mina = {"full_name": "Mina", "contact": "mina@example.org"}
+
+    assert "Is this the same person?" in submit_form(client, url, mina | {"contact": first.email}).text
+    submit_form(client, url, mina).accepted()
+    assert "already represents the firm" in submit_form(client, url, mina).text
+    assert firm.representatives.current().count() == 2
 
 
 def test_refused_where_mail_works(client, firm, administrator, settings):

@@ -1,4 +1,4 @@
-"""The page on which an administrator creates a member's first account."""
+"""The page on which an administrator creates an account for a member's representative."""
 
 from typing import Any
 
@@ -23,7 +23,6 @@ class AccountForm(SamePersonForm):
     firm: "forms.ModelChoiceField[Firm]" = forms.ModelChoiceField(
         None,
         label=_("Member"),
-        help_text=_("Only members without a representative are listed."),
         error_messages={"invalid_choice": _("This is not possible for this member now.")},
         to_field_name="tracking_code",
     )
@@ -34,13 +33,13 @@ class AccountForm(SamePersonForm):
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         choice: Any = self.fields["firm"]
-        choice.queryset = unrepresented(Firm.objects.only("name", "name_en", "tracking_code"))
+        choice.queryset = Firm.objects.active().only("name", "name_en", "tracking_code")
         choice.empty_hint = _("No member needs an account.")
 
 
 @for_who_may(ADMINISTER)
 def account_page(request: Any) -> HttpResponse:
-    """``?firm=`` fills in that member's contact, for an administrator who may read it."""
+    """``?firm=`` fills in the contact of a member without a representative, for an administrator who may read it."""
     initial = {}
     context = {}
     back = reverse("admin:accounts_user_changelist")
@@ -49,6 +48,8 @@ def account_page(request: Any) -> HttpResponse:
         contact = current_contact(firm)
         name = firm.name if firm.is_producer else contact.name
         initial = {"firm": firm, "full_name": name, "contact": contact.phone if contact.mobile else contact.email}
+        if not unrepresented(Firm.objects.filter(pk=firm.pk)).exists():
+            initial = {"firm": firm}
         context = {"firm": firm, "contact": contact}
         back = reverse("admin:members_firm_change", args=[firm.pk])
     return confirm_step(

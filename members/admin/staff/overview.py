@@ -64,9 +64,10 @@ def menu_of(firm: Firm, user: User) -> list[Action]:
             url = reverse("admin:members_firm_action", args=[firm.pk, name])
             is_next = name == "confirm" and is_stale(firm)
             found.append(Action(action.title, url, "check" if is_next else "", is_next, action.is_dangerous))
-    if user.has_perms(ADMINISTER) and not sends_invitation(firm) and unrepresented(Firm.objects.filter(pk=firm.pk)):
+    if user.has_perms(ADMINISTER) and not sends_invitation(firm) and firm.state == State.ACTIVE:
+        is_next = unrepresented(Firm.objects.filter(pk=firm.pk)).exists()
         url = reverse("admin:members_firm_account", query={"firm": firm.tracking_code})
-        found.append(Action(_("Create an account"), url, "members", is_default=True))
+        found.append(Action(_("Create an account"), url, "members" if is_next else "", is_default=is_next))
     found += correction_links(firm, user, CORRECTIONS)
     if user.has_perms([EDIT, MERGE]):
         found.append(Action(_("Merge with another record"), reverse("admin:members_firm_merge", args=[firm.pk])))
