@@ -45,6 +45,7 @@ class DuesConfig(AppConfig):
         payments.register_accounts(accounts_of)
         mistakes.register_rules()
         membership_changes.register(mistakes.follow_membership)
+        membership_changes.register_departure(mistakes.follow_departure)
         merging.register_rules()
         register_eraser(erasing.erase_receipts)
         personal_data.register_notice("dues", erasing.ledger_notice)

@@ -1,5 +1,8 @@
 """Deleting a yearly fee or a charge that was entered by mistake, and following a corrected membership."""
 
+import datetime as dt
+from collections.abc import Iterator
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
@@ -9,9 +12,10 @@ from accounts.models import User
 from accounts.registries.mistakes import Delete, delete_mistake, register
 from dues import notifications
 from dues.models import Charge, FeeSchedule
-from dues.services.charges import joined_on, liable_members, set_months, was_member
+from dues.services.charges import add_charge, joined_on, liable_members, set_months, was_member
 from dues.services.payments import locked_account, may_waive
 from members.models import Firm
+from persian.digits import localised
 
 
 def register_rules() -> None:
@@ -54,9 +58,38 @@ def follow_membership(firm: Firm, by: User) -> None:
         months = schedule.months_from(joined_on(firm, schedule)) if was_member(firm, schedule) else 0
         if months == charge.months or (charge.months is None and firm.active_since):
             continue
-        if not may_waive(charge, by):
-            raise ValidationError(_("You represent this member, so someone else must set its fee."))
-        if months or account.payments or charge.receipts.exists():
-            set_months(charge, months, by)
-        else:
-            delete_dues(row=charge, why=_("The firm was not a member in that year."), by=by)
+        recalculate(row, months, by)
+
+
+def recalculate(row: Charge, months: int, by: User) -> bool:
+    """False if the charge was deleted."""
+    account = locked_account(row)
+    charge = account.subject
+    if not may_waive(charge, by):
+        raise ValidationError(_("You represent this member, so someone else must set its fee."))
+    if months or account.payments or charge.receipts.exists():
+        set_months(charge, months, by)
+        return True
+    delete_dues(row=charge, why=_("The firm was not a member in that year."), by=by)
+    return False
+
+
+def follow_departure(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
+    """A member owes the year in which it leaves, so only a year that began between the two days can change."""
+    for schedule in FeeSchedule.objects.filter(starts_on__range=(first, last)).order_by("year"):
+        charge = schedule.charges.filter(firm=firm, merged_into=None).first()
+        months = schedule.months_from(joined_on(firm, schedule)) if was_member(firm, schedule) else 0
+        is_typed_fee = charge is not None and charge.months is None
+        if months == (charge.months if charge else 0) or (months and is_typed_fee):
+            continue
+        text = _("The dues for %(year)s were recalculated. Check them under “Dues”.")
+        if charge is None:
+            add_charge(schedule=schedule, firm=firm, by=by)
+        elif not recalculate(charge, months, by):
+            text = _("The unpaid dues for %(year)s were removed.")
+        elif not months:
+            text = _(
+                "The firm owes no dues for %(year)s. Its payments stay on record, as a refund due. If the cluster "
+                "keeps the money, set the firm’s fee under “Dues”."
+            )
+        yield text % {"year": localised(schedule.year)}

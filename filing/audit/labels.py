@@ -90,6 +90,7 @@ WORDS: dict[str, Any] = {
     "invited": _("invited"),
     "edited by staff": _("details changed by staff"),
     "consent recorded": _("consent recorded by staff"),
+    "leaving date corrected": _("leaving date corrected"),
     "joining date corrected": _("joining date corrected"),
     "confirmation undone": _("confirmation undone"),
     "logo restored": _("logo restored"),

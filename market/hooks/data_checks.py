@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import F, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -30,7 +30,10 @@ def won_by_former_members() -> Iterator[Finding]:
     won = NeedAnswer.objects.filter(state=NeedAnswer.State.CHOSEN, need__outcome=Need.Outcome.LOCAL)
     won = won.annotate(membership=Subquery(states.order_by("-at", "-pk").values("new")[:1]))
     problem = _("“%(request)s” is recorded as bought within the cluster, but the winner was not an active member then.")
-    for bid in won.filter(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT]).select_related("need"):
+    had_left = Q(firm__left_on__lt=F("need__decided_on"))
+    left_later = Q(membership=Firm.State.LEFT, firm__left_on__isnull=False, firm__left_on__gt=F("need__decided_on"))
+    was_inactive = Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT]) & ~left_later
+    for bid in won.filter(had_left | was_inactive).select_related("need"):
         yield finding_about(bid.need, problem)
 
 

@@ -17,6 +17,7 @@ from market.domain.needs.people import involved_firms
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters
 from market.models.joint import with_partners
 from market.notifications import needs as notices
+from members.domain.former_members import left_after
 from members.models import Firm
 from persian.jalali import format_moment, today
 from persian.text import normalise
@@ -196,8 +197,8 @@ def standing_answers(need):
 def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_place="", decided_on=None):
     """What came of a need after its deadline: bought from the firm of ``winner`` (an answer's key), elsewhere, or not.
 
-    Every bid gets its state, and every bidder a message. A bid of a firm that has left or is suspended can
-    win, but the purchase is then recorded as made outside the cluster. Raises ValidationError, by field where one is.
+    Every bid gets its state, and every bidder a message. A bid of a firm that had left by then or is suspended
+    can win, but the purchase is then recorded as made outside the cluster. Raises ValidationError, by field where one is.
     """
     need = lock_need(need)
     if need.state == State.OPEN:
@@ -206,14 +207,14 @@ def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_pl
     answers = standing_answers(need)
     refuse_interested(by, answers)
     chosen = check_outcome(outcome, winner, answers)
-    if chosen and chosen.is_from_non_member:
-        outcome = Outcome.OUTSIDE
+    if chosen:
+        outcome = Outcome.OUTSIDE if was_non_member(chosen, decided_on) else Outcome.LOCAL
     need.outcome, need.why = outcome, required_reason(why)
     need.decided_on = check_day(need, decided_on or today())
     need.amount = None if outcome == Outcome.CANCELLED else amount or (chosen.price if chosen else None)
     need.supplier_place = chosen.firm.city if chosen else supplier_place if outcome == Outcome.OUTSIDE else ""
     move_need(need, State.DECIDED, by=by, why=need.why)
-    settle(answers, chosen, by=by)
+    settle(answers, chosen, by=by, decided_on=need.decided_on)
     need.delivery = notices.tell_outcome(need, answers)
     return need
 
@@ -254,14 +255,20 @@ def check_day(need, day):
     return day
 
 
-def settle(answers, chosen, *, by):
+def was_non_member(bid, decided_on):
+    """For an undecided bid or its partner."""
+    return bid.is_from_non_member and not left_after(bid.firm, decided_on or today())
+
+
+def settle(answers, chosen, *, by, decided_on=None):
     """Write down which answer was chosen and which were not, each with its line in the book.
 
     When each offer came is proof that it came in time: its times stay as they are.
     """
     partners = [partner for answer in answers for partner in answer.joined]
     for model, rows in ((NeedAnswer, answers), (AnswerPartner, partners)):
-        model.objects.filter(pk__in=[row.pk for row in rows if row.is_from_non_member]).update(former_member=True)
+        outsiders = [row.pk for row in rows if was_non_member(row, decided_on)]
+        model.objects.filter(pk__in=outsiders).update(former_member=True)
     for state in (Offer.CHOSEN, Offer.NOT_CHOSEN):
         rows = [answer for answer in answers if (answer is chosen) == (state == Offer.CHOSEN)]
         for answer in rows:

@@ -227,6 +227,7 @@ class Firm(models.Model):
     round = models.PositiveSmallIntegerField(_("application number"), default=1, editable=False)
     applied_at = models.DateTimeField(_("applied at"), null=True, blank=True, editable=False)
     active_since = models.DateField(_("member since"), null=True, blank=True, editable=False)
+    left_on = models.DateField(_("left on"), null=True, blank=True, editable=False)  # empty while it is a member
     rejoined_on = models.DateField(_("rejoined on"), null=True, blank=True, editable=False)  # the end of its last gap
     merged_into = optional_link(
         "self", _("merged into"), on_delete=models.CASCADE, related_name="merged_records", editable=False

@@ -1,5 +1,7 @@
 """What reviewers did with a firm, and what a firm asks to change. Reviews are append-only."""
 
+from collections.abc import Sequence
+
 from django.db import models, transaction
 from django.db.models import Q
 from django.utils import timezone
@@ -72,6 +74,7 @@ class FirmReview(models.Model):
     at = models.DateTimeField(_("at"), default=timezone.now, editable=False)
 
     objects = FirmReviewQuerySet.as_manager()
+    effects: Sequence[str] = ()  # not stored: what else the step changed, for the page that took it
 
     class Meta:
         verbose_name = _("firm review")

@@ -20,6 +20,7 @@ PIECE = 256 * 1024
 PARTS = {}
 PLAIN = (
     "tracking_code", "state", "slug", *Firm.TOLD, "language", "round", "applied_at", "active_since", "confirmed_until",
+    "left_on",
     "created_at",
 )  # fmt: skip
 RETURN = ("staff", "women", "graduates", "sales_band", "exports", "local_sales", "filed_at", "channel")

@@ -1,12 +1,15 @@
-"""Registry of what follows when staff correct a joining date or undo an admission."""
+"""Registry of what follows when staff change the dates of a membership or undo an admission."""
 
-from collections.abc import Callable
+import datetime as dt
+from collections.abc import Callable, Iterable
 
 from accounts.models import User
 from members.models import Firm
 
 Follower = Callable[[Firm, User], None]
 _followers: list[Follower] = []
+DepartureFollower = Callable[[Firm, User, dt.date, dt.date], Iterable[str]]
+_departure_followers: list[DepartureFollower] = []
 
 
 def register(follower: Follower) -> None:
@@ -17,3 +20,16 @@ def register(follower: Follower) -> None:
 def follow(firm: Firm, by: User) -> None:
     for follower in _followers:
         follower(firm, by)
+
+
+def register_departure(follower: DepartureFollower) -> None:
+    """``follower(firm, by, first, last)`` runs when a leaving date has changed the membership between those days.
+
+    It gives a sentence for staff about each thing that it changed, and may refuse with a ValidationError.
+    """
+    _departure_followers.append(follower)
+
+
+def follow_departure(firm: Firm, by: User, old: dt.date, new: dt.date) -> list[str]:
+    first, last = sorted([old, new])
+    return [effect for follower in _departure_followers for effect in follower(firm, by, first, last)]

@@ -16,11 +16,11 @@ from members.notifications.corrections import tell_of_withdrawn_invitation
 from members.registries import membership_changes
 from members.services.changes import decide
 from members.services.directory import publish_firm
-from members.services.membership import left_day, require_past
+from members.services.membership import left_day, periods_of, require_leaving_day, require_past
 from members.services.review import refuse_own, require_reason, told
 from members.services.states import lock_firm, log_step, move_firm
 from persian.digits import localised
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from post.models import Message
 from post.outcome import Outcome
 
@@ -74,6 +74,7 @@ def undo_admission(*, firm: Firm, by: User, reason: str) -> FirmReview:
         setattr(firm, name, getattr(before, name, None))
     if gap:
         firm.active_since = joined_on  # it may have been corrected since
+        firm.left_on = gap.left_on
     for change in firm.changes.filter(state=FirmChange.State.PENDING):
         decide(change, by=by, state=FirmChange.State.WITHDRAWN)
     step = _undo(firm, before.state if before else State.APPLIED, Act.ADMISSION_UNDONE, by, reason, undone=ADMISSIONS)
@@ -107,6 +108,33 @@ def correct_joining_date(*, firm: Firm, joined_on: dt.date, by: User, reason: st
     step = firm.reviews.create(round=firm.round, act=Act.REDATED, by=by, message=f"{message}\n{reason}")
     told(step)
     return step
+
+
+def last_departure(firm: Firm) -> dt.date | None:
+    """The day on which the firm last left, even if it has rejoined."""
+    if firm.is_erased:
+        return None
+    gap = firm.gaps.last() if firm.rejoined_on else None
+    return left_day(firm) or (gap.left_on if gap else None)
+
+
+@transaction.atomic
+def correct_leaving_date(*, firm: Firm, left_on: dt.date, by: User, why: str) -> list[str]:
+    """Move the last departure, without a message. Returns what else that changed."""
+    firm = _lock(firm, by, why)
+    _require(last_departure(firm))
+    gap = None if left_day(firm) else firm.gaps.last()
+    joined_on, old = periods_of(firm)[-2 if gap else -1]
+    if left_on == old:
+        raise ValidationError({"left_on": _("This is the date already on record.")})
+    require_leaving_day(left_on, first=joined_on, last=gap.rejoined_on if gap else today())
+    log_step(firm, by=by, new="leaving date corrected", fact=f"{old} → {left_on}", reason=why)
+    if gap:
+        gap.left_on = left_on
+        gap.save(update_fields=["left_on"])
+    else:
+        _save(firm, left_on=left_on)
+    return membership_changes.follow_departure(firm, by, old, left_on)
 
 
 def term_before_confirmation(firm: Firm) -> dt.date | None:

@@ -37,6 +37,7 @@ from members.services.logos import logos_of
 from members.services.states import lock_firm, move_firm
 from persian.contacts import mobile_of
 from persian.digits import localised
+from persian.jalali import today
 from persian.text import sort_key
 from post.models import Message, reference_to
 
@@ -91,6 +92,7 @@ def erase_record(firm: Firm, *, by: User | None = None) -> None:
     """Whatever its state; a membership or an application ends without a message."""
     firm = lock_firm(firm)
     if firm.state in Firm.MEMBER_STATES:
+        firm.left_on = today()
         move_firm(firm, state=State.LEFT, act=FirmReview.Act.LEFT, by=by)
     elif firm.state in (State.APPLIED, State.MORE_INFORMATION):
         move_firm(firm, state=State.REJECTED, act=FirmReview.Act.REJECTED, by=by)

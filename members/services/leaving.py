@@ -6,23 +6,37 @@ from django.utils.translation import gettext as _
 
 from members.models import Firm, FirmChange, FirmReview
 from members.models.firm import CONFIRMED_FOR
+from members.registries.membership_changes import follow_departure
 from members.services.changes import decide
 from members.services.directory import publish_firm
+from members.services.membership import left_day, require_leaving_day
 from members.services.review import refuse_own, require_reason, same_identifier, told
-from members.services.states import lock_firm, move_firm
+from members.services.states import lock_firm, log_step, move_firm
 from persian.jalali import today
 
 Act = FirmReview.Act
 
 
 @transaction.atomic
-def leave_cluster(*, firm, by, reason=""):
-    """The membership ends and the entry goes; the data stays. An open change falls away. Raises ValidationError."""
+def leave_cluster(*, firm, by, reason="", left_on=None):
+    """The membership ends and the entry goes; the data stays. An open change falls away. Raises ValidationError.
+
+    ``left_on``: the first day without membership, if staff give it. Dues follow it, as the review's ``effects`` say.
+    A departure before today sends no message.
+    """
     firm = lock_firm(firm)
+    firm.left_on = left_on or today()
+    if left_on:
+        require_leaving_day(left_on, first=firm.rejoined_on or firm.active_since, last=today())
     review = move_firm(firm, state=Firm.State.LEFT, act=FirmReview.Act.LEFT, by=by, message=reason)
     for change in firm.changes.filter(state=FirmChange.State.PENDING):
         decide(change, by=by, state=FirmChange.State.WITHDRAWN)
     publish_firm(firm)
+    if left_on:
+        review.effects = follow_departure(firm, by, today(), left_on)
+    if firm.left_on < today():
+        log_step(firm, by=by, new="leaving date corrected", fact=f"{today()} → {left_on}", reason="")
+        return review
     return told(review)
 
 
@@ -38,6 +52,7 @@ def reinstate_firm(*, firm, by, reason):
     require_reason(reason)
     refuse_registered_again(firm)
     state = state_before_leaving(firm)
+    left_on = left_day(firm) or today()
     firm.active_since = firm.active_since or today()
     firm.confirmed_until = firm.confirmed_until or today() + CONFIRMED_FOR
     try:
@@ -46,6 +61,7 @@ def reinstate_firm(*, firm, by, reason):
     except IntegrityError as error:
         raise same_identifier() from error
     publish_firm(firm)
+    review.effects = follow_departure(firm, by, left_on, today())
     return told(review)
 
 

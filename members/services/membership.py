@@ -8,7 +8,7 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from members.models import Firm, FirmReview, MembershipGap
-from persian.jalali import today
+from persian.jalali import format_day, today
 
 Act = FirmReview.Act
 Period = tuple[dt.date, dt.date]  # the first day, and the first day after it; ``date.max`` while it lasts
@@ -19,10 +19,22 @@ def require_past(joined_on: dt.date) -> None:
         raise ValidationError({"joined_on": _("This date is in the future.")})
 
 
+def require_leaving_day(left_on: dt.date, *, first: dt.date | None, last: dt.date) -> None:
+    """``first``: when that period of membership began."""
+    if first and left_on < first:
+        text = _("The firm is recorded as joining on %(day)s, so it cannot have left earlier. Check both dates.")
+        raise ValidationError({"left_on": text % {"day": format_day(first)}})
+    if left_on > last:
+        raise ValidationError({"left_on": _("The date cannot be after %(day)s.") % {"day": format_day(last)}})
+
+
 def left_day(firm: Firm) -> dt.date | None:
     """When a former member left; None for a member, and for a firm that never was one."""
     if firm.active_since is None or firm.state in Firm.MEMBER_STATES:
         return None
+    if firm.left_on:
+        return firm.left_on
+    # Release 0.10.0 keeps running during an upgrade, and stores no date.
     last = FirmReview.objects.filter(firm__in=firm.records, act=Act.LEFT).order_by("at", "pk").last()
     return localdate(last.at) if last else None
 

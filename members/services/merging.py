@@ -133,6 +133,7 @@ def _join_memberships(keep: Firm, duplicate: Firm) -> None:
         keep.applied_at = duplicate.applied_at
     keep.active_since = min(filter(None, [firm.active_since for firm in both]), default=None)
     keep.confirmed_until = max(filter(None, [firm.confirmed_until for firm in both]), default=None)
+    keep.left_on = None if state in Firm.MEMBER_STATES else max((end for _start, end in periods), default=None)
     keep.rejoined_on = gaps[-1][1] if gaps else None
 
 
@@ -141,7 +142,7 @@ def _retire(duplicate: Firm, keep: Firm) -> None:
     duplicate.state = State.MERGED
     duplicate.merged_into = keep
     duplicate.is_listed = False
-    duplicate.active_since = duplicate.rejoined_on = duplicate.confirmed_until = None
+    duplicate.active_since = duplicate.left_on = duplicate.rejoined_on = duplicate.confirmed_until = None
     duplicate.row_version += 1
     duplicate.save()
 

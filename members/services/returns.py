@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from core.db.validation import validate
 from council.models import Section
 from filing.services import record_change
+from members.domain.former_members import left_after
 from members.domain.surveys.aggregates import cell_of, measured, moved
 from members.models import Firm, FirmReturn, ReturnRound
 from members.notifications.returns import tell_of_change
@@ -53,9 +54,12 @@ def lock_with_next(return_round):
     return found[year], found.get(year + 1)
 
 
-def require_member(firm, year):
-    """Raises ValidationError unless the firm is active and was a member before the year ended."""
-    if firm.state != Firm.State.ACTIVE:
+def require_member(firm, year, *, by_staff=False):
+    """Raises ValidationError unless the firm is active and was a member before the year ended.
+
+    Staff may also enter the response of a firm that has left since the year ended.
+    """
+    if firm.state != Firm.State.ACTIVE and not (by_staff and left_after(firm, year.end)):
         raise ValidationError(_("Only active firms can respond to the survey."), code="not_active")
     if firm.active_since > year.end:
         text = _("The firm joined on %(day)s. The %(year)s survey is only for firms that were members that year.")
@@ -148,7 +152,7 @@ def file_return(*, firm, return_round, figures, by, seen_version=None, at=None, 
     firm = lock_firm(firm)
     filed = FirmReturn.objects.filter(firm=firm, year=return_round.year_id).first()
     if not (channel and is_counted(filed)):
-        require_member(firm, return_round.year)
+        require_member(firm, return_round.year, by_staff=bool(channel))
     if filed and all(getattr(filed, name) == figures[name] for name in FIGURES):
         return filed, False
     if filed and filed.row_version != seen_version:

@@ -26,8 +26,10 @@ def move_firm(firm, *, state, act, by, message="", note="", reasons=(), checklis
     if act not in STEPS_BACK:
         require_step(firm, state)
     old, firm.state = firm.state, state
+    if state in Firm.MEMBER_STATES:
+        firm.left_on = None
     firm.row_version += 1
-    days = ["applied_at", "active_since", "rejoined_on", "confirmed_until"]
+    days = ["applied_at", "active_since", "left_on", "rejoined_on", "confirmed_until"]
     firm.save(update_fields=["state", "row_version", "round", *days])
     logged_note = "" if firm.is_producer else why or note  # a producer can be erased, but the audit log cannot
     record_change(firm, by=by, old=old, new=state, why=logged_note or ", ".join(reasons))

@@ -15,6 +15,7 @@ from django.db.models.functions import Cast, Coalesce, Round
 from actionplans.registries.measures import Measure
 from core.db.pagination import how_many
 from council.models.cluster import in_language
+from members.domain.former_members import members_as_of
 from members.domain.surveys.aggregates import GROWING, LEAST_FIRMS, LEAST_TOTAL
 from members.domain.surveys.aggregates import MEASURES as SURVEY_MEASURES
 from members.domain.surveys.snapshots import snapshot_of
@@ -106,7 +107,7 @@ def rounded(share):
 
 def active_firms(plan, first, last):
     """Member firms on the last day, as known now; the same for every plan."""
-    return how_many(Firm.objects.members_on(last), different="pk")
+    return how_many(members_as_of(last), different="pk")
 
 
 def jobs(plan, first, last):
@@ -204,7 +205,7 @@ def of_answers(plan, first, last):
 
 def of_sizes(plan, first, last):
     """By the size that the directory shows: two readings must not reveal the size of a new firm that hides it."""
-    firms = Firm.objects.members_on(last).order_by()
+    firms = members_as_of(last).order_by()
     rows = sorted(firms.values_list(Coalesce("entry__size", Value(""))).annotate(firms=Count("pk")))
     labels = dict(Firm.Size.choices) | {"": pgettext("figure", "hidden")}
     return [_("Size"), _("Firms")], [[str(labels[size]), count] for size, count in rows]

@@ -11,6 +11,7 @@ from actionplans.domain.budget.money import plan_money, year_money
 from actionplans.models import Funding
 from actionplans.services.line_payments import pay_line, reverse_whole_payment
 from tests.actionplans.build_money import approved_funding
+from tests.spreadsheets.importers import Wizard
 from tests.support import build
 from tests.support.public_pages import open_public
 
@@ -31,8 +32,8 @@ def line():
     return first
 
 
-def history(line, query=""):
-    return open_public(f"/en/progress/1403/plans/{line.plan.number}/history/{query}").text
+def history(line):
+    return open_public(f"/en/progress/1403/plans/{line.plan.number}/history/").text
 
 
 def figures(line, day):
@@ -79,3 +80,11 @@ def test_decision_before_the_year_sets_the_first_day(line, staff):
     with pytest.raises(ValidationError, match="cannot be before 11 March 2024"):
         pay_line(funding=line, amount=400, paid_on=NOWRUZ - 10 * DAY, by=staff)
     assert len(pay_line(funding=line, amount=400, paid_on=NOWRUZ - 9 * DAY, by=staff)) == 2
+
+
+def test_imported_advance_is_labelled(staff_client, line):
+    rows = [["Commitment", "Amount, in rials", "Paid on"], [line.key, 200, "1403/01/01"]]
+
+    Wizard(staff_client, "payments", rows).accept()
+
+    assert history(line).count(LABEL) == 1

@@ -160,10 +160,10 @@ def test_import_asks_about_another_rows_payment(desk, first, increase):
 
 
 def test_line_is_stopped_and_resumed_whole(desk, first):
-    address = url("funding_payments", first)
+    address = url("funding_end", first)
     page = submit_form(desk, address, {"why": "No funds"})
     assert not Funding.objects.unpaid().exists()
-    assert page.find_form("amount") is None
+    assert "Stop payments" not in page.text
     submit_form(desk, address, {"why": "Funds found"})
     assert Funding.objects.unpaid().count() == 2
 

@@ -15,7 +15,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from actionplans.domain.amendments.snapshots import BUDGET, REDUCTIONS, Change, Row
-from actionplans.domain.budget.line_history import line_key
+from actionplans.domain.budget.line_history import LineKey, line_key
 from actionplans.domain.budget.money import grouped
 from actionplans.models import Funding, PlanProposal
 from actionplans.models.funding import SAME_LINE

@@ -4,6 +4,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from core.forms.reasons import reason_field
 from filing.versions import RowVersionField
 from members.admin.staff.merge_forms import detail_fields
 from members.domain.checklist import CHECKS, OTHER_FIRM, RIGHT, SAME_FIRM, found
@@ -13,6 +14,7 @@ from members.services.duplicates import TO_SETTLE
 from members.services.membership import left_day
 from members.services.review import can_be_asked
 from persian.forms import JalaliDateField, NormalisedCharField
+from persian.jalali import today
 from post.outcome import NOT_SENT, if_sent_lazy
 
 APPROVE, ASK, REJECT, JOIN, PASS_ON = "approve", "ask", "reject", "join", "pass_on"
@@ -23,6 +25,10 @@ VERDICTS = {
     REJECT: pgettext_lazy("verdict on a firm", "Reject"),
     JOIN: pgettext_lazy("verdict on a firm", "Same firm"),
 }
+LEAVING_DATE_HINT = _(
+    "From this day the firm does not count as a member, and owes no dues for later years. What it has paid for those "
+    "becomes a refund due. A past date sends no notice of leaving."
+)
 SHOWN_REASON = _("Reason (shown to the firm)")
 FOUND = [(RIGHT, _("correct")), ("wrong", _("incorrect")), ("unreadable", _("unreadable"))]
 OTHER = [(OTHER_FIRM, _("a different firm")), (SAME_FIRM, _("the same firm"))]
@@ -154,3 +160,10 @@ class ReviewForm(forms.Form):
             data["other"] = same[0]
         else:
             self.add_error("verdict", _("Mark exactly one possible duplicate as “the same firm”."))
+
+
+class LeavingForm(forms.Form):
+    hides_optional = True
+
+    left_on = JalaliDateField(label=_("left on"), help_text=LEAVING_DATE_HINT, required=False, initial=today)
+    reason = reason_field(SHOWN_REASON, max_length=2000)

@@ -20,7 +20,7 @@ from core.db.pagination import page_of
 from core.forms.errors import add_refusal
 from core.forms.reasons import reason_form
 from members.admin.reviewing import reading
-from members.admin.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, SHOWN_REASON, ReviewForm
+from members.admin.reviewing.forms import APPROVE, ASK, JOIN, PASS_ON, REJECT, SHOWN_REASON, LeavingForm, ReviewForm
 from members.admin.staff.overview import correction_links
 from members.domain.conflicts import is_barred
 from members.domain.differences import diff_rows
@@ -31,6 +31,7 @@ from members.services import changes, joining, leaving, rejoining, review
 from members.services.duplicates import possible_duplicates
 from members.views.desk.views import posted
 from members.views.directory.confirming import firms_to_ring
+from persian.jalali import today
 
 TITLE = pgettext_lazy("members", "Applications")
 QUEUE = "admin:members_review_queue"
@@ -262,14 +263,24 @@ def firm_standing(request, pk, act):
         raise Http404
     service, title, done = STANDING[act]
     firm = get_object_or_404(Firm, pk=pk)
+    reason_only = reason_form(SHOWN_REASON, name="reason", max_length=2000, required=act != "rejoin")
+
+    def perform(**facts):
+        step = service(firm=firm, by=request.user, **facts)
+        for effect in step.effects:
+            messages.warning(request, effect)
+        is_past = facts.get("left_on") and facts["left_on"] < today()
+        if not is_past:
+            outcome_of(step).report(request)
+
     return confirm_step(
         request,
         model=Firm,
         title=title,
         subject=f"{firm} · {firm.get_state_display()}",
         consequences=standing_effects(firm, act),
-        form_class=reason_form(SHOWN_REASON, name="reason", max_length=2000, required=act != "rejoin"),
-        perform=lambda reason: outcome_of(service(firm=firm, by=request.user, reason=reason)).report(request),
+        form_class=LeavingForm if act == "leave" else reason_only,
+        perform=perform,
         back=reverse("admin:members_firm_change", args=[pk]),
         done=done,
         details="admin/members/suspension.html",

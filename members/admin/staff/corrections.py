@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from django import forms
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
@@ -16,7 +17,7 @@ from accounts.registries.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
 from core.forms.reasons import reason_field, reason_form
-from members.admin.reviewing.forms import SHOWN_REASON
+from members.admin.reviewing.forms import LEAVING_DATE_HINT, SHOWN_REASON
 from members.admin.staff.actions import EDIT
 from members.domain.conflicts import DECIDE, REVIEW
 from members.domain.superseded import refuse_superseded
@@ -34,6 +35,11 @@ StandingForm = reason_form(SHOWN_REASON, name="reason", max_length=2000)
 class JoiningDateForm(forms.Form):
     joined_on = JalaliDateField(label=_("Member since"))
     reason = reason_field(SHOWN_REASON, max_length=2000)
+
+
+class LeavingDateForm(ReasonForm):
+    left_on = JalaliDateField(label=_("left on"))
+    field_order = ["left_on"]
 
 
 @dataclass(frozen=True)
@@ -73,6 +79,14 @@ CORRECTIONS = {
         corrections.has_joined,
         corrections.correct_joining_date,
         JoiningDateForm,
+    ),
+    "leaving-date": Correction(
+        _("Correct the leaving date"),
+        LEAVING_DATE_HINT,
+        "members.suspend_firm",
+        corrections.last_departure,
+        corrections.correct_leaving_date,
+        LeavingDateForm,
     ),
     "undo-admission": Correction(
         _("Undo the admission"),
@@ -120,7 +134,11 @@ def correction_page(request: Any, firm: Firm, correction: Correction) -> HttpRes
         correction.check(firm)
 
     def perform(**typed: Any) -> None:
-        if result := correction.service(firm=firm, by=request.user, **typed):
+        result = correction.service(firm=firm, by=request.user, **typed)
+        if isinstance(result, list):
+            for effect in result:
+                messages.warning(request, effect)
+        elif result:
             (outcome_of(result) if isinstance(result, FirmReview) else result).report(request)
 
     return confirm_step(
@@ -129,7 +147,9 @@ def correction_page(request: Any, firm: Firm, correction: Correction) -> HttpRes
         title=correction.title,
         subject=firm,
         consequences=[correction.consequence],
-        form_class=partial(correction.form, initial={"joined_on": firm.active_since}),
+        form_class=partial(
+            correction.form, initial={"joined_on": firm.active_since, "left_on": corrections.last_departure(firm)}
+        ),
         check=check,
         perform=perform,
         back=reverse("admin:members_firm_change", args=[firm.pk]),

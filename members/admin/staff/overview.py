@@ -92,12 +92,17 @@ def membership_entries(firm: Firm, _user: Any) -> list[Entry]:
     gaps = {gap.rejoined_on: gap for gap in firm.gaps.all()} if firm.rejoined_on else {}
     found = []
     joinings = [step for step in steps if step.act in JOINING]
+    left_on = left_day(firm)
     for step in reversed(steps):
         day = localdate(step.at)
         detail = [str(step.by)] if step.by else []
         if step.act in (*JOINING, Act.REJOINED) and (gap := gaps.pop(day, None)):
             days = {"first": format_day(gap.left_on), "last": format_day(gap.rejoined_on)}
             detail.insert(0, _("Not a member from %(first)s to %(last)s") % days)
+            left_on = gap.left_on
+        if step.act == Act.LEFT and left_on:
+            day = left_on
+            left_on = None
         if step.act == Act.APPROVED and joinings == [step]:
             day = firm.active_since or day
         title = _("Joined the cluster") if step.act == Act.APPROVED else capfirst(step.get_act_display())

@@ -8,6 +8,7 @@ from django.db.models import Exists, OuterRef
 from django.utils.text import capfirst
 
 from accounts.models import User
+from core.admin.confirmation import refusals_from
 from filing.versions import readable
 from members.admin.staff.actions import is_own
 from members.domain.contacts import current_contact
@@ -16,6 +17,7 @@ from members.domain.recipients import is_reachable
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, Representative
 from members.registries import staff_page as registry
 from members.services.colleagues import STAFF_PERMISSION
+from members.services.returns import require_member
 from members.views.desk.returns import desk_returns
 from persian.jalali import year_of
 
@@ -62,14 +64,17 @@ def documents(request: Any, firm: Firm) -> dict[str, Any]:
 
 
 def surveys(request: Any, firm: Firm) -> dict[str, Any]:
-    may_enter = request.user.has_perm("members.add_firmreturn") and firm.state == Firm.State.ACTIVE
+    def may_enter(survey: Any) -> bool:
+        is_member = not refusals_from(lambda: require_member(firm, survey.year, by_staff=True))
+        return bool(request.user.has_perm("members.add_firmreturn") and survey.is_open and is_member)
+
     return {
         "surveys": [
             {
                 "year": row.return_round.year.year,
                 "round": row.return_round,
                 "filed": row.filed,
-                "may_enter": may_enter and row.return_round.is_open and firm.was_member_on(row.return_round.year.end),
+                "may_enter": may_enter(row.return_round),
             }
             for row in desk_returns(firm)
         ]

@@ -207,7 +207,7 @@ def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
     try:
         require_open(survey)
         if not is_counted(filed):
-            require_member(firm, survey.year)
+            require_member(firm, survey.year, by_staff=True)
     except ValidationError as refusal:
         return closed_form(request, refusal.messages[0], back=back, form=form_class(posted(request)))
     return confirm_step(

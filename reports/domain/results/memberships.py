@@ -16,9 +16,10 @@ class Memberships:
     def _rows(self) -> tuple[list[Any], list[Any], list[Any]]:
         firms = Firm.objects.filter(active_since__isnull=False).order_by()
         endings = FirmReview.objects.filter(act=FirmReview.Act.LEFT).order_by()
+        left_on = Coalesce("firm__merged_into__left_on", "firm__left_on", TruncDate("at"))
         return (
             list(firms.values_list("pk", "state", "active_since", "is_sample")),
-            list(endings.values_list(Coalesce("firm__merged_into", "firm"), TruncDate("at"))),
+            list(endings.values_list(Coalesce("firm__merged_into", "firm"), left_on)),
             list(MembershipGap.objects.order_by().values_list("firm", "left_on", "rejoined_on")),
         )
 

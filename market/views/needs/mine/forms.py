@@ -208,7 +208,7 @@ class OutcomeForm(WhyForm):
             for answer in answers
         ]
         if self.non_members:
-            text = _("If you choose a firm that is not an active member, the purchase is recorded as bought elsewhere.")
+            text = _("If the firm was not an active member on the date below, this is recorded as bought elsewhere.")
             self.fields["winner"].help_text = text
 
     def clean(self):
