@@ -100,6 +100,7 @@ class Notice(models.Model):
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
     corrected = models.CharField(max_length=200, blank=True, db_default="", editable=False)
     is_paused = models.BooleanField(default=False, db_default=False, editable=False)  # as last announced
+    is_retrospective = models.BooleanField(default=False, db_default=False, editable=False)  # entered after its day
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
     told = models.PositiveIntegerField(_("recipient firms"), default=0, editable=False)
     told_at = models.DateTimeField(_("sending finished at"), null=True, blank=True, editable=False)
@@ -173,11 +174,12 @@ class Notice(models.Model):
         return self.state == self.State.CANCELLED
 
     def clean(self) -> None:
-        """A gathering has its hour and its place; without a day there is neither."""
+        """A gathering has its hour and its place, unless it was entered afterwards; without a day there is neither."""
         errors: dict[str, Any] = {}
-        if self.held_on and not self.starts_at:
+        is_invitation = self.held_on and not self.is_retrospective
+        if (is_invitation or (self.held_on and self.ends_at)) and not self.starts_at:
             errors["starts_at"] = _("Enter the start time, such as 14:30.")
-        if self.held_on and not self.place:
+        if is_invitation and not self.place:
             errors["place"] = _("Enter the venue, or the link for an online gathering.")
         if not self.held_on and (self.starts_at or self.ends_at or self.place):
             errors["held_on"] = _("Enter the date of the gathering too, or leave the time and place empty.")

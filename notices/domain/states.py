@@ -3,9 +3,10 @@
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from accounts.domain.current_user import AnyUser
 from core.db.periods import has_ended
 from notices.domain.audience import NEWS_STAY
-from notices.models import Notice
+from notices.models import SEND, Notice
 from persian.jalali import today
 
 
@@ -42,3 +43,9 @@ def is_current(notice: Notice) -> bool:
     if notice.unit or notice.held_on:
         return is_to_come(notice)
     return not has_ended(today(), notice.last_day) if notice.last_day else notice.sent_at >= timezone.now() - NEWS_STAY
+
+
+def may_record_past(notice: Notice, user: AnyUser | None) -> bool:
+    """The secretariat may enter, correct or withdraw a gathering whose day is over. That sends no message."""
+    is_over = notice.held_on is not None and notice.held_on < today()
+    return is_over and not notice.is_cancelled and user is not None and user.has_perm(SEND)

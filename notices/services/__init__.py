@@ -17,7 +17,7 @@ from filing.services import move_row, record_change, require_step
 from members.models import Firm
 from notices.domain import audience, states
 from notices.domain.audience import counted_replies, eligible_firms
-from notices.domain.states import closed_because, is_current, is_to_come
+from notices.domain.states import closed_because, is_current, is_to_come, may_record_past
 from notices.models import Notice, NoticeReply, NoticeStop
 from notices.notifications import letters, sending
 from persian.digits import localised
@@ -41,14 +41,25 @@ to_write_to = audience.to_write_to  # a name of release 0.2.0
 
 @transaction.atomic
 def send_notice(*, notice: Notice, by: User) -> Notice:
-    """Save a notice; the worker sends its messages. Raises ValidationError."""
-    require_day_to_come(notice)
-    require_few(notice)
+    """Save a notice; the worker sends its messages, unless it records a past gathering. Raises ValidationError."""
+    notice.is_retrospective = may_record_past(notice, by)
+    if notice.is_retrospective:
+        require_unrecorded(notice)
+        notice.told_at = timezone.now()
+    else:
+        require_day_to_come(notice)
+        require_few(notice)
     notice.by = by
     notice.full_clean()
     notice.save(force_insert=True)
     record_change(notice, by=by, old="", new=Notice.State.SENT)
     return notice
+
+
+def require_unrecorded(notice: Notice) -> None:
+    same = {name: getattr(notice, name) for name in ("held_on", "starts_at", "place", "title", "state")}
+    if Notice.objects.filter(**same).exists():
+        raise ValidationError({"title": _("This gathering is already recorded, with the same date, time and place.")})
 
 
 def require_day_to_come(notice: Notice) -> None:
@@ -64,7 +75,7 @@ def require_few(notice: Notice) -> None:
     name = {"institution": notice.institution, "from_network": notice.from_network, "from_firm": notice.from_firm}
     if not any(name.values()):
         return
-    if Notice.objects.filter(**name, sent_at__gte=timezone.now() - WITHIN).count() >= MOST:
+    if Notice.objects.filter(**name, is_retrospective=False, sent_at__gte=timezone.now() - WITHIN).count() >= MOST:
         text = _(
             "%(sender)s has messaged members %(count)s times in the last 30 days. Ask the secretariat to send this "
             "message, or wait a few days."
@@ -135,13 +146,17 @@ def require_open(notice: Notice) -> None:
 def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: User) -> Outcome | None:
     """Change the text, time or place. Answers are retained, and earlier recipients are notified once.
 
-    Returns what was queued, or None if nothing differs. Raises ValidationError.
+    Returns what was queued, or None if nothing differs or the gathering is over. Raises ValidationError.
     """
     found = lock_notice(notice)
-    if not is_current(found):
+    is_past = may_record_past(found, by)
+    if not (is_past or is_current(found)):
         raise ValidationError(_("This notice has expired or been cancelled, so it can no longer be corrected."))
     changed = [name for name in CORRECTABLE if name in values and values[name] != getattr(found, name)]
     if not changed:
+        return None
+    if is_past:
+        correct_past(found, {name: values[name] for name in changed}, by)
         return None
     require_correctable(found, {name: values[name] for name in changed})
     for name in changed:
@@ -155,6 +170,19 @@ def correct_notice(*, notice: Notice, values: Mapping[str, Any], by: User) -> Ou
     found.save(update_fields=[*changed, "corrected", "is_paused", "row_version", "changed_at"])
     record_change(found, by=by, old=found.state, new=found.state, why=f"corrected: {', '.join(changed)}")
     return sending.restart(found, AT_A_TIME)
+
+
+def correct_past(notice: Notice, changes: Mapping[str, Any], by: User) -> None:
+    """Its attendance moves with its date."""
+    for name, value in changes.items():
+        setattr(notice, name, value)
+    if not may_record_past(notice, by):
+        raise ValidationError({"held_on": _("Enter a past date. For a coming gathering, send a new invitation.")})
+    notice.full_clean()
+    notice.row_version += 1
+    notice.told_at = notice.changed_at = timezone.now()
+    notice.save(update_fields=[*changes, "row_version", "told_at", "changed_at"])
+    record_change(notice, by=by, old=notice.state, new=notice.state, why=f"corrected: {', '.join(changes)}")
 
 
 def require_correctable(notice: Notice, changes: Mapping[str, Any]) -> None:
@@ -183,10 +211,14 @@ def cancel_and_tell(*, notice: Notice, why: str, by: User) -> tuple[Notice, Outc
     found = lock_notice(notice)
     require_step(found, Notice.State.CANCELLED)
     why = require_reason(why, _("Enter a reason. Participants will see it."))
-    if not is_to_come(found):
+    is_past = may_record_past(found, by)
+    if not (is_past or is_to_come(found)):
         raise ValidationError(_("Only something that has not yet taken place can be cancelled."))
     found.why = why
     found.save(update_fields=["why"])
+    if is_past:
+        move_row(found, Notice.State.CANCELLED, by=by, why=why, told=0, told_at=timezone.now())
+        return found, Outcome()
     move_row(found, Notice.State.CANCELLED, by=by, why=why, changed_at=timezone.now())
     return found, sending.restart(found, AT_A_TIME)
 

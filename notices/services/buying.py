@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from filing.services import record_change
 from members.models import Firm
-from notices.domain.audience import counted_replies
+from notices.domain.audience import buyers_on
 from notices.models import Notice
 from notices.notifications import letters, sending
 from notices.services import AT_A_TIME, answer_notice, correct_notice, lock_notice, others_in, send_notice
@@ -79,7 +79,7 @@ def note_and_tell(
         raise ValidationError(
             {"bought_on": _("The purchase date must be after the deadline for replies and no later than today.")}
         )
-    found.replies.exclude(pk__in=counted_replies(found).values("pk")).update(is_left_out=True)
+    found.replies.exclude(firm__in=buyers_on(found, bought_on)).update(is_left_out=True)
     found.bought = bought
     found.bought_on = bought_on
     found.price = price

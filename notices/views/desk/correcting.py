@@ -17,7 +17,7 @@ from accounts.views.guards.closed_forms import closed_form
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import read_or_write
 from filing.versions import VersionedModelForm
-from notices.domain.states import is_current
+from notices.domain.states import is_current, may_record_past
 from notices.models import Notice
 from notices.services import has_amounts
 from notices.services.buying import correct_call
@@ -72,7 +72,8 @@ def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
     notice = get_object_or_404(Notice.objects.visible_to(request.user).select_related("from_firm"), pk=pk)
     back = reverse("notices:buying" if notice.unit else "notices:notice", args=[pk])
     form_class = partial(CallCorrectionForm if notice.unit else NoticeCorrectionForm, instance=notice)
-    if not is_current(notice):
+    is_past = may_record_past(notice, request.user)
+    if not (is_past or is_current(notice)):
         reason = _("This notice has expired or been cancelled, so it can no longer be corrected.")
         if request.method == "POST":
             return closed_form(request, reason, back=back, form=form_class(request.POST))
@@ -90,9 +91,9 @@ def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
         request,
         title=_("Make a correction"),
         subject=str(notice),  # before the form changes its title
-        consequences=[if_sent(told, NOT_SENT)],
+        consequences=[_("The gathering is over, so nobody is notified.") if is_past else if_sent(told, NOT_SENT)],
         form_class=form_class,
-        button=if_sent(_("Save and notify the firms"), _("Save")),
+        button=_("Save") if is_past else if_sent(_("Save and notify the firms"), _("Save")),
         perform=correct,
         back=back,
         template=PORTAL_PAGE,

@@ -6,13 +6,15 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from accounts.models import User
 from actionplans.forms.plan_field import PlanField, check_plan_year
 from core.forms.layouts import English, Group, laid_out
 from core.forms.reasons import reason_form
 from council.models import Section
 from members.models import Capability, Network
 from notices.domain.senders import Sender
-from notices.models import MOST_PEOPLE, Notice, NoticeReply
+from notices.domain.states import may_record_past
+from notices.models import MOST_PEOPLE, SEND, Notice, NoticeReply
 from persian.digits import localised
 from persian.forms import JalaliDateField, LocalTimeField
 from persian.jalali import today
@@ -65,10 +67,13 @@ class NoticeForm(forms.ModelForm):
             "text_en": forms.Textarea({"rows": 5, "dir": "ltr", "lang": "en"}),
         }
 
-    def __init__(self, *args: Any, senders: list[Sender], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, senders: list[Sender], user: User | None = None, **kwargs: Any) -> None:
         # The preview shows the unsaved row, in which a column with only a database default holds a truthy placeholder.
         kwargs.setdefault("instance", Notice(unit="", bought="", corrected=""))
         super().__init__(*args, **kwargs)
+        self.user = user
+        if user and user.has_perm(SEND):
+            self.fields["held_on"].help_text = _("With a past date, the gathering is only recorded. Nobody is invited.")
         self.senders = {sender.key: sender for sender in senders}
         named: dict[str, Any] = self.fields
         named["sender"].choices = [(sender.key, sender.name) for sender in senders]
@@ -85,6 +90,7 @@ class NoticeForm(forms.ModelForm):
             setattr(self.instance, f"{circle}_id", int(key) if circle == name else None)
         for day in ("held_on", "starts_at", "ends_at", "last_day"):
             setattr(self.instance, day, data.get(day))
+        self.instance.is_retrospective = may_record_past(self.instance, self.user)
         self.instance.plan = data.get("plan") if self.instance.held_on else None
         check_plan_year(self, self.instance.held_on)
         return data
@@ -161,3 +167,4 @@ CancelForm = reason_form(
     help_text=if_sent_lazy(gettext_lazy("This reason will be sent to every firm that was notified.")),
     max_length=500,
 )
+WithdrawForm = reason_form(gettext_lazy("Reason"), max_length=500)

@@ -36,6 +36,9 @@ def reach_context(user: User, notice: Notice) -> dict[str, Any]:
 
 def report_new(request: Any, notice: Notice) -> None:
     """After a notice was saved. The background job queues its messages."""
+    if notice.is_retrospective:
+        messages.success(request, _("The gathering was recorded. Now add the firms that attended."))
+        return
     reach = reach_context(request.user, notice)
     if reach["count"]:
         text = ngettext("Sending to %(count)s firm.", "Sending to %(count)s firms.", reach["count"])

@@ -31,9 +31,9 @@ from filing.idempotency import claim_post
 from notices import services
 from notices.domain.audience import counted_replies
 from notices.domain.senders import senders_of
-from notices.domain.states import is_current
+from notices.domain.states import is_current, may_record_past
 from notices.models import READ, Notice, own_senders
-from notices.views.desk.forms import CancelForm, DoorForm, NoticeForm
+from notices.views.desk.forms import CancelForm, DoorForm, NoticeForm, WithdrawForm
 from notices.views.desk.reporting import reach_context, report, report_new
 from notices.views.desk.sheet import sheet_pdf
 from notices.views.desk.staff_list import NoticeList, listed_notices
@@ -83,7 +83,7 @@ def notice_new(request: Any) -> HttpResponse:
     """Preview a notice with its number of recipients, then send it."""
     if not request.senders:
         raise PermissionDenied
-    form = NoticeForm(request.POST or None, senders=request.senders)
+    form = NoticeForm(request.POST or None, senders=request.senders, user=request.user)
     is_ready = request.method == "POST" and form.is_valid()
     if is_ready and "send" in request.POST:
         with refusal_in(form, at_fields=True):
@@ -110,12 +110,14 @@ def send_once(request: Any, send: Callable[..., Notice]) -> Notice:
 @read_or_write
 @for_senders
 def notice_detail(request: Any, pk: int) -> HttpResponse:
-    """Show recipients and replies, and allow cancelling an upcoming gathering."""
+    """Show recipients and replies, and allow cancelling an upcoming gathering or withdrawing a past one."""
     notice = own_notice(request, pk)
     if notice.unit:
         return redirect("notices:buying", pk)
     may_cancel = services.is_to_come(notice) and not notice.is_cancelled
-    form = CancelForm(request.POST or None) if may_cancel else None
+    may_withdraw = may_record_past(notice, request.user)
+    form_class = WithdrawForm if may_withdraw else CancelForm
+    form = form_class(request.POST or None) if may_cancel or may_withdraw else None
     if request.method == "POST" and form is None:
         reason = (
             _("This has been cancelled.")
@@ -137,7 +139,8 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
         "people": replies.aggregate(people=Sum("people"), came=Sum("came")),
         "uncounted": notice.replies.exclude(pk__in=replies.values("pk")).select_related("firm"),
         "form": form,
-        "may_correct": may_correct,
+        "may_correct": may_correct or may_withdraw,
+        "may_withdraw": may_withdraw,
         "unreachable": reach_context(request.user, notice)["unreachable"] if may_correct else "",
         "is_held": notice.held_on and notice.held_on <= today() and not notice.is_cancelled,
     }
