@@ -30,6 +30,10 @@ class CorrectForm(forms.Form):
     )
 
 
+def address_title(learner: Learner) -> str:
+    return _("Correct contact details") if learner.email or learner.mobile else _("Add contact details")
+
+
 @for_who_may("trainings.change_learner")
 def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
     """Explain the effects and correct the address. Input survives errors."""
@@ -39,16 +43,18 @@ def learner_address(request: HttpRequest, pk: int) -> HttpResponse:
         "Course places and waiting list positions are not affected. The old email or mobile number is told that it "
         "will get no more messages, and the new one receives the person’s enrolment status."
     )
+    done = _("The contact details were corrected. Both the old and new contacts will be notified.")
+    if not (learner.email or learner.mobile):
+        told = kept
+        done = _("Saved.")
     return confirm_step(
         request,
         model=Learner,
-        title=_("Correct contact details"),
+        title=address_title(learner),
         subject=learner,
         consequences=[*(contact(one) for one in (learner.email, learner.mobile) if one), if_all_sent(told, kept)],
         form_class=CorrectForm,
         perform=partial(correct_address, learner=learner, by=signed_in_user(request)),
         back=reverse("admin:trainings_learner_change", args=[pk]),
-        done=if_all_sent(
-            _("The contact details were corrected. Both the old and new contacts will be notified."), _("Saved.")
-        ),
+        done=if_all_sent(done, _("Saved.")),
     )

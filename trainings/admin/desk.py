@@ -15,12 +15,14 @@ from persian.names import is_same_name
 from persian.numbers import rial
 from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.admin.overview import course_context
+from trainings.domain.namesakes import duplicate_warning, find_namesakes, name_key
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services import places, undo
 from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
-from trainings.services.enrolling import enrol_person
+from trainings.services.enrolling import enrol_by_name, enrol_person
+from trainings.services.enrolment_rules import has_ended
 from trainings.services.offers import is_for_all
 from trainings.services.withdrawals import has_fee_choice
 
@@ -40,6 +42,7 @@ def course_desk(request, pk):
         "groups": groups_of(context["register"], context["accounts"]),
         "is_for_all": is_for_all(course, timezone.now()),
         "is_full": course.taken >= course.seats,
+        "is_to_come": course.is_open and not has_ended(course),
         "page_actions": actions,
     }
     return render(request, "admin/trainings/course/people.html", context, status=actions.status)
@@ -49,7 +52,7 @@ def people_actions(request, course):
     """The page places their buttons itself."""
     is_held = course.state in (Course.State.OPEN, Course.State.RUNNING)
     action = partial(Action, permission=ENROL, is_offered=is_held, in_menu=False)
-    label, notes = _("Enrol a person"), [_("Contact details or a firm is enough.")]
+    label, notes = _("Enrol a person"), [_("A name is enough. Enter the firm only if you know it.")]
     if is_held and not free_places(course):
         label, is_full = _("Add to the waiting list"), course.taken >= course.seats
         notes.insert(0, _("The course is full.") if is_full else _("Others are already waiting for a place."))
@@ -58,7 +61,13 @@ def people_actions(request, course):
         "number of places taken."
     )
     return [
-        action("enrol", label, consequences=notes, form_class=EnrolForm, perform=partial(enrol, request, course)),
+        action(
+            "enrol",
+            label,
+            consequences=notes,
+            form_class=partial(EnrolForm, course=course),
+            perform=partial(enrol, request, course),
+        ),
         action(
             "seats",
             _("Change capacity"),
@@ -97,9 +106,15 @@ def tell(request, course):
         messages.info(request, _("Everyone already has the current details."))
 
 
-def enrol(request, course, **who):
+def enrol(request, course, same_person="", **who):
     """Both or nothing: a person who is refused is not kept either. Raises ValidationError."""
-    made = enrol_person(course=course, door=Enrolment.Door.STAFF, by=request.user, **who)
+    name = who["full_name"]
+    if who["contact"] or who["firm"]:
+        made = enrol_person(course=course, door=Enrolment.Door.STAFF, by=request.user, **who)
+        if warning := duplicate_warning(find_namesakes(course, [])[name_key(name)]):
+            messages.warning(request, warning)
+    else:
+        made = enrol_by_name(course=course, full_name=name, same_person=same_person, by=request.user)
     learner = made.learner
     if made.state == Enrolment.State.CONFIRMED:
         text = _("%(person)s is enrolled.")

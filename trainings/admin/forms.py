@@ -9,20 +9,23 @@ from django.utils.dates import WEEKDAYS_ABBR
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from accounts.forms.same_person import UnaskedInput
 from accounts.forms.sign_in_fields import AnyAddressField
 from core.forms.reasons import reason_form
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
+from members.domain.former_members import active_or_left_after
 from members.domain.matching import match_key
 from members.models import Firm
 from persian.digits import to_latin
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from persian.numbers import number
 from persian.text import normalise
 from post.outcome import if_all_sent_lazy
 from trainings.forms.fee_change import FeeChangeForm
 from trainings.models import Course
+from trainings.services.enrolling import NamesakeError
 from trainings.services.fees import affected_by_fee
 from trainings.services.series import MOST
 
@@ -166,11 +169,13 @@ CancelForm = reason_form(
 class FirmField(forms.CharField):
     """An active firm by its tracking code or its name in any spelling; part of the name, when only one has it."""
 
+    member_on = None  # a firm that left after this day is found too
+
     def clean(self, value):
         text = normalise(super().clean(value) or "", one_line=True)
         if not text:
             return None
-        key, firms = match_key(text), Firm.objects.active()
+        key, firms = match_key(text), Firm.objects.filter(active_or_left_after(self.member_on or today()))
         known = firms.filter(Q(tracking_code=to_latin(text).upper()) | Q(match_key=key))[:MOST_NAMED]
         found = list(known or firms.filter(match_key__contains=key)[:MOST_NAMED])
         if not found:
@@ -183,7 +188,7 @@ class FirmField(forms.CharField):
 
 
 class EnrolForm(forms.Form):
-    """One person at the desk. The address or the firm is needed, so that somebody can be told."""
+    """One person at the desk. A name is enough."""
 
     hides_optional = True
 
@@ -202,12 +207,17 @@ class EnrolForm(forms.Form):
         required=False,
         widget=forms.TextInput({"autocomplete": "off"}),
     )
+    same_person = forms.CharField(label=_("Is this the same person?"), required=False, widget=UnaskedInput)
 
-    def clean(self):
-        data = super().clean()
-        if not self.errors and not data.get("contact") and not data.get("firm"):
-            self.add_error("contact", gettext("Enter an email address, a mobile number or the firm."))
-        return data
+    def __init__(self, *args, course=None, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["firm"].member_on = course and course.starts_on
+
+    def add_error(self, field, error):
+        super().add_error(field, error)
+        for added in self.errors.as_data().get("same_person", ()):
+            if isinstance(added, NamesakeError):
+                self.fields["same_person"].widget = forms.RadioSelect(choices=added.choices)
 
 
 class SeatsForm(forms.Form):

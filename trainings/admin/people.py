@@ -24,7 +24,7 @@ from filing.audit.labels import reason_in_words, state_in_words
 from filing.models import StateChange
 from persian.digits import localised
 from persian.jalali import format_moment
-from trainings.admin.address import learner_address
+from trainings.admin.address import address_title, learner_address
 from trainings.models import Enrolment, Learner
 from trainings.services.learners import erase_learner
 
@@ -138,7 +138,7 @@ class LearnerAdmin(SeenAdmin, admin.ModelAdmin):
         address, erase = admin_url(obj, "address"), admin_url(obj, "erase")
         can_correct = self.has_change_permission(request, obj) and not obj.is_removed
         return [
-            Action("address", _("Correct contact details"), url=address, is_offered=can_correct),
+            Action("address", address_title(obj), url=address, is_offered=can_correct),
             Action("erase", _("Remove this person's data"), url=erase, permission=MAY_ERASE, is_destructive=True),
         ]
 

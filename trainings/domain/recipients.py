@@ -28,13 +28,18 @@ def as_recipients(users: Iterable[User]) -> list[Recipient]:
 
 
 def told_of_place(enrolment: Enrolment, topic: Topic = Topic.JOBS) -> list[Recipient]:
-    """The learner. For one without an address: the firm that enrolled them, else the member of staff who did."""
+    """The learner. For one without an address: the firm that enrolled them, else the member of staff who did.
+
+    Nobody for a learner who is known only by name, so that pages list them as not told.
+    """
     learner = enrolment.learner
     by = enrolment.enrolled_by
     if learner.is_removed or enrolment.course.is_retrospective:
         return []
     if addresses := learner.addresses:
         return recipient_at(None, learner.full_name, addresses, learner.language)
+    if not (enrolment.firm_id or learner.added_by_firm_id or learner.user_id):
+        return []
     if enrolment.door == Enrolment.Door.FIRM and enrolment.firm:
         people = recipients_of(enrolment.firm, topic, acted=[by], members_only=False)
         return sorted(people, key=lambda person: person.user != by)

@@ -3,7 +3,6 @@
 Sending a file again enrols nobody twice.
 """
 
-from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
@@ -18,16 +17,17 @@ from django.views.decorators.http import require_safe
 from accounts.domain.current_user import signed_in_user
 from accounts.models import User, canonical_address
 from core.admin.pages import read_or_write
+from members.domain.former_members import active_or_left_after
 from members.importing.sending import file_response
 from members.models import Firm
 from members.registries.lists import ENDINGS
 from persian.digits import localised
 from persian.direction import contact
 from persian.identifiers import canonical_code
+from persian.jalali import today
 from persian.names import is_same_name
-from persian.text import search_key
 from persian.wording import gettext as _
-from persian.wording import ngettext, pgettext, released
+from persian.wording import pgettext, released
 from spreadsheets.importing.contacts import optional_contact
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
@@ -36,6 +36,8 @@ from spreadsheets.reading.cells import cell_text
 from spreadsheets.reading.sheets import Kind, Sheet
 from trainings.importing.columns import COLUMNS, HEADS
 from trainings.importing.exported import is_export, is_gone
+from trainings.importing.namesakes import identify_by_name
+from trainings.importing.person import Person
 from trainings.importing.undo import UndoEnrolments, correct_names, renamable
 from trainings.models import Course, Enrolment, Learner
 from trainings.services.batches import enrol_many, free_places, refusals
@@ -43,25 +45,7 @@ from trainings.services.places import require_registration
 
 MOST_ROWS = 5_000
 LONGEST_NAME = 120
-MOST_NAMED = 10
 may_enrol = permission_required("trainings.enrol_learner", raise_exception=True)
-
-
-@dataclass
-class Person:
-    """One row as it was understood. ``code``: of the firm that sends them, as it was written."""
-
-    line: Line
-    full_name: str
-    contact: str
-    code: str
-    firm: Firm | None = None
-    outcome: str = "place"  # or "wait", "already"
-    learner: int | None = None  # the id of the person that the portal knows already
-
-    @property
-    def key(self) -> Any:
-        return self.contact or (self.firm and self.firm.pk, search_key(self.full_name))
 
 
 def importer_of(course: Course, by: User) -> Importer:
@@ -82,13 +66,18 @@ def check(course: Course, sheets: list[Sheet], answers: Answers) -> Checked:
         return checked
     people = [read_person(line) for sheet in sheets for line in lines_to_read(sheet, checked, answers)]
     find_firms(people, course)
-    ask_for_firm([one for one in people if not (one.contact or one.code)], checked, answers)
     refuse_twins(people)
+    if not checked.is_good:
+        return checked
+    known = known_learners(people)
+    for one in people:
+        one.learner = known.get(one.contact or (one.firm and one.firm.pk, one.full_name))
+    people = identify_by_name(people, course, checked, answers)
     if not checked.is_good:
         return checked
     look_ahead(people, course)
     compare_names(people)
-    checked.content = [{"full_name": one.full_name, "contact": one.contact, "firm": one.firm} for one in people]
+    checked.content = [one.facts for one in people]
     words = {
         "place": _("will be enrolled"),
         "wait": _("will join the waiting list"),
@@ -150,11 +139,12 @@ def address_of(line: Line, columns: list[str]) -> str:
 
 
 def find_firms(people: list[Person], course: Course) -> None:
-    """Active firms, and those with people in the course, by their tracking code or their national ID. One query."""
+    """Members when the course began, and firms with people in it, by tracking code or national ID. One query."""
     wanted = {one.code for one in people if one.code}
     named = Q(tracking_code__in=wanted | {dashed(code) for code in wanted}) | Q(national_id__in=wanted)
     of_course = Q(pk__in=course.enrolments.filter(firm__isnull=False).values("firm_id"))
-    firms = list(Firm.objects.filter(named, Q(state=Firm.State.ACTIVE) | of_course)) if wanted else []
+    was_member = active_or_left_after(course.starts_on or today())
+    firms = list(Firm.objects.filter(named, was_member | of_course)) if wanted else []
     firms.sort(key=lambda firm: firm.state == Firm.State.ACTIVE)
     found = {firm.national_id: firm for firm in firms if firm.national_id}
     found |= {(canonical_code(firm.tracking_code) or "").upper(): firm for firm in firms}
@@ -167,23 +157,6 @@ def find_firms(people: list[Person], course: Course) -> None:
 def dashed(code: str) -> str:
     """A tracking code in its stored form, with dashes."""
     return "-".join(code[at : at + 4] for at in range(0, len(code), 4))
-
-
-def ask_for_firm(people: list[Person], checked: Checked, answers: Answers) -> None:
-    """Ask for one firm for all people without address or firm. If the file has other errors, report each instead."""
-    people = [one for one in people if not one.line.bad]
-    if people and not checked.problems and "firm_code" not in answers.values:
-        text = ngettext(
-            "%(count)s person has no contact details or firm (row %(rows)s). Which firm is sending them?",
-            "%(count)s people have no contact details or firm (rows %(rows)s). Which firm is sending them all?",
-            len(people),
-        )
-        rows = _(", ").join(localised(one.line.row) for one in people[:MOST_NAMED])
-        hint = text % {"count": localised(len(people)), "rows": rows + (" …" if len(people) > MOST_NAMED else "")}
-        checked.missing = [Missing("firm_code", HEADS["firm"], hint=hint)]
-        return
-    for one in people:
-        one.line.refuse("contact", _("Enter an email address, a mobile number or the firm sending this person."))
 
 
 def refuse_twins(people: list[Person]) -> None:
@@ -200,10 +173,8 @@ def refuse_twins(people: list[Person]) -> None:
 def look_ahead(people: list[Person], course: Course) -> None:
     """Predict each outcome: already enrolled, placed or waitlisted. Exceeding a firm's quota is an error."""
     inside = set(course.enrolments.exclude(state__in=Enrolment.OVER).values_list("learner_id", flat=True))
-    known = known_learners(people)
     new = []
     for one in people:
-        one.learner = known.get(one.contact or (one.firm and one.firm.pk, one.full_name))
         if one.learner in inside:
             one.outcome = "already"
         else:

@@ -1,4 +1,4 @@
-"""A person who takes courses: known by an e-mail address or mobile number, or by the firm that sends them."""
+"""A person who takes courses: known by an e-mail address or mobile number, by their firm, or only by name."""
 
 from django.conf import settings
 from django.db import models
@@ -75,14 +75,6 @@ class Learner(models.Model):
         verbose_name_plural = _("learners")
         ordering = ["sort_text", "pk"]
         constraints = [
-            always(
-                Q(email__isnull=False)
-                | Q(mobile__isnull=False)
-                | Q(user__isnull=False)
-                | Q(added_by_firm__isnull=False),
-                "learner_can_be_reached",
-                _("Enter an email address, a mobile number or the firm sending this person."),
-            ),
             always(~Q(email="") & ~Q(mobile=""), "learner_address_null_not_empty"),
             once(
                 ["added_by_firm", "full_name"],

@@ -7,10 +7,10 @@ from django.db.models import F
 from django.utils import timezone
 
 from filing.services import record_change, record_changes
-from persian.jalali import today
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notifications.places import tell_many
+from trainings.services.enrolment_rules import has_ended
 from trainings.services.learners import learner_of
 from trainings.services.places import (
     EnrolmentRefused,
@@ -29,7 +29,8 @@ State = Enrolment.State
 def enrol_many(*, course, people, door, by):
     """Enrol everybody or nobody; gives the new enrolments and how many people were in the course already.
 
-    ``people``: dicts of ``full_name``, ``contact`` and ``firm``, in the order of the queue. Raises ValidationError.
+    ``people``: dicts of ``full_name``, ``contact`` and ``firm``, in the order of the queue. Someone known only by
+    name also has a ``learner``, which is unsaved for a new person. Raises ValidationError.
     """
     now, course = timezone.now(), lock_course(course)
     settle_course(course, now)
@@ -48,7 +49,10 @@ def enrol_many(*, course, people, door, by):
 def learners_of(people):
     """New people are written in one order by all who write many, so that no two wait for each other's rows."""
     order = sorted(range(len(people)), key=lambda at: (people[at]["contact"], people[at]["full_name"]))
-    found = {at: learner_of(**people[at]) for at in order}
+    found = {at: people[at].get("learner") or learner_of(**people[at]) for at in order}
+    for learner in found.values():
+        if learner.pk is None:
+            learner.save()
     return [found[at] for at in range(len(people))]
 
 
@@ -63,7 +67,7 @@ def refusals(course, firms):
                 sent[key] = course.enrolments.live().filter(firm=firm).count()
         sent[key] += 1
         is_over = firm is not None and course.firm_quota is not None and sent[key] > course.firm_quota
-        found.append(met[key] or (refused_quota(course, firm) if is_over else None))
+        found.append(met[key] or (refused_quota(course, firm) if is_over and not has_ended(course) else None))
     return found
 
 
@@ -77,7 +81,7 @@ def refusal_of(course, firm):
 
 def free_places(course):
     """What who comes now would find: nothing while somebody waits who may have a place."""
-    if course.ends_on and course.ends_on < today():  # whoever is entered afterwards was there
+    if has_ended(course):  # whoever is entered afterwards was there
         return MOST_SEATS - course.taken
     return 0 if course.enrolments.waiting().eligible().exists() else max(course.seats - course.taken, 0)
 
@@ -109,5 +113,6 @@ def write(course, people, *, door, by, now):
     carry_over(course, rows)
     for state in (State.CONFIRMED, State.WAITING):
         record_changes([row for row in rows if row.state == state], by=by, old="", new=state)
-    tell_many(rows)
+    if not has_ended(course):
+        tell_many(rows)
     return rows

@@ -1,9 +1,11 @@
 """Somebody is named and enrolled in one step, under the course's lock: for doors that name the person themselves."""
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
 from persian.names import is_same_name
+from trainings.domain.namesakes import find_namesakes, name_key, new_learner
 from trainings.models import Enrolment
 from trainings.services.learners import learner_of
 from trainings.services.places import EnrolmentRefused, enrol, lock_course
@@ -21,6 +23,34 @@ def enrol_person(*, course, full_name, contact="", user=None, door, firm=None, b
     added_by = None if door == Enrolment.Door.PUBLIC else firm
     learner = learner_of(full_name=full_name, contact=contact, user=user, firm=added_by)
     return enrol(course=course, learner=learner, door=door, firm=firm, by=by)
+
+
+class NamesakeError(ValidationError):
+    """Asks whether a name means someone who is already known. ``choices``: the answers, as for a form field."""
+
+    def __init__(self, choices: list[tuple[str, str]]) -> None:
+        super().__init__(_("Someone with this name is already on record. Choose an answer to continue."), "namesake")
+        self.choices = choices
+
+
+@transaction.atomic
+def enrol_by_name(*, course, full_name, by, same_person=""):
+    """Staff enrol someone without contact details or a firm. Raises ValidationError.
+
+    ``same_person`` answers a ``NamesakeError``. “No” holds only for the people that it listed.
+    """
+    course = lock_course(course)
+    known = {str(one.learner.pk): one for one in find_namesakes(course, [full_name])[name_key(full_name)]}
+    no = f"no:{'-'.join(known)}"
+    if same_person in known:
+        learner = known[same_person].learner
+    elif known and same_person != no:
+        choices = [*((key, one.answer) for key, one in known.items()), (no, _("No, this is someone else."))]
+        raise ValidationError({"same_person": NamesakeError(choices)})
+    else:
+        learner = new_learner(full_name)
+        learner.save()
+    return enrol(course=course, learner=learner, door=Enrolment.Door.STAFF, by=by)
 
 
 def require_name(learner, full_name):

@@ -10,7 +10,6 @@ who comes later gets a place. From the first day on only the desk gives places.
 
 import datetime as dt
 
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import F, Q
 from django.utils import timezone
@@ -19,23 +18,27 @@ from django.utils.translation import gettext as _
 from filing.services import record_change
 from members.models import Firm
 from persian.digits import localised
-from persian.jalali import format_day, today
+from persian.jalali import today
 from post.tasks.failed_jobs import do_each
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notifications.places import LEFT, OPEN, tell, tell_many
+from trainings.services.enrolment_rules import (  # noqa: F401  (released names)
+    DOORS_OF_THE_HOUSE,
+    EnrolmentRefused,
+    refused_firm,
+    refused_quota,
+    require_firm,
+    require_new,
+    require_registration,
+)
 from trainings.services.fees import let_fee_stand
 from trainings.services.guards import require_no_certificate
 from trainings.services.offers import first_day, is_for_all, is_last_call, offer_ends
 from trainings.services.reenrolment import carry_over
 
 State, Door = Enrolment.State, Enrolment.Door
-DOORS_OF_THE_HOUSE = (Door.STAFF, Door.IMPORT)
 AT_ONCE = 200  # courses that one tick settles
-
-
-class EnrolmentRefused(ValidationError):  # noqa: N818  (what happened, not a fault)
-    """Why not; ``code``: twice, state, early, late, past, members, firm, quota, lapsed, taken, full, seats."""
 
 
 def lock_course(course):
@@ -74,7 +77,8 @@ def enrol(*, course, learner, door, by=None, firm=None):
     enrolment.save(force_insert=True)
     carry_over(course, [enrolment])
     record_change(enrolment, by=by, old="", new=enrolment.state)
-    tell(enrolment, OPEN if enrolment.state == State.WAITING and is_for_all(course, now) else "")
+    if course.ends_on >= today():
+        tell(enrolment, OPEN if enrolment.state == State.WAITING and is_for_all(course, now) else "")
     return enrolment
 
 
@@ -345,56 +349,3 @@ def end(enrolment, state, *, by, why=""):
     if held:
         Course.objects.filter(pk=enrolment.course_id).update(taken=F("taken") - 1)
         enrolment.course.taken -= 1
-
-
-def require_registration(course, door):
-    """Visitors and firms enrol within the window; staff also before and after it, until results are recorded."""
-    day = today()
-    if course.state in (Course.State.DRAFT, Course.State.CANCELLED, Course.State.CLOSED):
-        text = _("No one can be enrolled because the course status is “%(state)s”.")
-        raise EnrolmentRefused(text % {"state": course.get_state_display()}, code="past")
-    if door in DOORS_OF_THE_HOUSE:
-        return
-    if course.ends_on < day:
-        raise EnrolmentRefused(_("This course ended on %(day)s.") % {"day": format_day(course.ends_on)}, code="past")
-    if day < course.opens_on:
-        text = _("Enrolment opens on %(day)s. Please come back then.") % {"day": format_day(course.opens_on)}
-        raise EnrolmentRefused(text, code="early")
-    if day > course.closes_on or course.state != Course.State.OPEN:
-        text = _("Enrolment closed on %(day)s. Ask the organisers if any places are left.")
-        raise EnrolmentRefused(text % {"day": format_day(course.closes_on)}, code="late")
-
-
-def require_new(course, learner):
-    there = course.enrolments.filter(learner=learner).exclude(state__in=Enrolment.OVER).first()
-    if there:
-        text = _("%(person)s is already on this course, with the status “%(state)s”.")
-        raise EnrolmentRefused(text % {"person": learner.full_name, "state": there.get_state_display()}, code="twice")
-
-
-def refused_firm(firm):
-    text = _("%(firm)s is not an active member and cannot send anyone on a course.") % {"firm": firm}
-    return EnrolmentRefused(text, code="firm")
-
-
-def require_firm(course, firm, *, besides=0):
-    """Members only, and no firm beyond its quota: whoever is in the course or waits for it counts.
-
-    ``besides``: people of the firm who are on their way into the course.
-    """
-    if firm is None:
-        if course.eligibility == Course.Eligibility.MEMBERS:
-            text = _("This course is for staff of member firms. Your firm can enrol you from its account.")
-            raise EnrolmentRefused(text, code="members")
-        return
-    if firm.state != Firm.State.ACTIVE:
-        raise refused_firm(firm)
-    if course.firm_quota is None:
-        return
-    if course.enrolments.live().filter(firm=firm).count() + besides >= course.firm_quota:
-        raise refused_quota(course, firm)
-
-
-def refused_quota(course, firm):
-    text = _("%(firm)s has used all %(quota)s of its places on this course. Withdraw someone first.")
-    return EnrolmentRefused(text % {"firm": firm, "quota": localised(course.firm_quota)}, code="quota")

@@ -1,0 +1,69 @@
+"""Learners who may be meant by a name alone."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.db.models import Value
+from django.db.models.functions import Lower, Replace
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+
+from persian.direction import isolate
+from persian.text import ZWNJ, normalise, search_key
+from trainings.models import Course, Enrolment, Learner
+
+
+@dataclass(frozen=True)
+class Namesake:
+    """``enrolment``: the learner's newest in the course at hand, or else in any."""
+
+    enrolment: Enrolment
+    is_in_course: bool
+
+    @property
+    def learner(self) -> Learner:
+        return self.enrolment.learner
+
+    @property
+    def answer(self) -> str:
+        """The label of the choice that means this person."""
+        details = [self.enrolment.course, self.enrolment.firm, self.learner.email or self.learner.mobile]
+        words = {"name": isolate(self.learner), "details": _(", ").join(map(isolate, filter(None, details)))}
+        return _("Yes: %(name)s (%(details)s)") % words
+
+
+def name_key(name: str) -> str:
+    """«علی رضا» and «علیرضا» are one name."""
+    return str(search_key(name).replace(" ", ""))
+
+
+def find_namesakes(course: Course, names: Iterable[str]) -> dict[str, list[Namesake]]:
+    """By ``name_key``, with everyone in the course. Those who hold a place there come first. Two queries."""
+    wanted = {normalise(name).replace(" ", "").replace(ZWNJ, "").lower() for name in names}
+    joined_name = Lower(Replace(Replace("full_name", Value(" ")), Value(ZWNJ)))
+    learners = Learner.objects.alias(joined_name=joined_name).filter(joined_name__in=wanted)
+    rows = Enrolment.objects.select_related("learner", "course", "firm").order_by("pk")
+    newest = {row.learner_id: row for row in (*rows.filter(learner__in=learners), *rows.filter(course=course))}
+    found = defaultdict(list)
+    for row in sorted(newest.values(), key=lambda row: (row.course_id != course.pk, row.state in Enrolment.OVER)):
+        found[name_key(row.learner.full_name)].append(Namesake(row, row.course_id == course.pk))
+    return found
+
+
+def new_learner(full_name: str) -> Learner:
+    """Unsaved. Raises ValidationError."""
+    learner = Learner(full_name=full_name, language=get_language())
+    learner.clean_fields()
+    return learner
+
+
+def duplicate_warning(namesakes: Iterable[Namesake]) -> str:
+    """For someone with contact details or a firm, who may already be in the course by name alone; or empty."""
+    enrolled = (one.enrolment for one in namesakes if one.is_in_course and one.enrolment.state not in Enrolment.OVER)
+    if all(row.firm_id or row.learner.addresses for row in enrolled):
+        return ""
+    return _(
+        "Someone with this name is already on the course, without contact details or a firm. If it is the same person, "
+        "keep only one of the two. You can add contact details on a person’s own page."
+    )
