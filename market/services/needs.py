@@ -198,7 +198,7 @@ def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_pl
     """What came of a need after its deadline: bought from the firm of ``winner`` (an answer's key), elsewhere, or not.
 
     Every bid gets its state, and every bidder a message. A bid of a firm that had left by then or is suspended
-    can win, but the purchase is then recorded as made outside the cluster. Raises ValidationError, by field where one is.
+    can win, but the purchase is then recorded as made outside the cluster. Raises ValidationError.
     """
     need = lock_need(need)
     if need.state == State.OPEN:
