@@ -170,7 +170,7 @@ def test_line_is_stopped_and_resumed_whole(desk, first):
 
 def test_paid_row_does_not_prevent_stopping(desk, first):
     build.payment(first, 300)
-    page = submit_form(desk, url("funding_payments", first), {"why": "No funds"})
+    page = submit_form(desk, url("funding_end", first), {"why": "No funds"})
     assert page.errors == []
     assert not Funding.objects.unpaid().exists()
 

@@ -6,10 +6,15 @@ import pytest
 
 from accounts.models import User
 from actionplans.models import ActionPlan, Funding, Payment, ProgressEntry
+from core import modules
 from council.domain.minutes.check import faults
-from council.models import ActionItem, Decision, Seat
-from persian.jalali import to_gregorian
+from council.models import ActionItem, Decision, Institution, Seat
+from council.services.modules import switch_modules
+from members.models import Firm
+from notices.models import Notice
+from persian.jalali import to_gregorian, year_bounds
 from post.models import Message
+from reach.domain.counts import firms_reached
 from tests.support.journeys import Clerk, Person
 
 pytestmark = [pytest.mark.long, pytest.mark.sqlite, pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -56,6 +61,39 @@ def start_year(clerk):
     clerk.press("Approve the year")
 
 
+def add_members(clerk):
+    switch_modules(choices=dict.fromkeys(modules.registered(), True), by=None)
+    for name in ("Looms", "Dyers"):
+        clerk.follow("Dashboard", "All members", "Add*")
+        clerk.press("Save", {"name": name, "size": "micro", "channel": "paper"})
+
+
+def type_resignation(clerk):
+    clerk.follow("Dashboard", "All members", "Looms*", "End membership")
+    clerk.press("End*", {"left_on": "1406/12/15", "reason": "The firm resigned."})
+
+
+def type_gathering(clerk):
+    """Looms came, and has left since."""
+    clerk.follow("Dashboard", "Visits and gatherings", "Gatherings", "Record a past gathering")
+    clerk.press("Preview", {"title": "Export day", "text": "On customs.", "held_on": "1406/11/20"})
+    clerk.press("Save")
+    clerk.follow("Add firms that attended")
+    clerk.press("Save", {"firms": Firm.objects.get(name="Looms").pk})
+
+
+def type_course(clerk):
+    """The list has a name without a firm, and someone from Looms."""
+    course = {"title": "Dyeing", "summary": "Natural dyes", "hours": "4", "seats": "10", "place": "Hall"}
+    session = {"sessions-0-day": "1406/11/10", "sessions-0-starts_at": "9:00", "sessions-0-ends_at": "13:00"}
+    clerk.follow("Dashboard", "Courses", "Add*")
+    clerk.press("Save", course | session | {"provider": Institution.objects.get().pk})
+    clerk.follow("Record*held*")
+    clerk.press("Record*")
+    clerk.press("Enrol a person", {"full_name": "Sara Ahmadi"})
+    clerk.press("Enrol a person", {"full_name": "Reza Karimi", "firm": "Looms"})
+
+
 def type_seats(clerk):
     clerk.follow("Dashboard", "Seats and institutions", "Moradi")
     clerk.press("Save", {"valid_to": "1406/10/30"})
@@ -96,10 +134,11 @@ def type_progress(clerk):
 
 
 def type_payments(clerk):
-    """The funder's letter that stops payments lies on top of the last receipt."""
+    """The funder's letter that stops payments lies on top of the receipts. The last one is an advance on the raise."""
     clerk.follow("Dashboard", "Plans", "Joint purchasing", "Budget*", "Parks Company*", "Stop payments*")
     clerk.press("Save", {"ended_on": "1406/12/20", "why": "No more credit this year."})
-    clerk.press("Record the payment", {"amount": "250000000", "paid_on": "1406/11/05"})
+    clerk.press("Record the payment", {"amount": "100000000", "paid_on": "1406/11/05"})
+    clerk.press("Record the payment", {"amount": "350000000", "paid_on": "1406/10/05"})
 
 
 def check_dates():
@@ -113,7 +152,9 @@ def check_dates():
     assert days(ProgressEntry.objects, "as_of") == in_1406((10, 30), (11, 30))
     assert days(ActionPlan.objects, "stopped_on") == in_1406((12, 10))
     assert days(ActionItem.objects, "closed_on") == in_1406((10, 25))
-    assert days(Payment.objects, "paid_on") == in_1406((11, 5))
+    assert days(Payment.objects, "paid_on") == in_1406((10, 5), (11, 5))
+    assert days(Firm.objects, "left_on") == in_1406((12, 15))
+    assert days(Notice.objects, "held_on") == in_1406((11, 20))
     assert days(Funding.objects, "ended_on") == in_1406((12, 20))
 
 
@@ -121,13 +162,18 @@ def test_quarter_is_typed_after_nowruz(time_machine):
     time_machine.move_to(morning(1406, 2, 15))
     clerk = Clerk(User.objects.create_superuser("clerk@example.org", full_name="Clerk"))
     start_year(clerk)
+    add_members(clerk)
     time_machine.move_to(morning(1407, 1, 20))
 
     for step in (type_seats, type_budget_meeting, type_last_meeting, type_progress, type_payments):
         step(clerk)
+    for step in (type_resignation, type_gathering, type_course):
+        step(clerk)
 
     check_dates()
     assert "Jafari was first recorded as present" in public("council/decisions/1406-02-01/")
+    assert public("progress/1406/plans/2/history/").count("Paid before the council approved it") == 1
+    assert firms_reached(*year_bounds(1406)).total == 1
     assert "Tehrani" not in public("council/meetings/1406-02/")
     assert "Moradi" not in public("council/meetings/1406-03/")
     assert "Revoked" not in public("council/decisions/")

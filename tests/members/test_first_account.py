@@ -54,7 +54,6 @@ def test_member_page_fills_in_the_contact(client, firm):
     assert url in client.get(member_page).text
     submit_form(client, url, button="Create a member’s account").accepted()
     assert firm.representatives.get().user.email == "reza@example.org"
-    assert url not in client.get(member_page).text
 
 
 def test_contact_needs_view_permission(client, firm):

@@ -1,7 +1,8 @@
-"""Applications, surveys and ideas through random mistakes and their undoing."""
+"""Random mistakes and late entries, and their undoing."""
 
 import pytest
 
+from tests.simulation.office.late_entries import LateEntries
 from tests.simulation.office.mistakes import Mistakes
 from tests.simulation.running import simulate
 
@@ -13,3 +14,10 @@ def test_mistakes(db):
     statistics = simulate(Mistakes)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
     assert {"undo_decision", "delete_firm", "reopen_survey", "withdraw_or_restore"} <= set(statistics.done)
+
+
+@pytest.mark.simulation
+def test_late_entries(db):
+    statistics = simulate(LateEntries)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert set(statistics.done) >= {"correct_leaving_date", "undo_leaving", "move_or_withdraw_gathering"}

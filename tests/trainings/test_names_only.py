@@ -11,6 +11,7 @@ from post.models import Message
 from tests.members import build_firms
 from tests.spreadsheets.importers import Wizard
 from tests.support.forms import submit_form
+from tests.support.succession import open_page
 from tests.trainings import build_trainings
 from trainings.models import Learner
 from trainings.services.enrolling import enrol_person
@@ -43,7 +44,8 @@ def page_of(course, name="desk"):
 
 
 def enrol(client, course, name, **more):
-    return submit_form(client, page_of(course), {"full_name": name, "act": "enrol"} | more)
+    form = open_page(client, page_of(course)).form("full_name")
+    return form.submit({"full_name": name, "act": "enrol"} | more)
 
 
 def answers(page):

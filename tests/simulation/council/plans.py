@@ -294,10 +294,11 @@ class PlanActions:
     def pay(self):
         funding = self.pick(Funding.objects.unpaid())
         before, amount = line_left(funding), funding.approved // self.pick([4, 10])
+        paid_on = min(self.today, max(funding.plan.year.start, self.today - dt.timedelta(weeks=funding.pk % 7)))
         self.submit(
             admin_url("actionplans_funding_payments", funding.pk),
             "amount",
-            {"amount": amount, "paid_on": self.today, "is_separate": "on"},
+            {"amount": amount, "paid_on": paid_on, "is_separate": "on"},
         )
         assert line_left(funding) == before - amount
 
