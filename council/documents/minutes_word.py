@@ -48,7 +48,9 @@ def write_minutes(reading: Reading) -> bytes:
     if data["corrections"]:
         file.heading(data["labels"]["corrections"], 1)
         for row in data["corrections"]:
-            file.words(beside(quiet(row["day"]), row["text"]), "ListBullet")
+            paragraphs = row["text"].splitlines() if row.get("has_paragraphs") else [row["text"]]
+            for paragraph in filter(None, paragraphs):
+                file.words(beside(quiet(row["day"]), paragraph), "ListBullet")
     write_signatures(file, data)
     return file.content()
 

@@ -53,7 +53,7 @@ def pdf_data(reading):
         "quorum": words["quorum"],
         "attendances": words["attendances"],
         "action_items": words["action_items"],
-        "corrections": [{"text": row["text"], "day": row["day"]} for row in words["corrections"]],
+        "corrections": [{name: row[name] for name in row if name != "at"} for row in words["corrections"]],
         "files": [] if reading.has_letterhead else words["files"],
         "labels": labels() | ({} if reading.has_letterhead else {"action_items": _("Action required")}),
         "signed": signed_words(meeting, words) if reading.has_letterhead else "",

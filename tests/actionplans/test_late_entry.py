@@ -45,6 +45,13 @@ def test_payment_up_to_the_stop_is_accepted(staff_client, funding):
     assert Payment.objects.get().paid_on == Funding.objects.get().ended_on == STOP
 
 
+def test_fully_paid_line_has_nothing_stopped(staff_client, funding):
+    build.payment(funding, 500_000, paid_on=build.APPROVAL_DAY)
+    stop_payments(staff_client, funding, STOP).accepted()
+
+    assert "was stopped" not in pay(staff_client, funding, STOP).accepted().text
+
+
 def test_impossible_stop_is_refused(staff_client, funding):
     assert "Choose a date from" in stop_payments(staff_client, funding, build.APPROVAL_DAY - DAY).text
     pay(staff_client, funding, STOP).accepted()
@@ -71,9 +78,9 @@ def test_meeting_before_the_stop_can_amend(plan, staff):
     plan.year.meetings.update(state="confirmed")
     plan.state = "stopped"
     plan.stopped_by = decision
-    plan.stopped_on = STOP
+    plan.stopped_on = decision.adopted_on
     assert mode_of(plan, staff, None) == Mode.DETAILS
 
-    build.meeting(held_on=STOP - DAY)
+    plan.stopped_on = STOP
 
     assert mode_of(plan, staff, None) == Mode.AMEND

@@ -1,5 +1,8 @@
 """What the public is told when attendance is corrected after a vote."""
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 
 from council import services
@@ -9,7 +12,7 @@ from filing.data_checks import open_findings
 from persian.jalali import today
 from tests.council.editing import clerk
 from tests.support import build
-from tests.support.close_vote import DECISION, MINUTES, finalise, hold_meeting, mark, meeting_url
+from tests.support.close_vote import DECISION, MINUTES, finalise, find_seat, hold_meeting, mark, meeting_url
 from tests.support.forms import submit_form
 from tests.support.public_pages import open_public
 
@@ -156,3 +159,34 @@ def test_publisher_who_cannot_edit_gets_the_note(staff_client, meeting):
 
     assert ABSENT in page.text
     assert "Revoke decision" not in page.text
+
+
+def test_swapped_ticks_name_both(staff_client, meeting):
+    adopt(meeting)
+    mark(staff_client, "Sara", "absent")
+    mark(staff_client, "Leila", "present")
+
+    assert f"{ABSENT} Leila Moradi was present and entitled to vote" in accept_note(staff_client)
+
+
+def test_roll_call_lost_a_vote(staff_client, meeting):
+    decision = build.decision(build.agenda_item(meeting))
+    decision.votes.create(seat=find_seat("Sara"), choice="for")
+    services.adopt_decision(decision=decision, by=None)
+    submit_form(staff_client, meeting_url(), {f"item-{decision.agenda_item_id}-interest": "Sara Ahmadi"})
+
+    note = accept_note(staff_client)
+
+    assert "had an interest in the item. The roll call includes a vote" in note
+    assert "Sara" not in note
+
+
+def test_word_file_sets_her_words_apart(staff_client, meeting):
+    adopt(meeting)
+    mark(staff_client, "Sara", "absent")
+    accept_note(staff_client, "A wrong tick.")
+
+    with ZipFile(BytesIO(staff_client.get(f"/en{MINUTES}minutes.docx").getvalue())) as file:
+        paragraphs = file.read("word/document.xml").decode().split("</w:p>")
+
+    assert [FIT in one for one in paragraphs if "A wrong tick." in one] == [False]

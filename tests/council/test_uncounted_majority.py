@@ -174,3 +174,9 @@ def test_choice_is_frozen(staff_client, meeting):
 
     with pytest.raises(IntegrityError), transaction.atomic():
         Decision.objects.update(by_majority=False)
+
+
+def test_withdrawn_proposal_has_no_vote(meeting):
+    services.settle_decision(decision=propose(meeting, by_majority=True), state="withdrawn", by=None)
+
+    assert not Decision.objects.get().by_majority

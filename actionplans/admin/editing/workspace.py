@@ -111,7 +111,7 @@ def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
         return Mode.DRAFT
     if plan.year.state == ProgramYear.State.CLOSED:
         return Mode.CORRECTIONS
-    if not (plan.is_in_progress or has_meeting_before_stop(plan)) or not user.has_perms(MAY_PROPOSE):
+    if not (plan.is_in_progress or has_deferred_stop(plan)) or not user.has_perms(MAY_PROPOSE):
         return Mode.DETAILS
     if pending:
         return Mode.AMEND if pending.act == PlanProposal.Act.AMEND else Mode.DETAILS
@@ -128,9 +128,10 @@ def council_can_amend(plan: ActionPlan) -> bool:
     return not is_paper_year or open_meetings(plan).exists()
 
 
-def has_meeting_before_stop(plan: ActionPlan) -> bool:
-    """Whether minutes are open of a meeting between the decision to stop the plan and its stop date."""
-    return plan.stopped_by is not None and open_meetings(plan).filter(held_on__gte=plan.stopped_by.adopted_on).exists()
+def has_deferred_stop(plan: ActionPlan) -> bool:
+    """Whether the council could meet between its decision to stop the plan and the stop date."""
+    decided_on = plan.stopped_by.adopted_on if plan.stopped_by else None
+    return decided_on is not None and decided_on <= last_day(plan)
 
 
 def can_add_rows(kind: str, mode: Mode) -> bool:

@@ -55,7 +55,7 @@ class BudgetLine:
     @property
     def stopped(self) -> list[tuple[Funding, int]]:
         """Each row whose payments are stopped, with its unpaid amount."""
-        return [(row, row.approved - row.paid) for row in self.rows if row.ended_on]
+        return [(row, row.approved - row.paid) for row in self.rows if row.ended_on and row.paid < row.approved]
 
 
 def group_lines(fundings: Iterable[Funding]) -> list[BudgetLine]:

@@ -19,6 +19,8 @@ class Kind(StrEnum):
     INTEREST = "interest"
     REPLACED = "replaced"
     NO_VOTE = "no vote"
+    ADDED = "added"
+    NAMED_VOTE = "named vote"
     UNLISTED = "unlisted"
     NO_RULE = "no rule"
     OTHER_RULE = "other rule"
@@ -43,9 +45,12 @@ WARNINGS = {
     Kind.OTHER_RULE: _("Another voting rule, dated %(day)s, now applies to the meeting."),
     Kind.NO_QUORUM: _("Only %(present)s of %(all)s voting members count as present; the quorum is %(needed)s."),
 }
+# An item can become confidential later, so nobody with an interest is named.
 PUBLIC = {
     Kind.ABSENT: _("%(person)s was first recorded as present, but was not present at the vote."),
-    Kind.INTEREST: _("%(person)s was first counted as a voter, but had an interest in the item."),
+    Kind.INTEREST: _("A member who was first counted as a voter had an interest in the item."),
+    Kind.ADDED: _("%(person)s was present and entitled to vote, but was not counted at first."),
+    Kind.NAMED_VOTE: _("The roll call includes a vote of someone who was absent or not entitled to vote."),
     Kind.REPLACED: _("%(other)s attended, not %(person)s as first recorded."),
     Kind.NO_VOTE: _("%(person)s was first counted as a voter, but had no vote of their own that day."),
     Kind.NO_RULE: _("No voting rule is on record for that day, so it is not known whether there was a quorum."),
@@ -64,6 +69,7 @@ VOTERS_CORRECTED = _("The record of who was present and entitled to vote was cor
 CONFIDENTIAL = {
     **PUBLIC,
     **dict.fromkeys((Kind.ABSENT, Kind.INTEREST, Kind.REPLACED, Kind.NO_VOTE, Kind.RECOUNTED), VOTERS_CORRECTED),
+    **dict.fromkeys((Kind.ADDED, Kind.NAMED_VOTE), VOTERS_CORRECTED),
     Kind.QUORUM: _("The quorum was still met."),
     Kind.NO_QUORUM: _("The quorum was not met."),
     Kind.UNCOUNTED: PUBLIC[Kind.VOTES_FIT],
