@@ -84,7 +84,7 @@ def type_gathering(clerk):
 
 def type_course(clerk):
     """The list has a name without a firm, and someone from Looms."""
-    course = {"title": "Dyeing", "summary": "Natural dyes", "hours": "4", "seats": "10", "place": "Hall"}
+    course = {"title": "Dyeing", "summary": "Natural dyes", "kind": "other", "seats": "10", "place": "Hall"}
     session = {"first_on": "1406/11/10", "weekdays": "6", "count": "1", "starts_at": "9:00", "ends_at": "13:00"}
     clerk.follow("Dashboard", "Courses", "Add*")
     clerk.press("Create draft", course | session | {"provider": Institution.objects.get().pk})
