@@ -17,6 +17,7 @@ from persian.digits import localised
 from persian.direction import reference
 from persian.initials import initials
 from persian.jalali import year_name
+from persian.pairs import PERSIAN
 
 LONGEST_ROW = 300
 
@@ -99,6 +100,12 @@ def vote_counts(snapshot):
 
 
 register.filter("decision_numbers", format_decision_numbers)
+
+
+@register.filter
+def starts_in_persian(text: str) -> bool:
+    """An English sentence may still hold a Persian name."""
+    return bool(PERSIAN.search(next(filter(str.isalpha, text), "")))
 
 
 @register.filter

@@ -10,7 +10,7 @@ from council.domain.minutes.check import faults
 from council.models import Correction, Decision, Meeting, Minutes
 from filing.data_checks import open_findings
 from persian.jalali import today
-from tests.council.editing import clerk
+from tests.council.editing import clerk, send
 from tests.support import build
 from tests.support.close_vote import DECISION, MINUTES, finalise, find_seat, hold_meeting, mark, meeting_url
 from tests.support.forms import submit_form
@@ -190,3 +190,10 @@ def test_word_file_sets_her_words_apart(staff_client, meeting):
         paragraphs = file.read("word/document.xml").decode().split("</w:p>")
 
     assert [FIT in one for one in paragraphs if "A wrong tick." in one] == [False]
+
+
+def test_editor_learns_that_its_form_was_saved(staff_client, meeting):
+    adopt(meeting)
+    mark(staff_client, "Sara", "absent")
+
+    assert f"{meeting_url()}?saved=a1" in send(staff_client, meeting, act="move-confirmed", sent="a1").text

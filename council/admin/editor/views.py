@@ -129,7 +129,8 @@ def act_on(request, board, act):
         with transaction.atomic():
             anchor = perform(act, board=board, posted=request.POST, by=request.user)
     except NoteNeededError:
-        return redirect("admin:council_meeting_finalise", meeting.pk)
+        receipt = {"saved": request.POST["sent"]} if request.POST.get("sent") else {}
+        return redirect(reverse("admin:council_meeting_finalise", args=[meeting.pk], query=receipt))
     except ValidationError as refusal:
         return sent_back(request, board, refusals=refusal.messages)
     if board.refused_decisions:
