@@ -241,9 +241,13 @@
   #entries(data.attachments, last-part == "attachments", (row, _) => [#name(row.name) \ #code(text(size: 6.5pt, fill: muted, "SHA-256 " + row.sha256))])
 ]
 
+// Each paragraph of a drafted note has its own direction.
+#let corrections = data.corrections.map(row => {
+  if "has_paragraphs" in row { (day: row.day, body: row.text.split("\n").map(name).join(linebreak())) } else { row }
+})
 #if data.corrections.len() > 0 [
   == #labels.corrections
-  #entries(data.corrections, last-part == "corrections", (row, body) => [#text(fill: muted, row.day): #body])
+  #entries(corrections, last-part == "corrections", (row, body) => [#text(fill: muted, row.day): #row.at("body", default: body)])
 ]
 
 #let present = data.attendances.filter(row => row.is_present and row.role != "")

@@ -16,6 +16,7 @@ from dues.services.charges import add_charge, joined_on, liable_members, set_mon
 from dues.services.payments import locked_account, may_waive
 from members.models import Firm
 from persian.digits import localised
+from persian.numbers import rial
 
 
 def register_rules() -> None:
@@ -87,9 +88,12 @@ def follow_departure(firm: Firm, by: User, first: dt.date, last: dt.date) -> Ite
             add_charge(schedule=schedule, firm=firm, by=by)
         elif not recalculate(charge, months, by):
             text = _("The unpaid dues for %(year)s were removed.")
-        elif not months:
+        elif not months and locked_account(charge).credit:
             text = _(
                 "The firm owes no dues for %(year)s. Its payments stay on record, as a refund due. If the cluster "
                 "keeps the money, set the firm’s fee under “Dues”."
             )
         yield text % {"year": localised(schedule.year)}
+        if charge and is_typed_fee:
+            text = _("A fee of %(amount)s had been set for this firm. If you undo this, set it again.")
+            yield text % {"amount": rial(charge.amount)}

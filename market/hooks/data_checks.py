@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from django.db.models import F, OuterRef, Q, Subquery
+from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -12,7 +12,8 @@ from filing.models import StateChange
 from market.models import Need, NeedAnswer, ProcurementCase
 from market.models.need import POST
 from market.services.need_cases import contradicts
-from members.models import Firm
+from members.domain.past_standing import active_on
+from members.models import Firm, MembershipGap
 
 
 def finding_about(need: Need, problem: str) -> Finding:
@@ -30,9 +31,11 @@ def won_by_former_members() -> Iterator[Finding]:
     won = NeedAnswer.objects.filter(state=NeedAnswer.State.CHOSEN, need__outcome=Need.Outcome.LOCAL)
     won = won.annotate(membership=Subquery(states.order_by("-at", "-pk").values("new")[:1]))
     problem = _("“%(request)s” is recorded as bought within the cluster, but the winner was not an active member then.")
-    had_left = Q(firm__left_on__lt=F("need__decided_on"))
-    left_later = Q(membership=Firm.State.LEFT, firm__left_on__isnull=False, firm__left_on__gt=F("need__decided_on"))
-    was_inactive = Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT]) & ~left_later
+    day = OuterRef("need__decided_on")
+    gaps = MembershipGap.objects.filter(firm=OuterRef("firm"), left_on__lt=day, rejoined_on__gt=day)
+    had_left = Q(firm__left_on__lt=F("need__decided_on")) | Exists(gaps)
+    was_active = Exists(Firm.objects.filter(active_on(day), pk=OuterRef("firm")))
+    was_inactive = Q(~was_active, membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT])
     for bid in won.filter(had_left | was_inactive).select_related("need"):
         yield finding_about(bid.need, problem)
 

@@ -17,7 +17,7 @@ from market.domain.needs.people import involved_firms
 from market.models import AnswerPartner, Need, NeedAddendum, NeedAnswer, NeedLetters
 from market.models.joint import with_partners
 from market.notifications import needs as notices
-from members.domain.former_members import left_after
+from members.domain.past_standing import active_on
 from members.models import Firm
 from persian.jalali import format_moment, today
 from persian.text import normalise
@@ -197,7 +197,7 @@ def standing_answers(need):
 def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_place="", decided_on=None):
     """What came of a need after its deadline: bought from the firm of ``winner`` (an answer's key), elsewhere, or not.
 
-    Every bid gets its state, and every bidder a message. A bid of a firm that had left by then or is suspended
+    Every bid gets its state, and every bidder a message. A bid of a firm that had left or was suspended that day
     can win, but the purchase is then recorded as made outside the cluster. Raises ValidationError.
     """
     need = lock_need(need)
@@ -208,7 +208,7 @@ def decide_need(*, need, outcome, why, by, winner=None, amount=None, supplier_pl
     refuse_interested(by, answers)
     chosen = check_outcome(outcome, winner, answers)
     if chosen:
-        outcome = Outcome.OUTSIDE if was_non_member(chosen, decided_on) else Outcome.LOCAL
+        outcome = Outcome.OUTSIDE if from_non_members([chosen], decided_on) else Outcome.LOCAL
     need.outcome, need.why = outcome, required_reason(why)
     need.decided_on = check_day(need, decided_on or today())
     need.amount = None if outcome == Outcome.CANCELLED else amount or (chosen.price if chosen else None)
@@ -255,9 +255,11 @@ def check_day(need, day):
     return day
 
 
-def was_non_member(bid, decided_on):
-    """For an undecided bid or its partner."""
-    return bid.is_from_non_member and not left_after(bid.firm, decided_on or today())
+def from_non_members(bids, decided_on):
+    """The keys of the bids, or of their partners, whose firm was not an active member on that day."""
+    firms = Firm.objects.filter(active_on(decided_on or today()), pk__in=[bid.firm_id for bid in bids])
+    active = set(firms.values_list("pk", flat=True))
+    return [bid.pk for bid in bids if bid.firm_id not in active]
 
 
 def settle(answers, chosen, *, by, decided_on=None):
@@ -267,8 +269,7 @@ def settle(answers, chosen, *, by, decided_on=None):
     """
     partners = [partner for answer in answers for partner in answer.joined]
     for model, rows in ((NeedAnswer, answers), (AnswerPartner, partners)):
-        outsiders = [row.pk for row in rows if was_non_member(row, decided_on)]
-        model.objects.filter(pk__in=outsiders).update(former_member=True)
+        model.objects.filter(pk__in=from_non_members(rows, decided_on)).update(former_member=True)
     for state in (Offer.CHOSEN, Offer.NOT_CHOSEN):
         rows = [answer for answer in answers if (answer is chosen) == (state == Offer.CHOSEN)]
         for answer in rows:

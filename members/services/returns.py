@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from core.db.validation import validate
 from council.models import Section
 from filing.services import record_change
-from members.domain.former_members import left_after
+from members.domain.past_standing import was_active_on
 from members.domain.surveys.aggregates import cell_of, measured, moved
 from members.models import Firm, FirmReturn, ReturnRound
 from members.notifications.returns import tell_of_change
@@ -59,7 +59,7 @@ def require_member(firm, year, *, by_staff=False):
 
     Staff may also enter the response of a firm that has left since the year ended.
     """
-    if firm.state != Firm.State.ACTIVE and not (by_staff and left_after(firm, year.end)):
+    if firm.state != Firm.State.ACTIVE and not (by_staff and was_active_on(firm, year.end)):
         raise ValidationError(_("Only active firms can respond to the survey."), code="not_active")
     if firm.active_since > year.end:
         text = _("The firm joined on %(day)s. The %(year)s survey is only for firms that were members that year.")

@@ -8,15 +8,14 @@ from django.utils import timezone
 
 from core.db.pagination import how_many
 from members.domain.capability_tree import below, line_up
-from members.domain.former_members import active_or_left_after
 from members.domain.neighbours import firms_in
+from members.domain.past_standing import active_on
 from members.domain.recipients import Audience, Topic, audience_of
 from members.models import Capability, Firm, NetworkMember
 from notices.models import Notice, NoticeReply, NoticeStop
 from persian.jalali import today
 
 NEWS_STAY = dt.timedelta(days=30)  # how long undated notices are shown
-LEFT_SINCE = Q(firm__left_on__gt=F("notice__held_on"))  # of a reply: its firm left only after the gathering
 
 
 def firms_for(notice: Notice) -> QuerySet[Firm]:
@@ -59,14 +58,22 @@ def counted_replies(notice: Notice) -> QuerySet[NoticeReply]:
     """Replies of eligible firms. Recorded attendance and a completed purchase stay as they were."""
     if notice.bought_on:
         return notice.replies.filter(is_left_out=False)
-    return notice.replies.filter(Q(firm__in=eligible_firms(notice).values("pk")) | Q(came__isnull=False) | LEFT_SINCE)
+    return notice.replies.filter(
+        Q(firm__in=eligible_firms(notice).values("pk")) | Q(came__isnull=False) | may_have_come()
+    )
+
+
+def may_have_come() -> Q:
+    """Replies to a past gathering, unless the firm had left the cluster by then."""
+    was_member = Q(firm__state__in=Firm.MEMBER_STATES) | Q(firm__left_on__gt=F("notice__held_on"))
+    return Q(was_member, notice__held_on__lt=today())
 
 
 def buyers_on(notice: Notice, day: dt.date) -> QuerySet[Firm]:
     """The firms that could take part in a joint purchase on that day."""
     network = notice.to_network_id
     members = NetworkMember.objects.in_force(day).filter(Q(network=network) | Q(network__part_of=network))
-    return Firm.objects.filter(active_or_left_after(day), Q(pk__in=members.values("firm")) | Q(pk=notice.from_firm_id))
+    return Firm.objects.filter(active_on(day), Q(pk__in=members.values("firm")) | Q(pk=notice.from_firm_id))
 
 
 def number_coming() -> Subquery:
@@ -76,7 +83,7 @@ def number_coming() -> Subquery:
     in_circle = (
         Q(notice__to_network=None) | Q(firm=F("notice__from_firm")) | Exists(members.filter(firm=OuterRef("firm")))
     )
-    today_counted = (Q(firm__state=Firm.State.ACTIVE) & in_circle) | Q(came__isnull=False) | LEFT_SINCE
+    today_counted = (Q(firm__state=Firm.State.ACTIVE) & in_circle) | Q(came__isnull=False) | may_have_come()
     counted = (Q(notice__bought_on=None) & today_counted) | Q(notice__bought_on__isnull=False, is_left_out=False)
     found: Subquery = how_many(NoticeReply.objects.filter(counted, notice=OuterRef("pk"), is_coming=True))
     return found

@@ -21,7 +21,7 @@ from notices.domain.states import closed_because, is_current, is_to_come, may_re
 from notices.models import Notice, NoticeReply, NoticeStop
 from notices.notifications import letters, sending
 from persian.digits import localised
-from persian.jalali import today
+from persian.jalali import today, year_of
 from post.models import Message
 from post.outcome import Outcome
 from post.services import written
@@ -58,8 +58,8 @@ def send_notice(*, notice: Notice, by: User) -> Notice:
 
 def require_unrecorded(notice: Notice) -> None:
     same = {name: getattr(notice, name) for name in ("held_on", "starts_at", "place", "title", "state")}
-    if Notice.objects.filter(**same).exists():
-        raise ValidationError({"title": _("This gathering is already recorded, with the same date, time and place.")})
+    if Notice.objects.filter(**{name: value for name, value in same.items() if value}).exists():
+        raise ValidationError({"title": _("This gathering is already recorded, with the same title and date.")})
 
 
 def require_day_to_come(notice: Notice) -> None:
@@ -178,6 +178,9 @@ def correct_past(notice: Notice, changes: Mapping[str, Any], by: User) -> None:
         setattr(notice, name, value)
     if not may_record_past(notice, by):
         raise ValidationError({"held_on": _("Enter a past date. For a coming gathering, send a new invitation.")})
+    if "held_on" in changes and notice.plan and year_of(changes["held_on"]) != notice.plan.year.year:
+        text = _("Its action plan belongs to another year. First remove the plan under “Record attendance”.")
+        raise ValidationError({"held_on": text})
     notice.full_clean()
     notice.row_version += 1
     notice.told_at = notice.changed_at = timezone.now()

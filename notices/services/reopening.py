@@ -9,7 +9,7 @@ from accounts.models import User
 from core.refusals import require_reason
 from filing.services import move_row, record_change
 from notices.domain.states import is_current
-from notices.models import Notice
+from notices.models import SEND, Notice
 from notices.notifications import letters, message_kinds, sending
 from notices.services import AT_A_TIME, lock_notice, others_in
 from notices.services.buying import BOUGHT
@@ -25,7 +25,8 @@ def reopen_notice(*, notice: Notice, why: str, by: User) -> Outcome:
     if not (notice.is_cancelled or notice.bought_on):
         raise ValidationError(_("This is already open."), code="open")
     why = require_reason(why)
-    if notice.is_asker_inactive:
+    is_office_correction = notice.bought_on and by.has_perm(SEND)
+    if notice.is_asker_inactive and not is_office_correction:
         raise ValidationError(_("The firm that proposed this purchase is no longer an active member."), code="inactive")
     messages_about(notice, [message_kinds.CANCELLATION, message_kinds.PURCHASE]).drop(Message.DropReason.SUPERSEDED)
     notice.changed_at = timezone.now()

@@ -15,7 +15,7 @@ from django.db.models.functions import Cast, Coalesce, Round
 from actionplans.registries.measures import Measure
 from core.db.pagination import how_many
 from council.models.cluster import in_language
-from members.domain.former_members import members_as_of
+from members.domain.past_standing import members_as_of
 from members.domain.surveys.aggregates import GROWING, LEAST_FIRMS, LEAST_TOTAL
 from members.domain.surveys.aggregates import MEASURES as SURVEY_MEASURES
 from members.domain.surveys.snapshots import snapshot_of

@@ -88,3 +88,11 @@ def test_imported_advance_is_labelled(staff_client, line):
     Wizard(staff_client, "payments", rows).accept()
 
     assert history(line).count(LABEL) == 1
+
+
+def test_earlier_page_explains_the_excess(line, staff):
+    pay_line(funding=line, amount=600, paid_on=APPROVED, by=staff)
+    page = f"/en/progress/1403/plans/{line.plan.number}/"
+
+    assert "Includes advances" in open_public(f"{page}?as_of=1403-04-31").text
+    assert "Includes advances" not in open_public(page).text

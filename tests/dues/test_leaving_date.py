@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from dues import services
 from dues.models import Charge
-from members.domain.former_members import members_as_of
+from members.domain.past_standing import members_as_of
 from members.models import Firm, FirmReturn
-from members.services import corrections, leaving, merging, rejoining
+from members.services import corrections, leaving, merging, rejoining, review
 from persian.jalali import to_gregorian, today, year_bounds
 from post.models import Message
 from reports.domain.results.memberships import Memberships
@@ -68,9 +68,26 @@ def test_counts_and_dues_follow_the_day(staff_client, firm):
 def test_typed_fee_goes_too(staff_client, firm, charge, staff):
     services.change_charge(charge=charge, amount=500, reason="Discount", by=staff)
 
-    leave(staff_client, firm)
+    assert "A fee of 500 rials had been set" in leave(staff_client, firm).text
+    assert fees() == {}
+
+
+def test_leaving_at_nowruz(staff_client, firm):
+    leave(staff_client, firm, "1404/01/01")
 
     assert fees() == {}
+    assert not is_member_in(1404, firm)
+
+
+def test_standing_of_each_day(firm, staff, go_to):
+    suspend = review.suspend_firm
+    steps = [suspend, review.resume_firm, suspend, leaving.leave_cluster, rejoining.rejoin_firm]
+    expected = [1, 0, 1, 0, 0, 1]
+    for month, step in enumerate(steps, 2):
+        go_to(month, 1)
+        step(firm=firm, by=staff, reason="Decided")
+        days = [to_gregorian(1404, earlier + 1, 1) for earlier in range(month)]
+        assert [members_as_of(day).count() for day in days] == expected[:month]
 
 
 def test_paid_fee_becomes_a_refund(staff_client, firm, charge, staff):

@@ -11,7 +11,6 @@ from members.services.leaving import leave_cluster
 from notices import services
 from notices.domain.audience import notices_for
 from notices.models import Notice
-from notices.services.buying import note_purchase
 from notices.views.desk.staff_list import listed_notices
 from persian.jalali import today
 from post.models import Message
@@ -112,15 +111,35 @@ def test_reply_counts_if_the_firm_left_later(firm, staff, days_ago, count):
     assert services.coming(notice).count() == listed_notices(staff).get().firms == count
 
 
-def test_purchase_counts_the_firms_of_its_day(firm, staff):
+def test_purchase_counts_the_firms_of_its_day(staff_client, firm, staff):
     build_joint.network(firm)
     NetworkMember.objects.update(joined_on=build_firms.LONG_AGO, left_on=today() - DAY)
     call = Notice.objects.create(
-        by=staff, title="Wool", text="Wool", unit="kg", to_network=Network.objects.get(), last_day=today() - 9 * DAY
+        by=staff,
+        from_firm=build_firms.firm(state="left"),
+        title="Wool",
+        text="Wool",
+        unit="kg",
+        to_network=Network.objects.get(),
+        last_day=today() - 9 * DAY,
     )
     call.replies.create(firm=firm, is_coming=True, amount=5)
     leave_cluster(firm=firm, by=staff)
 
-    note_purchase(notice=call, bought="Wool", bought_on=today() - 7 * DAY, price=None, by=staff)
+    submit(staff_client, "buying", call, bought="Wool", bought_on=today() - 7 * DAY).accepted()
 
     assert reached(today() - 7 * DAY) == 1
+    submit(staff_client, "reopen", call, why="Wrong date").accepted()
+
+
+def test_past_form_invites_nobody_by_mistake(staff_client):
+    for day in ("", today()):
+        values = {"title": "Fair", "text": "Fair", "held_on": day}
+        page = submit_form(staff_client, reverse("notices:new", query={"past": 1}), values)
+        assert "held_on" in page.response.context["form"].errors
+
+
+def test_date_stays_in_the_plans_year(staff_client, gathering):
+    Notice.objects.update(held_on=build.APPROVAL_DAY, plan=build.plan())
+
+    assert "another year" in submit(staff_client, "correct", gathering, held_on=today() - DAY).text

@@ -15,7 +15,7 @@ from tests.support.succession import open_page
 from tests.trainings import build_trainings
 from trainings.models import Learner
 from trainings.services.enrolling import enrol_person
-from trainings.services.places import withdraw
+from trainings.services.places import promote, withdraw
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 DAY = dt.timedelta(days=1)
@@ -105,12 +105,11 @@ def test_second_upload_adds_nobody(staff_client, course):
     upload(staff_client, ALI, SARA).write()
     first = learners(course)
     Learner.objects.filter(full_name=SARA).update(email="sara@example.org")
-    withdraw(enrolment=course.enrolments.get(learner=first[0]))
     elsewhere(ALI)
 
     upload(staff_client, SARA, "علي رضا كريمي").write()
 
-    assert learners(course) == first[::-1]
+    assert learners(course) == first
     assert not course.enrolments.exclude(firm=None).exists()
 
 
@@ -175,7 +174,10 @@ def test_past_course_takes_who_came(staff_client, past_course, staff):
     upload(staff_client, ALI, [SARA, "sara@example.org", code], ["Mina", "", code]).write()
     page = enrol(staff_client, past_course, "Omid", contact="omid@example.org", firm=code).accepted()
 
-    assert past_course.enrolments.filter(firm=firm).count() == 3
+    promote(enrolment=build_trainings.enrolment(past_course, state="waiting", firm=firm), by=staff)
+    withdraw(enrolment=past_course.enrolments.get(learner__full_name=SARA), by=staff)
+
+    assert past_course.enrolments.filter(firm=firm, state="confirmed").count() == 3
     assert "tell them yourself" not in page.text
     assert not Message.objects.exists()
 
@@ -186,3 +188,19 @@ def test_firm_that_had_left_sent_nobody(past_course, staff):
 
     with pytest.raises(ValidationError, match="not an active member"):
         enrol_person(course=past_course, full_name=ALI, firm=step.firm, door="staff")
+
+
+def test_wrong_yes_can_be_answered_again(staff_client, course):
+    stranger = elsewhere("آرش مؤمنی")
+    upload(staff_client, "ارش مومنی").choose(str(stranger.pk)).write()
+    withdraw(enrolment=course.enrolments.get())
+
+    upload(staff_client, "ارش مومنی", SARA).choose("no").write()
+
+    assert [one.full_name for one in learners(course)] == ["ارش مومنی", SARA]
+
+
+def test_landline_is_left_out(staff_client, course):
+    Wizard(staff_client, "people", [["Full name", "Mobile"], [ALI, "06133334444"]]).write()
+
+    assert Learner.objects.get().address == ""

@@ -22,7 +22,7 @@ from trainings.services import places, undo
 from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_by_name, enrol_person
-from trainings.services.enrolment_rules import has_ended
+from trainings.services.enrolment_rules import has_begun, has_ended
 from trainings.services.offers import is_for_all
 from trainings.services.withdrawals import has_fee_choice
 
@@ -53,6 +53,8 @@ def people_actions(request, course):
     is_held = course.state in (Course.State.OPEN, Course.State.RUNNING)
     action = partial(Action, permission=ENROL, is_offered=is_held, in_menu=False)
     label, notes = _("Enrol a person"), [_("A name is enough. Enter the firm only if you know it.")]
+    if course.eligibility == Course.Eligibility.MEMBERS and not has_begun(course):
+        notes = [_("This course is for members only, so enter the firm too.")]
     if is_held and not free_places(course):
         label, is_full = _("Add to the waiting list"), course.taken >= course.seats
         notes.insert(0, _("The course is full.") if is_full else _("Others are already waiting for a place."))

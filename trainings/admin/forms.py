@@ -14,12 +14,12 @@ from accounts.forms.sign_in_fields import AnyAddressField
 from core.forms.reasons import reason_form
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
-from members.domain.former_members import active_or_left_after
 from members.domain.matching import match_key
+from members.domain.past_standing import active_now_or_on
 from members.models import Firm
 from persian.digits import to_latin
 from persian.forms import JalaliDateField, LocalTimeField, NormalisedCharField
-from persian.jalali import format_day, today
+from persian.jalali import format_day
 from persian.numbers import number
 from persian.text import normalise
 from post.outcome import if_all_sent_lazy
@@ -169,13 +169,13 @@ CancelForm = reason_form(
 class FirmField(forms.CharField):
     """An active firm by its tracking code or its name in any spelling; part of the name, when only one has it."""
 
-    member_on = None  # a firm that left after this day is found too
+    member_on = None  # a firm that was active on this day is found too
 
     def clean(self, value):
         text = normalise(super().clean(value) or "", one_line=True)
         if not text:
             return None
-        key, firms = match_key(text), Firm.objects.filter(active_or_left_after(self.member_on or today()))
+        key, firms = match_key(text), Firm.objects.filter(active_now_or_on(self.member_on))
         known = firms.filter(Q(tracking_code=to_latin(text).upper()) | Q(match_key=key))[:MOST_NAMED]
         found = list(known or firms.filter(match_key__contains=key)[:MOST_NAMED])
         if not found:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from django.db.models import Value
+from django.db.models import Func, Value
 from django.db.models.functions import Lower, Replace
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
@@ -12,6 +12,8 @@ from django.utils.translation import gettext as _
 from persian.direction import isolate
 from persian.text import ZWNJ, normalise, search_key
 from trainings.models import Course, Enrolment, Learner
+
+FOLDED = {" ": "", ZWNJ: "", "آ": "ا", "أ": "ا", "ؤ": "و", "ئ": "ی", "ة": "ه"}  # ``name_key``, as far as SQL needs it
 
 
 @dataclass(frozen=True)
@@ -40,14 +42,17 @@ def name_key(name: str) -> str:
 
 def find_namesakes(course: Course, names: Iterable[str]) -> dict[str, list[Namesake]]:
     """By ``name_key``, with everyone in the course. Those who hold a place there come first. Two queries."""
-    wanted = {normalise(name).replace(" ", "").replace(ZWNJ, "").lower() for name in names}
-    joined_name = Lower(Replace(Replace("full_name", Value(" ")), Value(ZWNJ)))
+    wanted = {normalise(name).lower().translate(str.maketrans(FOLDED)) for name in names}
+    joined_name: Func = Lower("full_name")
+    for letter, plain in FOLDED.items():
+        joined_name = Replace(joined_name, Value(letter), Value(plain))
     learners = Learner.objects.alias(joined_name=joined_name).filter(joined_name__in=wanted)
     rows = Enrolment.objects.select_related("learner", "course", "firm").order_by("pk")
     newest = {row.learner_id: row for row in (*rows.filter(learner__in=learners), *rows.filter(course=course))}
     found = defaultdict(list)
     for row in sorted(newest.values(), key=lambda row: (row.course_id != course.pk, row.state in Enrolment.OVER)):
-        found[name_key(row.learner.full_name)].append(Namesake(row, row.course_id == course.pk))
+        is_enrolled = row.course_id == course.pk and row.state not in Enrolment.OVER
+        found[name_key(row.learner.full_name)].append(Namesake(row, is_enrolled))
     return found
 
 
@@ -60,7 +65,7 @@ def new_learner(full_name: str) -> Learner:
 
 def duplicate_warning(namesakes: Iterable[Namesake]) -> str:
     """For someone with contact details or a firm, who may already be in the course by name alone; or empty."""
-    enrolled = (one.enrolment for one in namesakes if one.is_in_course and one.enrolment.state not in Enrolment.OVER)
+    enrolled = (one.enrolment for one in namesakes if one.is_in_course)
     if all(row.firm_id or row.learner.addresses for row in enrolled):
         return ""
     return _(

@@ -21,7 +21,7 @@ ONE_BY_ONE = "each"
 
 @dataclass(frozen=True)
 class Doubt:
-    """A row whose name is also in the row ``twin``, or belongs to ``known`` learners of other courses."""
+    """A row whose name is also in the row ``twin``, or belongs to ``known`` learners who are not in the course."""
 
     person: Person
     twin: Person | None
@@ -95,7 +95,7 @@ def find_doubts(people: list[Person], course: Course) -> list[Doubt]:
 def ask_about_all(doubts: list[Doubt], checked: Checked, answers: Answers) -> str:
     choices = {YES: _("Yes, all of them"), NO: _("No, none of them"), ONE_BY_ONE: _("Let me answer for each")}
     names = _("; ").join(map(str, doubts[:MOST_ASKED])) + (" …" if len(doubts) > MOST_ASKED else "")
-    text = _("%(count)s names are also in another course or another row: %(names)s")
+    text = _("%(count)s names are already on record or appear twice: %(names)s")
     hint = text % {"count": localised(len(doubts)), "names": names}
     return ask(
         Missing(name_of(doubts), _("Are these the same people?"), tuple(choices.items()), hint), checked, answers

@@ -17,18 +17,18 @@ from django.views.decorators.http import require_safe
 from accounts.domain.current_user import signed_in_user
 from accounts.models import User, canonical_address
 from core.admin.pages import read_or_write
-from members.domain.former_members import active_or_left_after
+from members.domain.past_standing import active_now_or_on
 from members.importing.sending import file_response
 from members.models import Firm
 from members.registries.lists import ENDINGS
+from persian.contacts import read_phone
 from persian.digits import localised
 from persian.direction import contact
 from persian.identifiers import canonical_code
-from persian.jalali import today
 from persian.names import is_same_name
 from persian.wording import gettext as _
 from persian.wording import pgettext, released
-from spreadsheets.importing.contacts import optional_contact
+from spreadsheets.importing.contacts import optional_contact, usable_by
 from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing, Written
 from spreadsheets.importing.wizard import import_steps
@@ -133,9 +133,15 @@ def address_of(line: Line, columns: list[str]) -> str:
                 line.skip(text % {"head": line.head(other)})
         return address
     salvaged = next(filter(None, (optional_contact(line, name, canonical_address) for name in columns)), "")
+    errors = [(name, error) for name, error in errors if not is_landline(line, name)]
     if errors and not salvaged and not line.has("firm_code"):  # without a firm, the address identifies the person
         line.refuse(errors[0][0], *errors[0][1].messages)
     return salvaged
+
+
+def is_landline(line: Line, column: str) -> bool:
+    """For a cell that is no mobile number. Unlike a mistyped address, it is simply left out."""
+    return usable_by(read_phone)(line.cell(column))
 
 
 def find_firms(people: list[Person], course: Course) -> None:
@@ -143,7 +149,7 @@ def find_firms(people: list[Person], course: Course) -> None:
     wanted = {one.code for one in people if one.code}
     named = Q(tracking_code__in=wanted | {dashed(code) for code in wanted}) | Q(national_id__in=wanted)
     of_course = Q(pk__in=course.enrolments.filter(firm__isnull=False).values("firm_id"))
-    was_member = active_or_left_after(course.starts_on or today())
+    was_member = active_now_or_on(course.starts_on)
     firms = list(Firm.objects.filter(named, was_member | of_course)) if wanted else []
     firms.sort(key=lambda firm: firm.state == Firm.State.ACTIVE)
     found = {firm.national_id: firm for firm in firms if firm.national_id}

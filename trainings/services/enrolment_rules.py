@@ -5,7 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from members.domain.former_members import left_after
+from members.domain.past_standing import was_active_on
 from members.models import Firm
 from persian.digits import localised
 from persian.jalali import format_day, today
@@ -20,6 +20,14 @@ class EnrolmentRefused(ValidationError):  # noqa: N818  (what happened, not a fa
 
 def has_ended(course: Course) -> bool:
     return course.ends_on is not None and course.ends_on < today()
+
+
+def has_begun(course: Course) -> bool:
+    return course.state == Course.State.RUNNING or has_ended(course)
+
+
+def may_send(course: Any, firm: Firm) -> bool:
+    return firm.state == Firm.State.ACTIVE or (has_begun(course) and was_active_on(firm, course.starts_on))
 
 
 def require_registration(course: Any, door: str) -> None:
@@ -59,13 +67,12 @@ def require_firm(course: Any, firm: Firm | None, *, besides: int = 0) -> None:
 
     Once a course has begun only staff enrol, and they record who came: the firm may be unknown, or have left since.
     """
-    has_begun = course.state == Course.State.RUNNING or has_ended(course)
     if firm is None:
-        if course.eligibility == Course.Eligibility.MEMBERS and not has_begun:
+        if course.eligibility == Course.Eligibility.MEMBERS and not has_begun(course):
             text = _("This course is for staff of member firms. Your firm can enrol you from its account.")
             raise EnrolmentRefused(text, code="members")
         return
-    if firm.state != Firm.State.ACTIVE and not (has_begun and left_after(firm, course.starts_on)):
+    if not may_send(course, firm):
         raise refused_firm(firm)
     if course.firm_quota is None or has_ended(course):
         return

@@ -16,7 +16,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from filing.services import record_change
-from members.models import Firm
 from persian.digits import localised
 from persian.jalali import today
 from post.tasks.failed_jobs import do_each
@@ -26,6 +25,8 @@ from trainings.notifications.places import LEFT, OPEN, tell, tell_many
 from trainings.services.enrolment_rules import (  # noqa: F401  (released names)
     DOORS_OF_THE_HOUSE,
     EnrolmentRefused,
+    has_ended,
+    may_send,
     refused_firm,
     refused_quota,
     require_firm,
@@ -59,7 +60,7 @@ def enrol(*, course, learner, door, by=None, firm=None):
     require_registration(course, door)
     require_new(course, learner)
     require_firm(course, firm)
-    if course.ends_on < today():  # the person was there, whatever the capacity and the waiting list
+    if has_ended(course):  # the person was there, whatever the capacity and the waiting list
         has_place = take_place(course) or add_place(course, by)
     else:
         has_place = not course.enrolments.waiting().eligible().exists() and take_place(course)
@@ -77,7 +78,7 @@ def enrol(*, course, learner, door, by=None, firm=None):
     enrolment.save(force_insert=True)
     carry_over(course, [enrolment])
     record_change(enrolment, by=by, old="", new=enrolment.state)
-    if course.ends_on >= today():
+    if not has_ended(course):
         tell(enrolment, OPEN if enrolment.state == State.WAITING and is_for_all(course, now) else "")
     return enrolment
 
@@ -98,7 +99,8 @@ def withdraw(*, enrolment, by=None, why="", fee_stands=None):
     require_no_certificate(enrolment.course, enrolment)
     let_fee_stand(enrolment, fee_stands)
     end(enrolment, State.WITHDRAWN, by=by, why=why)
-    tell(enrolment, LEFT if waited else "")
+    if enrolment.agreed_fee or not has_ended(enrolment.course):  # money may still be due
+        tell(enrolment, LEFT if waited else "")
     settle_course(enrolment.course, timezone.now())
     return enrolment
 
@@ -206,7 +208,8 @@ def promote(*, enrolment, by, adds_place=False):
         )
         raise EnrolmentRefused(text, code="full")
     move(enrolment, State.CONFIRMED, by=by, why="out of turn")
-    tell(enrolment)
+    if not has_ended(course):
+        tell(enrolment)
     return enrolment
 
 
@@ -300,7 +303,7 @@ def end_call(course):
 
 def is_eligible(enrolment):
     """Somebody of a firm that is no member any more does not hold up the others."""
-    return enrolment.firm_id is None or enrolment.firm.state == Firm.State.ACTIVE
+    return enrolment.firm_id is None or may_send(enrolment.course, enrolment.firm)
 
 
 def take_place(course):

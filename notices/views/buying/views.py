@@ -23,7 +23,7 @@ from members.models import Firm
 from notices import services
 from notices.domain.senders import buyers_of
 from notices.domain.states import closed_because, is_current
-from notices.models import Notice
+from notices.models import SEND, Notice
 from notices.services.buying import ask_to_buy, is_over, note_and_tell
 from notices.views.buying.forms import BoughtForm, CallForm
 from notices.views.desk.forms import CancelForm
@@ -76,7 +76,7 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
     notice = get_object_or_404(rows.select_related("from_firm", "from_network", "to_network"), pk=pk)
     is_open = not notice.bought_on and not notice.is_cancelled
     is_paused = is_open and notice.is_asker_inactive
-    shows_names = is_over(notice) and not is_paused
+    shows_names = is_over(notice) and (not is_paused or request.user.has_perm(SEND))
     data = request.POST or None
     bought = BoughtForm(data if "bought" in request.POST else None) if is_open and shows_names else None
     cancel = CancelForm(data if "why" in request.POST else None) if is_open else None

@@ -96,6 +96,29 @@ class NoticeForm(forms.ModelForm):
         return data
 
 
+class PastGatheringForm(NoticeForm):
+    """A missing or future date must not turn it into a message to every member."""
+
+    helper = laid_out(
+        Group(
+            "title", "held_on", "starts_at", "ends_at", "place", "text", "plan", "sender", "audience",
+            English("title_en", "text_en", "place_en"),
+            title=gettext_lazy("Gathering"),
+        ),
+    )  # fmt: skip
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["held_on"].required = True
+        self.fields["text"].label = _("Description")
+        del self.fields["website"], self.fields["last_day"]
+
+    def clean_held_on(self) -> Any:
+        if self.cleaned_data["held_on"] >= today():
+            raise forms.ValidationError(_("Enter a past date. For a coming gathering, send a new invitation."))
+        return self.cleaned_data["held_on"]
+
+
 def circles() -> list[Any]:
     """Audience choices: all members, then sectors, networks and capabilities by their names. Three queries."""
     found: list[Any] = [(ALL, _("All members"))]

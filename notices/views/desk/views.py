@@ -32,8 +32,8 @@ from notices import services
 from notices.domain.audience import counted_replies
 from notices.domain.senders import senders_of
 from notices.domain.states import is_current, may_record_past
-from notices.models import READ, Notice, own_senders
-from notices.views.desk.forms import CancelForm, DoorForm, NoticeForm, WithdrawForm
+from notices.models import READ, SEND, Notice, own_senders
+from notices.views.desk.forms import CancelForm, DoorForm, NoticeForm, PastGatheringForm, WithdrawForm
 from notices.views.desk.reporting import reach_context, report, report_new
 from notices.views.desk.sheet import sheet_pdf
 from notices.views.desk.staff_list import NoticeList, listed_notices
@@ -83,14 +83,17 @@ def notice_new(request: Any) -> HttpResponse:
     """Preview a notice with its number of recipients, then send it."""
     if not request.senders:
         raise PermissionDenied
-    form = NoticeForm(request.POST or None, senders=request.senders, user=request.user)
+    is_past = "past" in request.GET and request.user.has_perm(SEND)
+    form_class = PastGatheringForm if is_past else NoticeForm
+    form = form_class(request.POST or None, senders=request.senders, user=request.user)
     is_ready = request.method == "POST" and form.is_valid()
     if is_ready and "send" in request.POST:
         with refusal_in(form, at_fields=True):
             notice = send_once(request, partial(services.send_notice, notice=form.instance))
             report_new(request, notice)
             return redirect("notices:notice", notice.pk)
-    context = {"form": form, "key": request.POST.get("key") or uuid.uuid4().hex}
+    title = _("Record a past gathering") if is_past else _("New message")
+    context = {"form": form, "title": title, "key": request.POST.get("key") or uuid.uuid4().hex}
     if is_ready and not form.errors:
         context |= {"notice": form.instance} | reach_context(request.user, form.instance)
     return show(request, "new", status=REFUSED if request.method == "POST" and form.errors else 200, **context)

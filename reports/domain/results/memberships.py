@@ -30,8 +30,8 @@ class Memberships:
         If nobody had joined by then, the members are unknown: the contacted ones alone would always make 100%.
         """
         firms, endings, gaps = self._rows
-        left_later = {firm for firm, day in endings if day >= first}
-        away = {firm for firm, left_on, rejoined_on in gaps if left_on < first and rejoined_on > last}
+        left_later = {firm for firm, day in endings if day > first}
+        away = {firm for firm, left_on, rejoined_on in gaps if left_on <= first and rejoined_on > last}
         members = {
             pk: is_sample
             for pk, state, since, is_sample in firms

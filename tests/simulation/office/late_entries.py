@@ -42,7 +42,7 @@ class LateEntries(Simulation):
         self.people = 0
 
     def past_day(self):
-        return NOWRUZ + dt.timedelta(days=self.pick([-21, -15, -1, 1, 14]))
+        return NOWRUZ + dt.timedelta(days=self.pick([-21, -1, 0, 1, 14]))
 
     def submit(self, address, **values):
         self.note(f"{address} {values}")
@@ -110,7 +110,7 @@ class LateEntries(Simulation):
     @invariant(every=1)
     def figures_follow_the_days(self):
         for year in YEARS:
-            members = {firm.pk for firm in self.firms if year_of(self.left.get(firm, self.today)) >= year}
+            members = {firm.pk for firm in self.firms if self.left.get(firm, self.today) > year_bounds(year)[0]}
             reached = {firm.pk for day, firm in self.gatherings.values() if year_of(day) == year}
             fees = Charge.objects.filter(schedule__year=year, amount__gt=0).values_list("firm", "amount")
             assert set(Memberships().between(*year_bounds(year), frozenset())) == members

@@ -1,0 +1,40 @@
+"""Whether a firm was an active member on the day of an event, whatever it is today."""
+
+import datetime as dt
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from core.db.subqueries import one_query_deeper
+from members.models import Firm, FirmReview, MembershipGap
+
+Act = FirmReview.Act
+ENDS_SUSPENSION = (Act.RESUMED, Act.REJOINED, Act.APPROVED, Act.MERGED)
+
+
+def active_on(day: Any) -> Q:
+    """Neither away nor suspended on ``day``, a date or an expression.
+
+    It ignores the joining date, which is often just the day on which the firm was entered.
+    """
+    inner = one_query_deeper(day)
+    suspensions = FirmReview.objects.filter(act=Act.SUSPENDED)
+    later_steps = FirmReview.objects.filter(firm=OuterRef("firm"), pk__gt=OuterRef("pk"))
+    is_lifted = Exists(later_steps.filter(act__in=ENDS_SUSPENSION, at__date__lte=one_query_deeper(inner)))
+    was_suspended = Q(pk__in=suspensions.filter(~is_lifted, at__date__lte=inner).values("firm"))
+    was_away = Q(pk__in=MembershipGap.objects.filter(left_on__lte=inner, rejoined_on__gt=inner).values("firm"))
+    suspended_since = Q(state=Firm.State.SUSPENDED, pk__in=suspensions.filter(at__date__gt=inner).values("firm"))
+    return (Q(state=Firm.State.ACTIVE) | Q(left_on__gt=day) | suspended_since) & ~was_suspended & ~was_away
+
+
+def active_now_or_on(day: dt.date | None) -> Q:
+    return Q(state=Firm.State.ACTIVE) | (active_on(day) if day else Q())
+
+
+def was_active_on(firm: Firm, day: dt.date) -> bool:
+    """False for an erased producer, about whom nothing new is recorded."""
+    return not firm.is_erased and Firm.objects.filter(active_on(day), pk=firm.pk).exists()
+
+
+def members_as_of(day: Any) -> QuerySet[Firm]:
+    return Firm.objects.filter(active_on(day), active_since__lte=day)
