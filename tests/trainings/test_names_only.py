@@ -174,6 +174,7 @@ def test_past_course_takes_who_came(staff_client, past_course, staff):
     upload(staff_client, ALI, [SARA, "sara@example.org", code], ["Mina", "", code]).write()
     page = enrol(staff_client, past_course, "Omid", contact="omid@example.org", firm=code).accepted()
 
+    past_course.refresh_from_db()
     promote(enrolment=build_trainings.enrolment(past_course, state="waiting", firm=firm), by=staff)
     withdraw(enrolment=past_course.enrolments.get(learner__full_name=SARA), by=staff)
 
