@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from persian.digits import localised
 from persian.direction import isolate
 from spreadsheets.importing.findings import place_of
-from spreadsheets.importing.rows import MOST_ASKED
+from spreadsheets.importing.rows import MOST_ASKED, ROW_ANSWER
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from trainings.domain.namesakes import Namesake, duplicate_warning, find_namesakes, name_key, new_learner
 from trainings.importing.person import Person
@@ -115,7 +115,7 @@ def answer_for(doubt: Doubt, for_all: str, checked: Checked, answers: Answers) -
 
 def name_of(doubts: list[Doubt]) -> str:
     """A question's name, so that its answer holds only for the people that it showed."""
-    return "same-" + hashlib.sha256("".join(doubt.key for doubt in doubts).encode()).hexdigest()[:16]
+    return ROW_ANSWER + hashlib.sha256("".join(doubt.key for doubt in doubts).encode()).hexdigest()[:16]
 
 
 def ask(question: Missing, checked: Checked, answers: Answers) -> str:
