@@ -6,11 +6,12 @@ from django.db.models import F, Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from actionplans.admin.editing.workspace import council_can_amend
+from actionplans.admin.editing.workspace import last_day, open_meetings
 from actionplans.hooks.data_checks import EDIT, plan_finding
 from actionplans.models import ActionPlan, Indicator
 from council.models import ProgramYear
 from filing.data_checks import DataCheck, Finding, register
+from persian.jalali import today
 from persian.numbers import number
 
 
@@ -33,7 +34,8 @@ def is_amendable(plan: ActionPlan) -> bool:
     """Whether a council decision or the correction of a paper entry can still change the plan."""
     if plan.year.state == ProgramYear.State.CLOSED or not plan.is_in_progress:
         return False
-    return bool(plan.approved_by and plan.approved_by.paper) or council_can_amend(plan)
+    can_meet = today() <= last_day(plan) or open_meetings(plan).exists()
+    return bool(plan.approved_by and plan.approved_by.paper) or can_meet
 
 
 def register_checks() -> None:

@@ -12,7 +12,6 @@ from filing.models import StateChange
 from market.models import Need, NeedAnswer, ProcurementCase
 from market.models.need import POST
 from market.services.need_cases import contradicts
-from members.domain.past_standing import active_on
 from members.models import Firm, MembershipGap
 
 
@@ -27,6 +26,7 @@ def won_by_former_members() -> Iterator[Finding]:
         object_key=OuterRef("firm__tracking_code"),
         new__in=Firm.State.values,
         at__lte=OuterRef("need__changed_at"),
+        at__date__lte=OuterRef("need__decided_on"),
     )
     won = NeedAnswer.objects.filter(state=NeedAnswer.State.CHOSEN, need__outcome=Need.Outcome.LOCAL)
     won = won.annotate(membership=Subquery(states.order_by("-at", "-pk").values("new")[:1]))
@@ -34,8 +34,7 @@ def won_by_former_members() -> Iterator[Finding]:
     day = OuterRef("need__decided_on")
     gaps = MembershipGap.objects.filter(firm=OuterRef("firm"), left_on__lt=day, rejoined_on__gt=day)
     had_left = Q(firm__left_on__lt=F("need__decided_on")) | Exists(gaps)
-    was_active = Exists(Firm.objects.filter(active_on(day), pk=OuterRef("firm")))
-    was_inactive = Q(~was_active, membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT])
+    was_inactive = Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT])
     for bid in won.filter(had_left | was_inactive).select_related("need"):
         yield finding_about(bid.need, problem)
 

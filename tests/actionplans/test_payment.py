@@ -77,12 +77,12 @@ def test_a_payment_of_tomorrow_is_refused(facilitator):
         }
 
 
-def test_a_payment_before_the_decision_is_refused(facilitator):
+def test_a_payment_before_the_year_is_refused(facilitator):
     funding = build_money.approved_funding()
     pay(funding, 1, facilitator, build.APPROVAL_DAY)
 
-    assert refused(funding, 1, facilitator, build.APPROVAL_DAY - dt.timedelta(days=1)) == {
-        "paid_on": ["The payment cannot be earlier than the decision, dated 15 May 2024."]
+    assert refused(funding, 1, facilitator, dt.date(2024, 3, 19)) == {
+        "paid_on": ["Check the date. It cannot be before 20 March 2024."]
     }
 
 

@@ -4,6 +4,7 @@ import datetime as dt
 
 import pytest
 
+from council.models import Cluster
 from tests.actionplans.editing import edit, groups, submit
 from tests.support import build
 from tests.support.paper import approve_on_paper, drafts
@@ -40,6 +41,8 @@ def test_no_goes_to_the_council(reply):
 def test_late_no_says_what_to_do(reply, time_machine):
     time_machine.move_to("2025-04-10T10:00+03:30")
     assert PAPER in reply("same").text
+    assert "Needs a council decision" in reply("different").text
+    Cluster.objects.update(set_up_on=dt.date(2025, 4, 1))
     assert "add that meeting with its real date" in reply("different").text
     build.meeting(held_on=dt.date(2025, 2, 1))
     assert "Needs a council decision" in reply("different").text

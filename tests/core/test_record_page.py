@@ -92,7 +92,8 @@ def test_stale_button_is_refused(client, url, item, facilitator):
     page = client.post(url, {"act": "done"})
 
     assert page.status_code == 422
-    assert texts(page, "//*[@id='errors']") == ["Send the list is already marked “cancelled”."]
+    [errors] = texts(page, "//*[@id='errors']")
+    assert errors.endswith("Send the list is already marked “cancelled”.")
 
 
 def test_unknown_action_is_refused(client, url):

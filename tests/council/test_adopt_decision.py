@@ -133,7 +133,7 @@ def test_more_votes_than_members_present_are_refused():
 def test_without_votes_or_consensus_nothing_is_adopted():
     assert refusal(ready(by_consensus=False)) == (
         "other",
-        ["تعداد آرا را وارد کنید یا گزینه «به اجماع» را علامت بزنید."],
+        ["تعداد آرا را وارد کنید، یا «اجماع» یا «به اکثریت آرا» را انتخاب کنید."],
     )
 
 

@@ -140,7 +140,7 @@ def test_start_that_staff_moved_stays(staff_client, meeting, staff):
 def test_upgrade_step_frees_a_stored_appointment(staff_client, meeting):
     appoint(meeting, is_released=True)
     submit_form(staff_client, seat_url(find_seat("Nasrin")), {"valid_from": HELD + DAY}).accepted()
-    assert finalise(staff_client).status == 422
+    assert "Finalise with a note" in finalise(staff_client).text
 
     submit_form(staff_client, seat_url(find_seat("Sara")), {"valid_to": HELD}).accepted()
 

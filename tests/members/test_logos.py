@@ -134,6 +134,6 @@ def test_merge_offers_both_logos(firm, staff):
 
 def test_merge_forgets_no_field(firm):
     identity = {"id", "slug", "tracking_code", "merged_into", "is_sample", "created_at", "row_version"}
-    membership = {"state", "round", "applied_at", "active_since", "rejoined_on", "confirmed_until"}
+    membership = {"state", "round", "applied_at", "active_since", "left_on", "rejoined_on", "confirmed_until"}
     unmerged = {field.name for field in Firm._meta.fields} - merged_details(firm, firm).values.keys()
     assert unmerged == identity | membership | {"match_key", "match_key_en", "sort_text"}

@@ -88,7 +88,7 @@ def test_what_is_wrong_is_said_and_nothing_is_lost(client, staff, case):
     yesterday = format_day(today() - dt.timedelta(days=1), "numeric", "fa")
     for more, word in [
         ({"title": ""}, "عنوان"),
-        ({"held_on": yesterday, "starts_at": "10:00", "place": "اهواز"}, "این تاریخ گذشته است"),
+        ({"last_day": yesterday}, "این تاریخ گذشته است"),
         ({"held_on": "1499/1/1"}, "ساعت شروع را وارد کنید"),
         ({"place": "اهواز"}, "تاریخ گردهمایی را هم وارد کنید"),
     ]:

@@ -97,11 +97,11 @@ def test_outcome_can_be_recorded_again(bought, staff, subjects):
     assert subjects() == ["Joint purchase completed: Paper"]
 
 
-def test_former_members_purchase_stays(bought, staff):
+def test_former_members_purchase_stays(bought):
     Firm.objects.filter(pk=bought.from_firm_id).update(state="left")
 
     with pytest.raises(ValidationError, match="no longer an active member"):
-        reopen_notice(notice=bought, why="Mistake", by=staff)
+        reopen_notice(notice=bought, why="Mistake", by=bought.by)
 
 
 @pytest.mark.parametrize(("held_on", "is_linked"), [(dt.date(2024, 9, 1), True), (dt.date(2025, 9, 1), False)])

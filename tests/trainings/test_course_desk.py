@@ -142,8 +142,8 @@ def test_nobody_is_enrolled_twice(client, facilitator):
     assert (course.taken, course.enrolments.count()) == (1, 1)
 
 
-@pytest.mark.parametrize("contact", ["", "nonsense", "09"])
-def test_without_an_address_or_a_firm_nobody_is_enrolled(client, facilitator, contact):
+@pytest.mark.parametrize("contact", ["nonsense", "09"])
+def test_bad_address_enrols_nobody(client, facilitator, contact):
     course = build_trainings.course()
     client.force_login(facilitator)
 

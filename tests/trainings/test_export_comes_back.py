@@ -138,7 +138,6 @@ def test_one_bad_row_of_a_hundred_is_named_and_nobody_is_enrolled(course):
 
 
 def test_a_state_drops_nobody_from_a_file_that_is_no_export(course):
-    """The person is read, and lacks an address."""
     content = "نام و نام خانوادگی,وضعیت\nمینا,انصراف".encode()
 
-    assert [one.name for one in check_file(content, "people.csv", course).missing] == ["firm_code"]
+    assert [row[0] for row in check_file(content, "people.csv", course).rows] == ["مینا"]

@@ -137,7 +137,7 @@ def test_each_mistake_is_named_with_its_row_and_column_and_nothing_is_written(de
 
     assert page.status_code == 422
     assert sorted((row, head) for row, head, _reason in problems(page)) == [
-        (3, HEADS[0]), (4, HEADS[1]), (5, HEADS[1]), (6, HEADS[2]), (7, HEADS[1]), (8, HEADS[0]),
+        (3, HEADS[0]), (4, HEADS[1]), (6, HEADS[2]), (7, HEADS[1]), (8, HEADS[0]),
     ]  # fmt: skip
     assert (7, HEADS[1], "همین فرد در ردیف ۲ هم آمده است.") in problems(page)
     assert not Enrolment.objects.exists()

@@ -2,7 +2,6 @@
 
 import pytest
 
-from tests.members import build_firms
 from tests.trainings import build_trainings as make
 from tests.trainings.test_import_enrolments import counts, desk, path, problems, said, sent
 
@@ -48,16 +47,12 @@ def test_columns_are_matched_anew_from_a_preview_and_remembered_by_everybody(des
     assert contacts(sent(desk, course, rows, heads=heads)) == ["۰۹۱۶۱۱۱۲۲۳۳"]
 
 
-def test_one_firm_is_said_for_all_who_have_no_address(desk):
-    course, firm = make.course(), build_firms.firm("کارون")
+def test_no_firm_is_asked_for(desk):
+    course = make.course()
     page = sent(desk, course, [["سارا", ""], ["علی", ""], ["مینا", "mina@example.org"]], heads=["نام", "رایانامه"])
-    assert [one.name for one in page.context["checked"].missing] == ["firm_code"]
-    assert "ردیف‌های ۲، ۳" in page.text
-
-    page = answered(desk, course, page, **{"value-firm_code": firm.national_id})
 
     assert [(row[0], row[2]) for row in page.context["checked"].rows] == [
-        ("سارا", "کارون"),
-        ("علی", "کارون"),
+        ("سارا", ""),
+        ("علی", ""),
         ("مینا", ""),
     ]

@@ -105,13 +105,12 @@ def lines_to_read(sheet: Sheet, checked: Checked, answers: Answers) -> list[Line
 
 
 def read_person(line: Line) -> Person:
-    """Parse a row. A firm chosen for the whole file applies only to people without an address."""
     full_name = line.text("full_name")
     if not full_name or len(full_name) > LONGEST_NAME:
         text = _("Enter a name of up to %(limit)s characters.")
         line.refuse("full_name", text % {"limit": localised(LONGEST_NAME)})
     columns = [name for name in ("contact", "email", "mobile") if line.has(name)]
-    code = line.text("firm_code") if line.has("firm_code") or not columns else ""
+    code = line.text("firm_code") if line.has("firm_code") else ""
     return Person(line, full_name, address_of(line, columns), (canonical_code(code) or "").upper())
 
 

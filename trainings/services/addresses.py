@@ -13,7 +13,7 @@ from filing.services import record_change
 from trainings.models import EnrolmentRequest, Learner
 from trainings.notifications.addresses import tell_old_address
 from trainings.notifications.places import tell
-from trainings.services.enrolment_rules import has_ended
+from trainings.services.enrolment_rules import needs_messages
 from trainings.services.learners import lock_places
 
 
@@ -52,7 +52,7 @@ def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
     if old:
         tell_old_address(learner, old, now)
     for enrolment in learner.enrolments.live().select_related("course", "enrolled_by").order_by("pk"):
-        if enrolment.course.is_open and not has_ended(enrolment.course):
+        if enrolment.course.is_open and needs_messages(enrolment.course):
             enrolment.learner = learner
             tell(enrolment, at=now.isoformat())
     return learner

@@ -10,7 +10,7 @@ from filing.services import record_change, record_changes
 from trainings.models import Course, Enrolment
 from trainings.models.course import MOST_SEATS
 from trainings.notifications.places import tell_many
-from trainings.services.enrolment_rules import has_ended
+from trainings.services.enrolment_rules import has_ended, needs_messages
 from trainings.services.learners import learner_of
 from trainings.services.places import (
     EnrolmentRefused,
@@ -113,6 +113,6 @@ def write(course, people, *, door, by, now):
     carry_over(course, rows)
     for state in (State.CONFIRMED, State.WAITING):
         record_changes([row for row in rows if row.state == state], by=by, old="", new=state)
-    if not has_ended(course):
+    if needs_messages(course):
         tell_many(rows)
     return rows

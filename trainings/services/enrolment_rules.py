@@ -22,6 +22,11 @@ def has_ended(course: Course) -> bool:
     return course.ends_on is not None and course.ends_on < today()
 
 
+def needs_messages(course: Course) -> bool:
+    """Once a course is over, a place in it is news only if it costs money."""
+    return bool(course.fee) or not has_ended(course)
+
+
 def has_begun(course: Course) -> bool:
     return course.state == Course.State.RUNNING or has_ended(course)
 

@@ -27,6 +27,7 @@ from trainings.services.enrolment_rules import (  # noqa: F401  (released names)
     EnrolmentRefused,
     has_ended,
     may_send,
+    needs_messages,
     refused_firm,
     refused_quota,
     require_firm,
@@ -78,7 +79,7 @@ def enrol(*, course, learner, door, by=None, firm=None):
     enrolment.save(force_insert=True)
     carry_over(course, [enrolment])
     record_change(enrolment, by=by, old="", new=enrolment.state)
-    if not has_ended(course):
+    if needs_messages(course):
         tell(enrolment, OPEN if enrolment.state == State.WAITING and is_for_all(course, now) else "")
     return enrolment
 
@@ -99,7 +100,7 @@ def withdraw(*, enrolment, by=None, why="", fee_stands=None):
     require_no_certificate(enrolment.course, enrolment)
     let_fee_stand(enrolment, fee_stands)
     end(enrolment, State.WITHDRAWN, by=by, why=why)
-    if enrolment.agreed_fee or not has_ended(enrolment.course):  # money may still be due
+    if enrolment.agreed_fee or needs_messages(enrolment.course):
         tell(enrolment, LEFT if waited else "")
     settle_course(enrolment.course, timezone.now())
     return enrolment
@@ -208,7 +209,7 @@ def promote(*, enrolment, by, adds_place=False):
         )
         raise EnrolmentRefused(text, code="full")
     move(enrolment, State.CONFIRMED, by=by, why="out of turn")
-    if not has_ended(course):
+    if needs_messages(course):
         tell(enrolment)
     return enrolment
 

@@ -110,7 +110,6 @@ def rest_present(board, posted, by):
     is_due = meeting.state in (Meeting.State.DRAFT, Meeting.State.CALLED) and meeting.held_on <= today()
     if is_due and by.has_perm(MAY_MOVE[Meeting.State.HELD]):
         services.move_meeting(meeting=meeting, state=Meeting.State.HELD, by=by)
-        board.was_marked_held = True
     return "attendance"
 
 

@@ -289,7 +289,6 @@ class Board:
     loose: dict = field(default_factory=dict)  # typed beside a button that was not pressed
     is_pending: bool = False  # an earlier draft waits to be put back
     written: list = field(default_factory=list)  # the rows that the last save wrote
-    was_marked_held: bool = False
     outcome: object = None  # the messages that the last step queued
     carried: int | None = None  # how many items were just taken over
     added_to: int | None = None  # the item in which the quick line wrote

@@ -159,8 +159,10 @@ def stays_current(act, anchor, board, current):
 def tell(request, act, board):
     """What a step or a decision came to; smaller acts are seen where they happened."""
     verb, _dash, key = act.partition("-")
-    if verb == "move" or board.was_marked_held:
-        state = State.HELD if board.was_marked_held else State(key)
+    could_be_held = act in ("rest", "present") and board.meeting.state != State.HELD
+    was_marked_held = could_be_held and Meeting.objects.filter(pk=board.meeting.pk, state=State.HELD).exists()
+    if verb == "move" or was_marked_held:
+        state = State.HELD if was_marked_held else State(key)
         messages.success(request, _("The meeting’s status is now “%(state)s”.") % {"state": state.label})
     elif act == "today":
         messages.success(request, _("The meeting was moved to today and marked as held."))

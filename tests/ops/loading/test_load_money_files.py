@@ -31,7 +31,7 @@ WRONG = [
     ("amount = 900", "amount = 0", "funding[0].pledged: "),
     ("amount = 900", "amount = 9.5", "funding[0].amount: "),
     ("amount = 400", "amount = 1_001", "funding[1].payment[0].amount: "),
-    ('"1403/04/01"', '"1403/03/19"', "funding[1].payment[0].paid_on: "),
+    ('"1403/04/01"', '"1402/12/29"', "funding[1].payment[0].paid_on: "),
     ('reversed = "دو بار ثبت شده بود."', 'reversed = " "', "funding[1].payment[1].reversed: "),
     ('file = "list.txt"}', 'file = "none.txt"}', "funding[1].payment[0].file: "),
     ("amount = 50\n", "amount = 50\npayment = [{on = \"1403/04/01\", amount = 1}]\n", "funding[2].payment[0]: "),
