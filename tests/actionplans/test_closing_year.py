@@ -225,7 +225,7 @@ def test_money_that_nobody_will_pay_leaves_the_desk_with_a_reason(client, facili
 
     client.post(end, {"why": " "})
     assert list(Funding.objects.unpaid()) == [funding]
-    client.post(end, {"why": "اداره منحل شد", "ended_on": "2024-08-31"})
+    client.post(end, {"why": "اداره منحل شد", "ended_on": "1403/06/10"})
     assert not Funding.objects.unpaid().exists()
     assert (
         "منحل"

@@ -101,7 +101,7 @@ def test_former_members_purchase_stays(bought):
     Firm.objects.filter(pk=bought.from_firm_id).update(state="left")
 
     with pytest.raises(ValidationError, match="no longer an active member"):
-        reopen_notice(notice=bought, why="Mistake", by=bought.by)
+        reopen_notice(notice=bought, why="Mistake", by=build.user())
 
 
 @pytest.mark.parametrize(("held_on", "is_linked"), [(dt.date(2024, 9, 1), True), (dt.date(2025, 9, 1), False)])
