@@ -34,7 +34,7 @@ def left_day(firm: Firm) -> dt.date | None:
         return None
     if firm.left_on:
         return firm.left_on
-    # Release 0.10.0 keeps running during an upgrade, and stores no date.
+    # A program that calls ``move_firm()`` itself stores no date.
     last = FirmReview.objects.filter(firm__in=firm.records, act=Act.LEFT).order_by("at", "pk").last()
     return localdate(last.at) if last else None
 

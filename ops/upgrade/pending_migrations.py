@@ -20,6 +20,7 @@ NEEDS_REST = {
     "council.0014_what_minutes_hold",
     "council.0020_decisions_by_mail",
     "council.0040_drafted_wording",
+    "council.0042_uncounted_majority",
     "dues.0004_stored_fees_and_refunds",
     "handover.0006_closing_follows_its_decision",
     "ideas.0005_appraisal_without_scores",
