@@ -108,13 +108,11 @@ def test_a_meeting_from_invitation_to_the_public_story(page, year):
     fifth, seventh = ActionPlan.objects.get(number=5), ActionPlan.objects.get(number=7)
     keys.press("Escape")
     keys.line("بند: گزارش")
-    keys.sends("Alt+p")
-    keys.press("Escape")
     step(page, "called")
     assert Invitation.objects.filter(meeting=meeting).count() == 8
     assert Message.objects.filter(attachment__contains="BEGIN:VCALENDAR").count() == 8
 
-    keys.sends("Alt+n")
+    keys.sends("Alt+p")
     keys.press("Escape")
     keys.sends("Control+Enter")
     earlier_finish = f"{year.year}/11/01"
