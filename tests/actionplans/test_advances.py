@@ -44,7 +44,7 @@ def figures(line, day):
 
 @pytest.mark.parametrize("seed", range(8))
 def test_order_of_entry_changes_nothing(case, line, staff, seed):
-    dice = random.Random(seed)  # noqa: S311
+    dice = random.Random(seed)  # noqa: S311  (a repeatable test)
     payments = [(dice.choice(DAYS), dice.randint(1, 4) * 50, str(note)) for note in range(5)]
     paid_by = {day: sum(amount for paid_on, amount, _note in payments if paid_on <= day) for day in DAYS}
     approved_by = dict(zip(DAYS, [0, 0, 300, 300, 1000, 1000], strict=True))
