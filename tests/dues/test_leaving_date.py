@@ -4,6 +4,7 @@ from importlib import import_module
 
 import pytest
 from django.apps import apps
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from dues import services
@@ -11,6 +12,7 @@ from dues.models import Charge
 from members.domain.past_standing import members_as_of
 from members.models import Firm, FirmReturn
 from members.services import corrections, leaving, merging, rejoining, review
+from members.services.returns import file_return
 from persian.jalali import to_gregorian, today, year_bounds
 from post.models import Message
 from reports.domain.results.memberships import Memberships
@@ -128,6 +130,7 @@ def test_correction_after_rejoining(staff_client, firm, staff, go_to):
     assert "cannot be after" in correct(staff_client, firm, today()).text
     correct(staff_client, firm, ESFAND).accepted()
     assert firm.gaps.get().left_on == ESFAND
+    assert not members_as_of(FARVARDIN).exists()
 
     corrections.undo_admission(firm=firm, by=staff, reason="Another firm")
     assert Firm.objects.get().left_on == ESFAND
@@ -144,13 +147,15 @@ def test_merge_keeps_the_later_day(staff_client, firm, staff):
 
 
 def test_paper_survey_of_a_former_member(staff_client, firm):
-    build_firms.return_round(build.year(1403))
+    survey = build_firms.return_round(build.year(1403))
     url = reverse("admin:members_firm_survey", args=[firm.pk, 1403])
     leave(staff_client, firm)
     assert 'name="staff"' not in staff_client.get(url).text
 
     correct(staff_client, firm, FARVARDIN)
     assert url in staff_client.get(reverse("admin:members_firm_change", args=[firm.pk]), {"tab": "surveys"}).text
+    with pytest.raises(ValidationError, match="Only active firms"):
+        file_return(firm=firm, return_round=survey, figures=build_firms.figures(), by=firm.person)
     figures = dict.fromkeys(("staff", "women", "graduates", "exports", "local_sales"), 1)
     submit_form(staff_client, url, figures | {"sales_band": "over_200", "channel": "paper"}).accepted()
 

@@ -56,6 +56,7 @@ def reached(day):
 
 
 def assert_silent(firm):
+    assert not services.untold().exists()
     services.write_letters()
     services.remind()
     assert not Message.objects.exists()
