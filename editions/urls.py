@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from editions.views import closing, interim
+from editions.views import closing, interim, plans
 from editions.views.public import checking, files, views, word
 
 app_name = "editions"
@@ -25,6 +25,10 @@ urlpatterns = [
     path("<int:year>/state.pdf", interim.state_pdf, name="state_pdf"),
     path("<int:year>/state.docx", interim.state_word, name="state_word"),
     path("<int:year>/state.xlsx", interim.state_workbook, name="state_workbook"),
+    path("<int:year>/plans.pdf", plans.approved, {"kind": "pdf"}, name="plans_pdf"),
+    path("<int:year>/plans.docx", plans.approved, {"kind": "word"}, name="plans_word"),
+    path("<int:year>/plans-draft.pdf", plans.draft, {"kind": "pdf"}, name="draft_plans_pdf"),
+    path("<int:year>/plans-draft.docx", plans.draft, {"kind": "word"}, name="draft_plans_word"),
     path("<int:year>/editions/", views.edition_list, name="edition_list"),
     path("<int:year>/editions/<int:number>/", views.edition_detail, name="edition_detail"),
     path("<int:year>/editions/<int:number>/changes/", views.edition_changes, name="edition_changes"),

@@ -67,8 +67,10 @@ class PlanList(DeclaredList):
             about = [None if self.year else localised(plan.year.year), plan.lead, plan.coming_stop]
             plan.about = " · ".join(str(part) for part in about if part)
         if self.year:
-            weights = list(self.year.plans.values_list("weight", flat=True))
-            self.total_weight = sum_of(weights)
+            rows = list(self.year.plans.values("weight", "approved_by"))
+            self.total_weight = sum_of(row["weight"] for row in rows)
+            self.has_plans = bool(rows)
+            self.has_approved_plans = any(row["approved_by"] for row in rows)
             self.copy_to = copy_target(self.year, signed_in_user(request)) if plans else None
 
 

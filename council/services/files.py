@@ -1,13 +1,16 @@
 """Add and remove meeting files: attachments while the minutes are open, the signed scan once confirmed."""
 
+from hashlib import sha256
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils.translation import gettext as _
 
 from accounts.models import User
 from council.models import AgendaItem, Meeting, MeetingFile
+from council.registries.generated_papers import PaperSource
 from council.services.locks import SETTLED, hold_meeting, raise_version, require_open
 from filing.services import record_change
 from filing.uploads import store_file
@@ -37,6 +40,21 @@ def add_file(
     if item is not None and item.meeting_id != meeting.pk:
         raise ValidationError({"agenda_item": _("The agenda item belongs to another meeting.")})
     return keep(meeting, MeetingFile.Kind.PAPER, upload, by, agenda_item=item, caption=caption, is_shared=is_shared)
+
+
+@transaction.atomic
+def attach_generated(*, item: AgendaItem, source: PaperSource, by: User) -> list[MeetingFile]:
+    """Add the source's papers and share them, except those that the item already has. Raises ValidationError."""
+    meeting = hold_meeting(item.meeting)
+    attached = set(item.files.values_list("file__sha256", flat=True))
+    added = []
+    for paper in source.make(item):
+        if sha256(paper.content).hexdigest() not in attached:
+            upload = ContentFile(paper.content, paper.name)
+            added.append(
+                add_file(meeting=meeting, upload=upload, by=by, item=item, caption=paper.caption, is_shared=True)
+            )
+    return added
 
 
 @transaction.atomic

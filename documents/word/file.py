@@ -19,7 +19,8 @@ from core.reproducible_zip import fixed_archive
 from documents.brand import DEFAULT_BRAND, Brand
 from documents.cells import Cell
 from documents.word import markup, tables
-from documents.word.styles import set_styles
+from documents.word.schedule import schedule
+from documents.word.styles import set_styles, shade_of
 from documents.word.texts import Run, lines_of
 from documents.word.widths import Cells
 from persian.wording import gettext as _
@@ -140,6 +141,12 @@ class WordFile:
             read.append(self.read([["b", cell] for cell in foot]))
         self.write_table(self.read(head), read, shares, height)
 
+    def schedule(self, head: Sequence[Cell], rows: Iterable[Sequence[Cell]]) -> None:
+        """Each row is a name and a mark for every period. Marked cells are shaded."""
+        read = [self.read(row) for row in rows]
+        shade = shade_of(self.brand.accent)
+        self.append_table(schedule(self.read(head), read, TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl, shade=shade))
+
     def boxes(self, cells: Sequence[Cell], *, columns: int, height: int) -> None:
         """A grid of boxes to sign in, on one page. ``height``: of a box, at least, in points."""
         read = self.read([*cells, *[""] * (-len(cells) % columns)])
@@ -150,6 +157,9 @@ class WordFile:
 
     def write_table(self, head: Cells, rows: Sequence[Cells], shares: Sequence[float], height: int = 0) -> None:
         table = tables.table(head, rows, shares, TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl, height=height)
+        self.append_table(table)
+
+    def append_table(self, table: markup.Element) -> None:
         self.write([table, markup.paragraph([], "TableText", is_rtl=self.is_rtl)])  # else two tables become one
 
     def picture(self, content: bytes, words: str, width: Emu = TEXT_WIDTH) -> None:

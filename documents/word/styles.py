@@ -25,6 +25,7 @@ SIZES = {  # points of Latin letters and of Persian ones, which are smaller in t
 }
 INK, MUTED, KARUN, SUN = (RGBColor.from_string(colour) for colour in ("16262B", "4D5F66", "0B5A66", "8A5300"))
 HAIRLINE = "B5C2C6"
+TINT = 0.3  # how much of the accent a shaded cell has
 COLOURS = {"Title": KARUN, "Heading 1": KARUN, "Heading 2": INK, "Heading 3": INK, "Header": MUTED, "Footer": MUTED}
 
 
@@ -65,6 +66,12 @@ def set_styles(document: Document, accent: str = "") -> None:
     for name, colour in (("Quiet", MUTED), ("Mark", SUN)):
         document.styles.add_style(name, WD_STYLE_TYPE.CHARACTER).font.color.rgb = colour
     set_bold(document.styles["Mark"])
+
+
+def shade_of(accent: str) -> str:
+    """A tint of the cluster's colour on which a mark stays legible, as ``RRGGBB``."""
+    colour = RGBColor.from_string(light_palette(accent)["karun"][1:]) if accent else KARUN
+    return str(RGBColor(*(round(255 - (255 - channel) * TINT) for channel in colour)))
 
 
 def set_fonts(properties: BaseOxmlElement) -> None:

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_safe
 
 from core import governance
 from core.cache.caching import public_page
-from documents.responses import word_response
+from documents.responses import pdf_response, word_response
 from editions.domain.closing.document import closing_document, downloadable_report
 from editions.models import ClosingReport, ClosingVersion
 from persian.digits import to_latin
@@ -26,9 +26,7 @@ def is_published() -> bool:
 @require_safe
 @public_page
 def closing_pdf(request: HttpRequest) -> HttpResponse:
-    response = HttpResponse(_render(request, "closing_pdf"), content_type="application/pdf")
-    response.headers["Content-Disposition"] = f'inline; filename="closing-report-{get_language()}.pdf"'
-    return response
+    return pdf_response(_render(request, "closing_pdf"), f"closing-report-{get_language()}")
 
 
 @require_safe

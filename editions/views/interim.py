@@ -14,7 +14,7 @@ from actionplans.domain.progress.figures import default_day
 from actionplans.domain.working_years import running_years
 from core.cache.caching import public_page
 from council.models import Meeting, ProgramYear
-from documents.responses import word_response
+from documents.responses import pdf_response, word_response
 from editions.documents.interim.reading import state_document
 from editions.documents.interim.words import sentences
 from editions.documents.outputs.reader import Reader
@@ -59,9 +59,7 @@ def of_day(request: HttpRequest, number: int, made: Callable[[dict, str], HttpRe
 
 
 def as_pdf(document: dict, name: str) -> HttpResponse:
-    response = HttpResponse(import_string(f"{FILES}.state_pdf")(document), content_type="application/pdf")
-    response.headers["Content-Disposition"] = f'inline; filename="{name}.pdf"'
-    return response
+    return pdf_response(import_string(f"{FILES}.state_pdf")(document), name)
 
 
 def as_workbook(document: dict, name: str) -> HttpResponse:

@@ -180,6 +180,7 @@ def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> Htt
         weights=weights,
         problems=problems,
         total=weights.total,
+        has_approved_plans=bool(approved),
         approved_total=sum_of([plan.weight for plan in approved]),
         budget=sum(budgets) if budgets else None,
         activities=sum(row.activities for row in rows),

@@ -19,36 +19,6 @@ ENDING = Choice([(State.DONE, State.DONE.label), (State.OPEN, gettext_lazy("ongo
 
 
 @dataclass
-class SeatLine:
-    seat: Seat
-    presence: Cell
-    alternate: Cell
-    arrived: Cell
-    left: Cell
-    online: Cell
-    answer: str = ""
-    person: int = 0  # the number of the person: one who holds two seats counts once
-    counts: bool = False
-
-    @property
-    def office(self):
-        """What the page says of the seat: the role or for whom one supports the council, and who has no vote."""
-        place = self.seat.institution if self.seat.role == Seat.Role.SUPPORT else None
-        return [
-            one for one in (place or self.seat.get_role_display(), not self.seat.is_voting and _("non-voting")) if one
-        ]
-
-    @property
-    def own_cells(self):
-        return [self.alternate, self.arrived, self.left, self.online]
-
-    @property
-    def has_more(self):
-        """Whether alternate and times are worth seeing at once."""
-        return any(cell.shown or cell.typed is not None for cell in self.own_cells)
-
-
-@dataclass
 class ActionLine:
     item: ActionItem
     text: Cell | None = None
@@ -171,6 +141,7 @@ class ItemLine:
     new_action: ActionLine | None = None
     errors: list = field(default_factory=list)
     is_current: bool = False
+    paper_source: object = None
 
     @property
     def to_decide(self):
@@ -289,7 +260,7 @@ class Board:
     loose: dict = field(default_factory=dict)  # typed beside a button that was not pressed
     is_pending: bool = False  # an earlier draft waits to be put back
     written: list = field(default_factory=list)  # the rows that the last save wrote
-    outcome: object = None  # the messages that the last step queued
+    outcome: object = None  # what the last act has to report, such as the messages that it queued
     carried: int | None = None  # how many items were just taken over
     added_to: int | None = None  # the item in which the quick line wrote
 

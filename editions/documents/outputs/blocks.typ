@@ -95,6 +95,23 @@
   )
 }
 
+// A name and a mark for every period. A marked cell is also shaded, but a photocopier may lose the shade.
+#let schedule(it) = block(breakable: it.rows.len() > 12, {
+  set text(size: 8.5pt)
+  set par(leading: 0.6em)
+  let label(word) = text(weight: "bold", size: 7.5pt, fill: muted, top-edge: 0.55em, lines(word))
+  let period(mark) = if mark == "" { [] } else { table.cell(fill: karun.lighten(70%), text(size: 11pt, strong(mark))) }
+  let (name, ..periods) = it.head
+  table(
+    columns: (1fr, ..periods.map(_ => 0.8cm)),
+    align: (x, y) => horizon + if x == 0 { start } else { center },
+    stroke: hairline,
+    inset: (x, y) => (x: if x == 0 { 4pt } else { 0pt }, y: 4.5pt),
+    table.header(label(name), ..periods.map(word => rotate(-90deg, reflow: true, box(width: 1.55cm, label(word))))),
+    ..it.rows.map(((name, ..marks)) => (table-cell(name), ..marks.map(period))).join(),
+  )
+})
+
 #let facts(block) = {
   set par(leading: 0.65em)
   grid(
@@ -233,15 +250,17 @@
     grid(columns: (3.6cm, 1fr), column-gutter: 6pt, strong(cell(it.name)), it.text)
   } else if it.kind == "curve" { curve-chart(it) } else if it.kind == "bars" { bars-chart(it) } else if it.kind == "trend" {
     trend-chart(it)
-  } else if it.kind == "finding" { finding(it) } else if it.kind == "signature" { signature(it) }
+  } else if it.kind == "finding" { finding(it) } else if it.kind == "signature" { signature(it) } else if it.kind == "schedule" {
+    schedule(it)
+  }
 }
 
 // A report with chapters. A short table or list of facts stays on one page.
 #let set-chapters(blocks) = for it in blocks {
   if it.kind == "chapter" {
     if it.new_page { pagebreak(weak: true) }
-    heading(level: 2, it.text)
-  } else if it.kind == "heading" { heading(level: 3, it.text) } else if (
+    heading(level: 2, cell(it.text))
+  } else if it.kind == "heading" { heading(level: 3, cell(it.text)) } else if (
     (it.kind == "facts" or it.kind == "table" and it.rows.len() <= 6) and length-of(it.rows) < longest-unbroken
   ) { block(breakable: false, set-block(it)) } else { set-block(it) }
 }

@@ -105,6 +105,9 @@ def write_blocks(file: WordFile, blocks: Iterable[Block], language: str) -> None
 
 
 def write_figure(file: WordFile, block: Block, language: str) -> None:
+    if block["kind"] == "schedule":
+        file.schedule(block["head"], block["rows"])
+        return
     if block["kind"] == "signature":
         file.table(block["head"], [1] * len(block["head"]), [block["row"]], height=60)
         return

@@ -1,0 +1,41 @@
+"""Write the action-plan document as PDF or Word, in the active language."""
+
+from pathlib import Path
+
+from council.services.brand import brand_at
+from documents.cells import beside, quiet, strong
+from documents.typesetting import set_pdf
+from documents.word.file import WordFile
+from editions.documents.outputs.pdf import BLOCKS
+from editions.documents.outputs.report.cells import report_text
+from editions.documents.outputs.word import write_blocks
+from editions.documents.plans.content import describe
+from editions.documents.plans.values import PlanDocument
+
+TEMPLATE = Path(__file__).with_name("plans.typ")
+
+
+def plans_pdf(document: PlanDocument) -> bytes:
+    content: bytes = set_pdf(TEMPLATE, describe(document, report_text), parts=[BLOCKS], brand=brand_at())
+    return content
+
+
+def plans_word(document: PlanDocument) -> bytes:
+    data = describe(document)
+    file = WordFile(
+        language=data["language"],
+        title=data["title"],
+        author=data["author"],
+        day=document.made_on,
+        marks=[mark for mark, _note in data["marks"]],
+        foot=[beside(data["author"], "|", data["footer"])],
+        brand=brand_at(),
+    )
+    file.title(data["title"])
+    file.words(strong(data["author"]))
+    file.words(quiet(data["subtitle"]), "TableText")
+    for mark, note in data["marks"]:
+        file.words(beside(["k", mark], note), "TableText")
+    for blocks in (data["opening"], *data["chapters"]):
+        write_blocks(file, blocks, data["language"])
+    return file.content()

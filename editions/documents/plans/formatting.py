@@ -1,0 +1,91 @@
+"""Turn the document's values into cells (``documents.cells``) in the active language."""
+
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+from typing import Any
+
+from django.utils.text import Truncator, capfirst
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from documents.cells import Cell, beside, figure
+from editions.documents.outputs.report.parts import table
+from editions.documents.plans.values import BudgetRow, Effect, PlanDocument, PlanRow
+from persian.pairs import PERSIAN
+from reports.domain.wording.words import Words
+
+Block = dict[str, Any]
+SHORT_TITLE = 90  # characters of a title that is printed in full elsewhere
+
+
+class Formatter:
+    """``clean`` prepares a user's text for the file format."""
+
+    def __init__(self, document: PlanDocument, clean: Callable[[str], str]) -> None:
+        self.document = document
+        self.clean = clean
+        self.words = Words()
+        self.is_all_sample = document.is_all_sample
+
+    def plain(self, persian: str, english: str = "") -> str:
+        return self.clean(self.words.plain(persian or english, english))
+
+    def text(self, persian: str, english: str = "") -> Cell:
+        text = self.plain(persian, english)
+        is_persian_in_english = self.words.is_english and not english and PERSIAN.search(text)
+        return ["p", text] if is_persian_in_english else text
+
+    def short_title(self, row: Any) -> Cell:
+        return self.text(*(Truncator(title).chars(SHORT_TITLE) for title in (row.title, row.title_en)))
+
+    def name(self, row: Any) -> Cell:
+        """Of an institution or a sector; empty for None."""
+        return beside(self.text(row.name, row.name_en), self.sample(row)) if row else ""
+
+    def sample(self, row: Any) -> Cell:
+        """A mark for a sample record, unless the whole document is marked."""
+        return ["k", _("Sample")] if row.is_sample and not self.is_all_sample else ""
+
+    def number(self, value: Decimal | int) -> Cell:
+        return figure(self.words.figure(value))
+
+    def numbered(self, number: int, *cells: Cell) -> Cell:
+        return beside(f"{self.words.digits(number)}.", *cells)
+
+    def plan_name(self, row: PlanRow, *, is_short: bool = True) -> Cell:
+        plan = row.plan
+        title = self.short_title(plan) if is_short else self.text(plan.title, plan.title_en)
+        return self.numbered(plan.number, title, self.state(row), self.sample(plan))
+
+    def state(self, row: PlanRow) -> Cell:
+        """A mark for a plan that is not in force."""
+        plan = row.plan
+        if plan.is_draft:
+            return ["k", capfirst(plan.get_state_display())]
+        has_stop = any(effect == Effect.STOPPED for _decision, effect in row.decisions)
+        return ["k", _("Stopped")] if has_stop and plan.is_stopped_on(self.document.day) else ""
+
+    def amounts(self, lines: Sequence[BudgetRow]) -> list[Cell]:
+        """The cells below ``amount_heads()``. Pledges are never added to approved amounts."""
+        approved = sum(line.rials for line in lines if not line.is_pledge)
+        pledged = sum(line.rials for line in lines if line.is_pledge)
+        return [self.number(rials) if rials else "—" for rials in (approved, pledged)]
+
+    def budget_table(self, label: str, lines: Sequence[tuple[Cell, BudgetRow]]) -> Block:
+        """Each line comes with its cell of the first column, which ``label`` heads."""
+        rows = [
+            [
+                name,
+                self.text(line.funding.subject, line.funding.subject_en),
+                capfirst(line.funding.get_kind_display()),
+                *self.amounts([line]),
+            ]
+            for name, line in lines
+        ]
+        total = [pgettext("editions", "Total"), "", "", *self.amounts([line for _name, line in lines])]
+        block: Block = table([label, _("Purpose"), _("Type"), *amount_heads()], [1, 1, 0, 0, 0], rows, total)
+        return block
+
+
+def amount_heads() -> list[str]:
+    return [_("Approved (rials)"), _("Pledged (rials)")]

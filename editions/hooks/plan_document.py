@@ -1,0 +1,63 @@
+"""Where lower apps offer the action-plan document: a year's downloads, a decision's page and an agenda item."""
+
+import datetime as dt
+from typing import Any
+
+from django.urls import reverse
+from django.utils import translation
+from django.utils.module_loading import import_string
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from accounts.domain.current_user import AnyUser
+from actionplans.domain.progress.figures import default_day
+from council.models import AgendaItem, Decision, ProgramYear
+from council.registries.generated_papers import GeneratedPaper, PaperSource
+from editions.documents.plans.content import title_of
+from editions.documents.plans.reading import read_proposals
+from editions.documents.plans.values import PlanDocument
+from persian.jalali import format_day
+from reports.domain.wording.words import Words
+
+WRITE_PDF = "editions.documents.plans.files.plans_pdf"  # slow to import: its module also writes Word files
+
+
+def downloads(year: ProgramYear, day: dt.date, words: Words) -> list[dict[str, str]]:
+    """The default day is left out of the address, because ``?as_of=`` refuses the first day of a coming year."""
+    query = {} if day == default_day(year) else {"as_of": format_day(day, "iso")}
+    return [
+        {
+            "format": label,
+            "title": _("Action-plan document %(year)s") % {"year": words.year_name(year.year)},
+            "detail": _("approved plans and budgets as of %(day)s") % {"day": words.day(day)},
+            "url": reverse(name, args=[year.year], query=query),
+        }
+        for label, name in (("PDF", "editions:plans_pdf"), ("DOCX", "editions:plans_word"))
+    ]
+
+
+def decision_panel(decision: Decision, _user: AnyUser) -> dict[str, Any] | None:
+    """The document as it stood once this decision had approved its plans. One query."""
+    years = ProgramYear.objects.filter(pk__in=decision.approved_plans.values("year")).order_by("year")
+    files = [file for year in years for file in downloads(year, max(decision.decided_on, year.start), Words())]
+    return {"template": "editions/decision_plans.html", "context": {"files": files}} if files else None
+
+
+def proposal_papers(item: AgendaItem) -> list[GeneratedPaper]:
+    """In Persian, like the minutes that will name them."""
+    with translation.override("fa"):
+        return [_paper(document) for document in read_proposals(item)]
+
+
+def _paper(document: PlanDocument) -> GeneratedPaper:
+    caption = _("%(title)s (draft of %(day)s)") % {"title": title_of(document), "day": format_day(document.made_on)}
+    return GeneratedPaper(f"{document.file_name}.pdf", caption, import_string(WRITE_PDF)(document))
+
+
+PROPOSED_PLANS = PaperSource(
+    kind="approve_plan",
+    permission="actionplans.view_actionplan",
+    label=gettext_lazy("Attach the plans"),
+    description=gettext_lazy("Adds a Persian PDF of the proposed plans to this item’s files."),
+    make=proposal_papers,
+)
