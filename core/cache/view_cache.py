@@ -5,8 +5,10 @@ nothing personal: no attribute of the user but permissions, no session, no CSRF 
 """
 
 import hashlib
+import zlib
 from collections.abc import Callable
 from contextvars import ContextVar
+from copy import copy
 from functools import wraps
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -58,11 +60,23 @@ def cached_response(request: Any, render: Callable[[], Any]) -> Any:
     if key is None:
         return render()
     response = caches[CACHE_ALIAS].get(key)
-    if response is None:
-        response, is_unshareable = observed(request, render)
-        if not is_unshareable and is_storable(response):
-            caches[CACHE_ALIAS].set(key, response)
+    if response is not None:
+        return with_pdf_content(response, zlib.decompress)
+    response, is_unshareable = observed(request, render)
+    if not is_unshareable and is_storable(response):
+        stored = with_pdf_content(response, zlib.compress)
+        if len(stored.content) <= MAX_RESPONSE_BYTES:
+            caches[CACHE_ALIAS].set(key, stored)
     return response
+
+
+def with_pdf_content(response: HttpResponse, convert: Callable[[bytes], bytes]) -> HttpResponse:
+    """A converted copy of a PDF; any other response as it is. Most of a PDF's size is its uncompressed tags."""
+    if response.get("Content-Type") != "application/pdf":
+        return response
+    converted = copy(response)
+    converted.content = convert(response.content)
+    return converted
 
 
 def cached_rows(version: str | None, name: object, read: Callable[[], list[T]]) -> list[T]:
@@ -174,4 +188,4 @@ def is_storable(response: Any) -> bool:
         return False  # streamed, or rendered later
     if response.cookies or response.has_header("Vary") or response.has_header("Cache-Control"):
         return False
-    return response.status_code == 200 and len(response.content) <= MAX_RESPONSE_BYTES
+    return response.status_code == 200

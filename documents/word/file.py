@@ -17,10 +17,10 @@ from PIL import Image
 from core.images import to_rgba
 from core.reproducible_zip import fixed_archive
 from documents.brand import DEFAULT_BRAND, Brand
-from documents.cells import Cell
+from documents.cells import Cell, strong
 from documents.word import markup, tables
 from documents.word.schedule import schedule
-from documents.word.styles import set_styles, shade_of
+from documents.word.styles import set_styles, shade_of, tighten_styles
 from documents.word.texts import Run, lines_of
 from documents.word.widths import Cells
 from persian.wording import gettext as _
@@ -143,7 +143,7 @@ class WordFile:
 
     def schedule(self, head: Sequence[Cell], rows: Iterable[Sequence[Cell]]) -> None:
         """Each row is a name and a mark for every period. Marked cells are shaded."""
-        read = [self.read(row) for row in rows]
+        read = [self.read([name, *map(strong, marks)]) for name, *marks in rows]
         shade = shade_of(self.brand.accent)
         self.append_table(schedule(self.read(head), read, TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl, shade=shade))
 
@@ -176,6 +176,14 @@ class WordFile:
         text = self.paragraphs(cell, "TableText")
         picture = self.last.getprevious()
         self.write([tables.side_by_side(text, [picture], TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl)])
+
+    def tighten(self) -> None:
+        """Save space in a finished document of many small tables. A heading separates two tables by itself."""
+        tighten_styles(self.document, is_rtl=self.is_rtl)
+        for table in self.document.element.body.findall(qn("w:tbl")):
+            spacer = table.getnext()
+            if spacer.xpath("self::w:p[not(w:r)]") and spacer.getnext().tag == qn("w:p"):
+                spacer.getparent().remove(spacer)
 
     def content(self) -> bytes:
         """The file's bytes, reproducible on one machine."""

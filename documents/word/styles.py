@@ -12,6 +12,7 @@ from docx.styles.style import CharacterStyle
 from core.palette import light_palette
 
 PERSIAN_FONT = "B Nazanin"  # of official letters; where it is missing, Word takes another one
+PERSIAN_LINE_SPACING = 0.85  # that font has very tall lines
 LATIN_FONT = "Calibri"
 SPACES = {"Heading 1": 14, "Heading 2": 10, "Heading 3": 8}  # points above
 SIZES = {  # points of Latin letters and of Persian ones, which are smaller in the same size
@@ -66,6 +67,17 @@ def set_styles(document: Document, accent: str = "") -> None:
     for name, colour in (("Quiet", MUTED), ("Mark", SUN)):
         document.styles.add_style(name, WD_STYLE_TYPE.CHARACTER).font.color.rgb = colour
     set_bold(document.styles["Mark"])
+
+
+def tighten_styles(document: Document, *, is_rtl: bool) -> None:
+    document.styles["Normal"].paragraph_format.line_spacing = 1
+    for name in (*SPACES, "Table Text", "Table Head"):
+        document.styles[name].paragraph_format.line_spacing = PERSIAN_LINE_SPACING if is_rtl else 1
+    for name in (*SPACES, "Title"):
+        document.styles[name].paragraph_format.space_after = Pt(3)
+    for name in ("Table Text", "Table Head"):
+        spacing = document.styles[name].paragraph_format
+        spacing.space_before = spacing.space_after = Pt(1)
 
 
 def shade_of(accent: str) -> str:

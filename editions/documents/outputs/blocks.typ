@@ -96,18 +96,18 @@
 }
 
 // A name and a mark for every period. A marked cell is also shaded, but a photocopier may lose the shade.
-#let schedule(it) = block(breakable: it.rows.len() > 12, {
+#let schedule(it) = block(breakable: it.rows.len() > 12, context {
   set text(size: 8.5pt)
   set par(leading: 0.6em)
-  let label(word) = text(weight: "bold", size: 7.5pt, fill: muted, top-edge: 0.55em, lines(word))
-  let period(mark) = if mark == "" { [] } else { table.cell(fill: karun.lighten(70%), text(size: 11pt, strong(mark))) }
-  let (name, ..periods) = it.head
+  let label(word) = text(weight: "bold", size: 7pt, fill: muted, lines(word))
+  let period(mark) = if mark == "" { [] } else { table.cell(fill: karun.lighten(70%), text(size: 11pt, weight: "bold", top-edge: 0.55em, mark)) }
+  let periods = it.head.slice(1)
   table(
-    columns: (1fr, ..periods.map(_ => 0.8cm)),
+    columns: (1fr, ..periods.map(word => calc.max(0.85cm, measure(label(word)).width + 3pt))),
     align: (x, y) => horizon + if x == 0 { start } else { center },
     stroke: hairline,
     inset: (x, y) => (x: if x == 0 { 4pt } else { 0pt }, y: 4.5pt),
-    table.header(label(name), ..periods.map(word => rotate(-90deg, reflow: true, box(width: 1.55cm, label(word))))),
+    table.header(..it.head.map(label)),
     ..it.rows.map(((name, ..marks)) => (table-cell(name), ..marks.map(period))).join(),
   )
 })

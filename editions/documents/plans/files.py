@@ -38,4 +38,5 @@ def plans_word(document: PlanDocument) -> bytes:
         file.words(beside(["k", mark], note), "TableText")
     for blocks in (data["opening"], *data["chapters"]):
         write_blocks(file, blocks, data["language"])
+    file.tighten()
     return file.content()

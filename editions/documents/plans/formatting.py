@@ -1,6 +1,7 @@
 """Turn the document's values into cells (``documents.cells``) in the active language."""
 
-from collections.abc import Callable, Sequence
+import datetime as dt
+from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -8,7 +9,7 @@ from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from documents.cells import Cell, beside, figure
+from documents.cells import Cell, beside, figure, stacked
 from editions.documents.outputs.report.parts import table
 from editions.documents.plans.values import BudgetRow, Effect, PlanDocument, PlanRow
 from persian.pairs import PERSIAN
@@ -24,7 +25,7 @@ class Formatter:
     def __init__(self, document: PlanDocument, clean: Callable[[str], str]) -> None:
         self.document = document
         self.clean = clean
-        self.words = Words()
+        self.words = Words(year=document.year.year)
         self.is_all_sample = document.is_all_sample
 
     def plain(self, persian: str, english: str = "") -> str:
@@ -41,6 +42,19 @@ class Formatter:
     def name(self, row: Any) -> Cell:
         """Of an institution or a sector; empty for None."""
         return beside(self.text(row.name, row.name_en), self.sample(row)) if row else ""
+
+    def names(self, rows: Iterable[Any]) -> Cell:
+        """On one line, unless one of them needs a mark."""
+        rows = list(rows)
+        if any(map(self.sample, rows)):
+            return stacked(*map(self.name, rows))
+        return _("; ").join(f"\u2068{self.plain(row.name, row.name_en)}\u2069" for row in rows)
+
+    def short_day(self, day: dt.date) -> str:
+        """For a narrow column: “22 Sep 2024”. Persian leaves out the year, which is the document's own."""
+        if self.words.is_english:
+            return " ".join([*self.words.day_and_month(day), str(day.year)])
+        return str(self.words.short_day(day))
 
     def sample(self, row: Any) -> Cell:
         """A mark for a sample record, unless the whole document is marked."""

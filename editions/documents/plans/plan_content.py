@@ -5,7 +5,6 @@ from decimal import Decimal
 
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
 from actionplans.models.indicator import Indicator, describe_target
 from documents.cells import Cell, beside, quiet, stacked
@@ -51,8 +50,8 @@ def _facts(row: PlanRow, formatter: Formatter) -> Block:
     ]
     facts = [
         [_("Lead institution"), formatter.name(plan.lead)],
-        [_("Partners"), stacked(*map(formatter.name, sorted(plan.partners.all(), key=by_name)))],
-        [_("Sectors"), stacked(*map(formatter.name, plan.sections.all()))],
+        [_("Partners"), formatter.names(sorted(plan.partners.all(), key=by_name))],
+        [_("Sectors"), formatter.names(plan.sections.all())],
         [_("Findings addressed"), stacked(*findings)],
         [_("Weight"), with_percent_sign(formatter.words.figure(row.weight), formatter.words.language)],
         [_("Decisions"), stacked(*_decisions(row, formatter))],
@@ -107,14 +106,14 @@ def _activity(activity: ActivityRow, formatter: Formatter) -> list[Cell]:
     return [
         stacked(formatter.numbered(facts.number, formatter.text(facts.title, facts.title_en)), responsible),
         formatter.text(*activity.deliverable),
-        _("On approval") if activity.starts_on_approval else formatter.words.day(facts.start),
-        formatter.words.day(facts.finish),
+        _("On approval") if activity.starts_on_approval else formatter.short_day(facts.start),
+        formatter.short_day(facts.finish),
         formatter.number(facts.weight),
     ]
 
 
 def _schedule(row: PlanRow, formatter: Formatter) -> Iterator[Block]:
-    if notes := list(_schedule_notes(row.activities)):
+    if notes := list(_schedule_notes(row.activities, formatter)):
         yield words(quiet(" ".join(notes))) | {"with_next": True}
     yield {
         "kind": "schedule",
@@ -132,7 +131,7 @@ def _month(month: int, formatter: Formatter) -> str:
     if not formatter.words.is_english:
         return name
     _first, last = month_bounds(formatter.document.year.year, month)
-    return name + "\n" + pgettext("end of a month", "to %(day)s") % {"day": formatter.words.month_end(last)}
+    return f"{name[:3]}\n{formatter.words.month_end(last)}"
 
 
 def _marks(activity: ActivityRow) -> list[str]:
@@ -145,7 +144,9 @@ def _marks(activity: ActivityRow) -> list[str]:
     return [WORK if first <= month <= last else "" for month in MONTHS]
 
 
-def _schedule_notes(activities: list[ActivityRow]) -> Iterator[str]:
+def _schedule_notes(activities: list[ActivityRow], formatter: Formatter) -> Iterator[str]:
+    if formatter.words.is_english:
+        yield _("Iranian months, each with its last day.")
     if any(one.facts.is_milestone for one in activities):
         yield _("%(mark)s marks a milestone.") % {"mark": MILESTONE}
     if any(one.is_undated for one in activities):

@@ -27,7 +27,7 @@
   },
 )
 #show heading.where(level: 2): set block(above: 1.5em)
-#show heading.where(level: 3): set block(above: 1.5em, below: 0.6em)
+#show heading.where(level: 3): set block(above: 1.3em, below: 0.5em)
 
 #block(fill: deep, width: 100%, inset: 0.7cm, radius: 4pt)[
   #brand-logo(1.6cm)
@@ -46,5 +46,6 @@
 #for it in data.opening { set-block(it) }
 // A chapter that does not start a page is short, and is not split.
 #for blocks in data.chapters {
+  show grid: set text(size: 8.5pt)
   if blocks.first().new_page { set-chapters(blocks) } else { block(breakable: false, above: 2.6em, set-chapters(blocks)) }
 }

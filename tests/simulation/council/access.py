@@ -18,7 +18,7 @@ LISTS = [
     "/progress/editions/feed.atom",
 ]  # fmt: skip
 OF_A_MEETING = ["minutes.docx", "minutes.pdf", "meeting.ics"]
-OF_A_YEAR = ["", "plans/", "plans/1/", "plans/2/", "money/", "feed.atom", "state.xlsx", "state.docx"]
+OF_A_YEAR = ["", "plans/", "plans/1/", "plans/2/", "money/", "feed.atom", "state.xlsx", "state.docx", "plans.docx"]
 
 
 class AccessInvariants:
