@@ -120,6 +120,7 @@ bench: .venv/.installed-dev ## run the benchmarks
 	$(PYTHON) -m benchmarks.exports
 	$(PYTHON) -m benchmarks.letters
 	$(PYTHON) -m benchmarks.photos
+	$(PYTHON) -m benchmarks.plan_document
 	$(PYTHON) -m benchmarks.growth
 	$(PYTHON) deploy/with_postgres.py $(PYTHON) -m benchmarks.growth
 

@@ -16,7 +16,7 @@ from council.registries.generated_papers import GeneratedPaper, PaperSource
 from editions.documents.plans.content import title_of
 from editions.documents.plans.reading import read_proposals
 from editions.documents.plans.values import PlanDocument
-from persian.jalali import format_day
+from persian.jalali import format_day, today
 from reports.domain.wording.words import Words
 
 WRITE_PDF = "editions.documents.plans.files.plans_pdf"  # slow to import: its module also writes Word files
@@ -29,7 +29,7 @@ def downloads(year: ProgramYear, day: dt.date, words: Words) -> list[dict[str, s
         {
             "format": label,
             "title": _("Action-plan document %(year)s") % {"year": words.year_name(year.year)},
-            "detail": _("approved plans and budgets as of %(day)s") % {"day": words.day(day)},
+            "detail": _("approved plans and budgets as of %(day)s") % {"day": words.day(min(day, today()))},
             "url": reverse(name, args=[year.year], query=query),
         }
         for label, name in (("PDF", "editions:plans_pdf"), ("DOCX", "editions:plans_word"))

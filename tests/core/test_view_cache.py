@@ -22,7 +22,7 @@ from django.utils.translation import get_language
 from accounts.models import User
 from accounts.registries import waiting
 from core.cache.caching import public_page
-from core.cache.view_cache import shared_between_pages
+from core.cache.view_cache import MAX_RESPONSE_BYTES, shared_between_pages
 from core.db.change_tracking import HOUSEKEEPING
 from council.models import Cluster
 from post.delivery import deliver_due
@@ -37,6 +37,7 @@ from tests.trainings import build_trainings
 pytestmark = pytest.mark.django_db(transaction=True)
 YEAR = "/progress/1403/"
 RENDERED = []
+LARGE = b"tag" * MAX_RESPONSE_BYTES
 
 
 def with_cookie(request):
@@ -301,3 +302,14 @@ def test_cached_pending_tasks_equal_fresh_ones_and_read_only_content():
     assert queries
     assert [table for query in queries for table in HOUSEKEEPING if table in query["sql"]] == []
     assert waiting.items_for(user, "1") == waiting.items_for(user, "1") == waiting.items_for(user)
+
+
+@own_views
+@pytest.mark.parametrize(("kind", "renderings"), [("text/html", 2), ("application/pdf", 1)])
+def test_only_a_pdf_is_compressed_to_fit(monkeypatch, kind, renderings):
+    monkeypatch.setitem(VIEWS, "large", lambda request: HttpResponse(LARGE, content_type=kind))
+    client = reader("first")
+
+    assert client.get("/large/").content == LARGE
+    assert client.get("/large/").content == LARGE
+    assert len(RENDERED) == renderings

@@ -84,7 +84,7 @@ def _marks(document: PlanDocument) -> Iterator[list[str]]:
 
 def _opening(funders: Funders, formatter: Formatter) -> Iterator[Block]:
     document = formatter.document
-    day = {"day": formatter.words.day(document.day)}
+    day = {"day": formatter.words.day(min(document.day, document.made_on))}  # the year may not have begun
     if not document.plans:
         yield words(_("No approved action plans are recorded as of %(day)s.") % day)
         return
