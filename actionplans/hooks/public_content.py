@@ -1,17 +1,19 @@
-"""The files and texts of reports, verdicts and visits that can be withheld."""
+"""The files and texts of activities, reports, verdicts and visits that can be withheld."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
 from django.db.models import Q
+from django.urls import reverse
 
-from actionplans.models import Evidence, IndicatorReading, ProgressEntry, SupervisionVisit, Verification
+from actionplans.models import Activity, Evidence, IndicatorReading, ProgressEntry, SupervisionVisit, Verification
 from filing.withholding import Content, register
 
 SUPERVISOR = ["actionplans.verify_progress"]
 STAFF_OR_SUPERVISOR = ["actionplans.record_progress", *SUPERVISOR]
 REPORTS: dict[Any, str] = {ProgressEntry: "entry", IndicatorReading: "reading"}
+DELIVERABLE_TEXTS = ["done_when", "done_when_en"]
 ENTRY_TEXTS = ["narrative", "fall_reason", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
 
 
@@ -24,6 +26,16 @@ def same_words(row: Any, fields: Sequence[str], **scope: Any) -> Iterable[Any]:
     return list(type(row).objects.filter(same, **scope).exclude(pk=row.pk).order_by("pk"))
 
 
+DELIVERABLE = register(
+    Content(
+        "deliverable",
+        Activity,
+        STAFF_OR_SUPERVISOR,
+        texts=DELIVERABLE_TEXTS,
+        page=lambda row: reverse("admin:actionplans_activity_progress", args=[row.pk]),
+        repeats=lambda row: same_words(row, DELIVERABLE_TEXTS),
+    )
+)
 REPORT = register(
     Content(
         "report",

@@ -24,6 +24,9 @@ WRITE_PDF = "editions.documents.plans.files.plans_pdf"  # slow to import: its mo
 
 def downloads(year: ProgramYear, day: dt.date, words: Words) -> list[dict[str, str]]:
     """The default day is left out of the address, because ``?as_of=`` refuses the first day of a coming year."""
+    is_before_approval = year.approved_on and day < year.approved_on
+    if is_before_approval and not year.plans.filter(approved_by__adopted_on__lte=day).exists():
+        return []
     query = {} if day == default_day(year) else {"as_of": format_day(day, "iso")}
     return [
         {

@@ -66,6 +66,8 @@ def replaced_values(proposal: PlanProposal) -> Iterator[tuple[str, str, object]]
     for change in diff(before, amended(before, proposal.payload)):
         if change.field:
             yield change.key, change.field, change.before
+        if change.field == "done_when":  # a translation that was added since belongs to the new wording
+            yield change.key, "done_when_en", before[change.key].get("done_when_en", "")
         if change.key == PLAN and change.field in TITLES:
             yield PLAN, f"short_{change.field}", before[PLAN][f"short_{change.field}"]
 

@@ -3,14 +3,9 @@
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from council.admin.editor.cells import Cell
-from council.admin.editor.kinds import Choice
-from council.models import ActionItem, Seat
-
-State = ActionItem.State
-ENDING = Choice([(State.DONE, State.DONE.label), (State.OPEN, gettext_lazy("ongoing")), State.choices[-1]])
+from council.models import Seat
 
 
 @dataclass

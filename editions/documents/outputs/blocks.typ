@@ -23,7 +23,9 @@
 } else { str(number) }
 #let lines(body) = body.split("\n").map(line => [#line]).join(linebreak())
 // On an English page Persian is isolated, so that its full stop and its quotation marks stand where they belong.
-#let persian(body) = if is-persian { lines(body) } else { text(lang: "fa", dir: rtl)[#"\u{2067}"#lines(body)#"\u{2069}"] }
+// A paragraph that is all Persian starts on the right, unless the document asks otherwise.
+#let persian-dir = if data.at("aligns_persian_left", default: false) { ltr } else { rtl }
+#let persian(body) = if is-persian { lines(body) } else { text(lang: "fa", dir: persian-dir)[#"\u{2067}"#lines(body)#"\u{2069}"] }
 // A code or a number keeps its own order, whatever stands around it, and still may break at the end of a line.
 #let ltr-run(body) = [#"\u{2066}"#body#"\u{2069}"]
 #let code(body) = text(lang: "en", size: 0.9em, ltr-run(body))

@@ -8,21 +8,23 @@ from typing import Any
 
 from django.contrib.auth.models import AnonymousUser
 
+from accounts.domain.current_user import AnyUser
 from actionplans.domain.amendments.past_values import rewind
 from actionplans.domain.budget.line_history import line_key
 from actionplans.domain.budget.money import Line, day_of_money, funding_lines, grouped
+from actionplans.domain.paper.history import corrected_plan
 from actionplans.domain.progress.facts import BaselineFacts
 from actionplans.domain.progress.facts_read import put_together, read_baselines
 from actionplans.domain.progress.figures import PlanProgress, progress_of
 from actionplans.models import ActionPlan, Funding, Indicator, PlanProposal
+from actionplans.models.paper_correction import PaperCorrection
 from council.models import Decision, ProgramYear
+from editions.documents.plans.private_texts import hide_private_texts
 from editions.documents.plans.values import ActivityRow, BudgetRow, Effect, PlanRow
 from reports.domain.reading.year_results import read_plan_results
 
 
-def read_approved_plans(
-    year: ProgramYear, plans: list[ActionPlan], day: dt.date, *, names_people: bool
-) -> list[PlanRow]:
+def read_approved_plans(year: ProgramYear, plans: list[ActionPlan], day: dt.date, user: AnyUser) -> list[PlanRow]:
     """Those of the plans that had been approved by the day. Their loaded rows are changed, and must not be saved."""
     plans = [plan for plan in plans if _is_adopted_by(plan.approved_by, day)]
     facts = put_together(year, plans, read_baselines({"baseline__plan__year": year}), defaultdict(list))
@@ -31,16 +33,19 @@ def read_approved_plans(
     activities = [activity for plan in plans for activity in plan.activities.all()]
     indicators = [indicator for rows in targets.values() for indicator, _target in rows]
     rewind([*plans, *activities, *indicators], year, day)
+    hide_private_texts(plans, user)
+    corrections = _last_corrections(year)
     lines = _lines_by_plan(year, day)
     amendments = _amendments_by_plan(year, day)
     return [
         PlanRow(
             plan=row.plan,
             weight=row.figures.baseline.weight,
-            activities=list(_activities(row, row.figures.baseline, names_people=names_people)),
+            activities=list(_activities(row, row.figures.baseline)),
             targets=targets[row.plan.pk],
             budget=list(_budget(lines[row.plan.pk])),
             decisions=_decisions(row.plan, day, amendments[row.plan.pk], lines[row.plan.pk]),
+            corrected_on=corrections.get(row.plan.pk),
         )
         for row in progress
         if row.figures
@@ -74,7 +79,13 @@ def _amendments_by_plan(year: ProgramYear, day: dt.date) -> dict[int, list[Decis
     return amendments
 
 
-def _activities(progress: PlanProgress, baseline: BaselineFacts, *, names_people: bool) -> Iterator[ActivityRow]:
+def _last_corrections(year: ProgramYear) -> dict[int, dt.date]:
+    """By plan, the day on which the office last corrected its paper entry."""
+    rows = PaperCorrection.objects.in_force().filter(year=year).select_related("decision").order_by("decision_id")
+    return {plan: corrected_plan(row, part).day for row in rows for part in row.changes for plan in part["plans"]}
+
+
+def _activities(progress: PlanProgress, baseline: BaselineFacts) -> Iterator[ActivityRow]:
     """Deliverables come from the rewound activities, because older baselines have none."""
     stored: dict[Any, Any] = {activity.pk: activity for activity in progress.plan.activities.all()}
     for facts in baseline.activities:
@@ -82,7 +93,7 @@ def _activities(progress: PlanProgress, baseline: BaselineFacts, *, names_people
         yield ActivityRow(
             facts=facts,
             deliverable=(activity.done_when, activity.done_when_en),
-            responsible=activity.responsible if names_people else "",
+            responsible=activity.responsible,
             is_undated=progress.facts.is_undated(facts.activity, progress.day),
         )
 
@@ -100,7 +111,7 @@ def _decisions(
     """Oldest first. A decision that did several things is listed once, for the most important."""
     effects: dict[Any, Effect] = {line.funding.decision: Effect.FUNDED for line in lines}
     effects |= dict.fromkeys(amendments, Effect.AMENDED)
-    effects |= {decision: Effect.CORRECTED for decision in effects if decision.corrected_number}
+    effects = {decision: effect for decision, effect in effects.items() if not decision.corrected_number}
     effects[plan.approved_by] = Effect.APPROVED
     if _is_adopted_by(plan.stopped_by, day):
         effects[plan.stopped_by] = Effect.STOPPED

@@ -15,7 +15,7 @@ from council.models import Institution, ProgramYear
 from documents.cells import quiet
 from editions.documents.outputs.report.parts import chapter, heading, table, words
 from editions.documents.outputs.report.pruning import pruned
-from editions.documents.plans.formatting import Block, Formatter, amount_heads
+from editions.documents.plans.formatting import Block, Formatter, amount_heads, estimate_lines
 from editions.documents.plans.plan_content import plan_blocks
 from editions.documents.plans.values import BudgetRow, Edition, PlanDocument, PlanRow
 from persian.jalali import year_name
@@ -23,8 +23,7 @@ from persian.ordering import by_name
 from reports.views.pages.year.status import year_state
 
 Funders = dict[Institution, list[tuple[PlanRow, BudgetRow]]]
-SHORT_CHAPTER = 20  # lines, or about a third of a page
-LINE_LENGTH = 100  # characters
+SHORT_CHAPTER = 28  # lines, or almost half a page
 
 
 def describe(document: PlanDocument, clean: Callable[[str], str] = str) -> dict[str, Any]:
@@ -46,6 +45,7 @@ def describe(document: PlanDocument, clean: Callable[[str], str] = str) -> dict[
         "subtitle": _standing(formatter),
         "marks": list(_marks(document)),
         "footer": _("Prepared on %(day)s") % {"day": formatter.words.day(made_on)},
+        "aligns_persian_left": True,
         "page": _("Page"),
         "opening": pruned(_opening(funders, formatter)),
         "chapters": chapters,
@@ -68,8 +68,13 @@ def _standing(formatter: Formatter) -> str:
         state = str(ProgramYear.State.APPROVED.label)
     else:
         state = str(ProgramYear.State.PLANNING.label)
-    values = {"start": formatter.words.day(year.start), "end": formatter.words.day(year.end), "state": capfirst(state)}
-    return _("%(start)s to %(end)s | Status of the year: %(state)s") % values
+    values = {
+        "year": formatter.words.digits(year.year),
+        "start": formatter.words.day(year.start),
+        "end": formatter.words.day(year.end),
+        "state": capfirst(state),
+    }
+    return _("Year %(year)s: %(start)s to %(end)s | Status: %(state)s") % values
 
 
 def _marks(document: PlanDocument) -> Iterator[list[str]]:
@@ -90,6 +95,8 @@ def _opening(funders: Funders, formatter: Formatter) -> Iterator[Block]:
         return
     if not document.is_draft:
         yield words(_("The approved action plans and budgets as of %(day)s.") % day)
+    if any(_has_late_budget(row) for row in document.plans):
+        yield words(_("Budgets that were approved after the end of the year are included."))
     lines = [line for row in document.plans for line in row.budget]
     weight = sum_of(row.weight for row in document.plans)
     total = pgettext("editions", "Total")
@@ -109,7 +116,7 @@ def _opening(funders: Funders, formatter: Formatter) -> Iterator[Block]:
         [total, "", formatter.number(weight), *formatter.amounts(lines)],
     )
     if document.edition != Edition.PROPOSAL and weight != FULL:
-        yield words(quiet(_("The weights do not add up to 100 yet.")))
+        yield words(quiet(_("The weights will add up to 100 once the year’s plans and weights are all approved.")))
     yield heading(_("Budget by funder"))
     yield table(
         [_("Funder"), *amount_heads()],
@@ -117,6 +124,10 @@ def _opening(funders: Funders, formatter: Formatter) -> Iterator[Block]:
         [[formatter.name(funder), *formatter.amounts([line for _row, line in own])] for funder, own in funders.items()],
         [total, *formatter.amounts(lines)],
     )
+
+
+def _has_late_budget(row: PlanRow) -> bool:
+    return any(decision.adopted_on and decision.adopted_on > row.plan.year.end for decision, _effect in row.decisions)
 
 
 def _funders(document: PlanDocument) -> Funders:
@@ -138,8 +149,4 @@ def _funder_blocks(funders: Funders, formatter: Formatter) -> Iterator[Block]:
 def _lines(block: Block) -> int:
     """A rough height. Word cannot measure a chapter, so both formats break their pages by this estimate."""
     rows = block.get("rows") or [block["text"]]
-    return 1 + sum(1 + _length(row) // LINE_LENGTH for row in rows)
-
-
-def _length(cell: Any) -> int:
-    return len(cell) + cell.count("\n") * LINE_LENGTH if isinstance(cell, str) else sum(map(_length, cell))
+    return 1 + sum(map(estimate_lines, rows))

@@ -6,18 +6,21 @@ from dataclasses import replace
 
 from django.db.models import QuerySet, prefetch_related_objects
 
+from accounts.domain.current_user import AnyUser
 from actionplans.domain.defaults import default_start
 from actionplans.domain.progress.facts import ActivityFacts
 from actionplans.models import ActionPlan, Activity, Funding, PlanProposal
 from actionplans.models.undecided import undecided
+from editions.documents.plans.private_texts import hide_private_texts
 from editions.documents.plans.values import ActivityRow, BudgetRow, PlanRow
 from persian.jalali import today
 
 
-def read_draft_plans(plans: list[ActionPlan], pledges: QuerySet[Funding], *, names_people: bool) -> list[PlanRow]:
+def read_draft_plans(plans: list[ActionPlan], pledges: QuerySet[Funding], user: AnyUser) -> list[PlanRow]:
     """Those of the plans that are not approved, with their rows among ``pledges``."""
     plans = [plan for plan in plans if plan.is_draft]
     prefetch_related_objects(plans, "indicators")
+    hide_private_texts(plans, user)
     budgets = defaultdict(list)
     for pledge in pledges.filter(plan__in=plans, raised_from=None).select_related("institution").order_by("pk"):
         budgets[pledge.plan_id].append(BudgetRow(pledge, pledge.pledged, is_pledge=True))
@@ -29,7 +32,7 @@ def read_draft_plans(plans: list[ActionPlan], pledges: QuerySet[Funding], *, nam
         PlanRow(
             plan=plan,
             weight=plan.weight,
-            activities=[_activity(row, votes.get(plan.pk), names_people=names_people) for row in plan.activities.all()],
+            activities=[_activity(row, votes.get(plan.pk)) for row in plan.activities.all()],
             targets=[(row, row.target) for row in plan.indicators.all() if not row.is_removed],
             budget=budgets[plan.pk],
         )
@@ -37,7 +40,7 @@ def read_draft_plans(plans: list[ActionPlan], pledges: QuerySet[Funding], *, nam
     ]
 
 
-def _activity(activity: Activity, vote_on: dt.date | None, *, names_people: bool) -> ActivityRow:
+def _activity(activity: Activity, vote_on: dt.date | None) -> ActivityRow:
     """A blank start is scheduled from the day of the vote, or from today while the plan is on no agenda."""
     year = activity.plan.year
     facts = ActivityFacts(
@@ -57,7 +60,7 @@ def _activity(activity: Activity, vote_on: dt.date | None, *, names_people: bool
     return ActivityRow(
         facts=facts,
         deliverable=(activity.done_when, activity.done_when_en),
-        responsible=activity.responsible if names_people else "",
+        responsible=activity.responsible,
         is_undated=not facts.has_dates(approval),
         starts_on_approval=activity.is_start_blank,
     )

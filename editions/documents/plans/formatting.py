@@ -1,11 +1,13 @@
 """Turn the document's values into cells (``documents.cells``) in the active language."""
 
 import datetime as dt
+import re
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
+from textwrap import shorten
 from typing import Any
 
-from django.utils.text import Truncator, capfirst
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
@@ -16,6 +18,8 @@ from persian.pairs import PERSIAN
 from reports.domain.wording.words import Words
 
 Block = dict[str, Any]
+LATIN = re.compile("[A-Za-z]")
+LINE_LENGTH = 100  # characters
 SHORT_TITLE = 90  # characters of a title that is printed in full elsewhere
 
 
@@ -34,10 +38,13 @@ class Formatter:
     def text(self, persian: str, english: str = "") -> Cell:
         text = self.plain(persian, english)
         is_persian_in_english = self.words.is_english and not english and PERSIAN.search(text)
-        return ["p", text] if is_persian_in_english else text
+        if not is_persian_in_english:
+            return text
+        lines = [["p", line] for line in text.split("\n")]  # a direction lasts only to the end of its line
+        return lines[0] if len(lines) == 1 else stacked(*lines)
 
     def short_title(self, row: Any) -> Cell:
-        return self.text(*(Truncator(title).chars(SHORT_TITLE) for title in (row.title, row.title_en)))
+        return self.text(*(shorten(title, SHORT_TITLE, placeholder=" …") for title in (row.title, row.title_en)))
 
     def name(self, row: Any) -> Cell:
         """Of an institution or a sector; empty for None."""
@@ -63,8 +70,11 @@ class Formatter:
     def number(self, value: Decimal | int) -> Cell:
         return figure(self.words.figure(value))
 
-    def numbered(self, number: int, *cells: Cell) -> Cell:
-        return beside(f"{self.words.digits(number)}.", *cells)
+    def numbered(self, number: int, title: Cell, *marks: Cell) -> Cell:
+        """Word scrambles a Persian title with Latin words in it, unless its whole line runs from right to left."""
+        label = f"{self.words.digits(number)}."
+        is_mixed = title[:1] == ["p"] and LATIN.search(title[1])
+        return beside(["p", f"{label} {title[1]}"], *marks) if is_mixed else beside(label, title, *marks)
 
     def plan_name(self, row: PlanRow, *, is_short: bool = True) -> Cell:
         plan = row.plan
@@ -103,3 +113,16 @@ class Formatter:
 
 def amount_heads() -> list[str]:
     return [_("Approved (rials)"), _("Pledged (rials)")]
+
+
+def estimate_lines(cell: Cell) -> int:
+    """How many lines a cell or a row of cells would take across the whole page."""
+    return 1 + _length(cell) // LINE_LENGTH
+
+
+def _length(cell: Cell) -> int:
+    """In characters. A line break counts as a full line."""
+    if isinstance(cell, str):
+        return len(cell) + cell.count("\n") * LINE_LENGTH
+    breaks = len(cell[1][1:]) if cell[:1] == ["+"] else 0
+    return sum(map(_length, cell)) + breaks * LINE_LENGTH

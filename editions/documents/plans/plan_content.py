@@ -7,16 +7,17 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from actionplans.models.indicator import Indicator, describe_target
-from documents.cells import Cell, beside, quiet, stacked
+from documents.cells import Cell, beside, quiet, stacked, strong
 from editions.documents.outputs.report.parts import chapter, heading, table, words
 from editions.documents.outputs.report.pruning import is_blank
-from editions.documents.plans.formatting import Block, Formatter
+from editions.documents.plans.formatting import Block, Formatter, estimate_lines
 from editions.documents.plans.values import ActivityRow, Effect, PlanRow
 from persian.jalali import month_bounds, to_jalali
 from persian.numbers import with_percent_sign
 from persian.ordering import by_name
 
 MONTHS = range(1, 13)
+LONGEST_CELL = 4  # lines
 WORK = "×"
 MILESTONE = "◊"
 
@@ -29,6 +30,7 @@ def plan_blocks(row: PlanRow, formatter: Formatter) -> Iterator[Block]:
     if not _is_its_own_activity(row):
         yield heading(_("Activities"))
         yield _activities(row, formatter)
+        yield from _long_deliverables(row, formatter)
     if not all(activity.is_undated for activity in row.activities):
         yield heading(_("Schedule"))
         yield from _schedule(row, formatter)
@@ -68,18 +70,17 @@ def _decisions(row: PlanRow, formatter: Formatter) -> Iterator[Cell]:
         Effect.STOPPED: _("Stopped from %(stop)s by decision %(number)s of %(day)s"),
     }
     for decision, effect in row.decisions:
-        if effect != Effect.CORRECTED:
-            number = formatter.words.digits(decision.corrected_number or decision.number)
-            values = {
-                "number": f"\u2066{number}\u2069",
-                "day": formatter.words.day(decision.adopted_on),
-                "stop": formatter.words.day(row.plan.stopped_on),
-            }
-            yield beside(sentences[effect] % values, formatter.sample(decision))
-            yield quiet(decision.paper_note)
-        if decision.corrected_number:
+        number = formatter.words.digits(decision.corrected_number or decision.number)
+        values = {
+            "number": f"\u2066{number}\u2069",
+            "day": formatter.words.day(decision.adopted_on),
+            "stop": formatter.words.day(row.plan.stopped_on),
+        }
+        yield beside(sentences[effect] % values, formatter.sample(decision))
+        yield quiet(decision.paper_note)
+        if decision.paper and row.corrected_on:
             text = _("The office corrected its copy of the paper minutes on %(day)s")
-            yield quiet(text % {"day": formatter.words.day(decision.listed_on)})
+            yield quiet(text % {"day": formatter.words.day(row.corrected_on)})
 
 
 def _is_its_own_activity(row: PlanRow) -> bool:
@@ -102,14 +103,29 @@ def _activities(row: PlanRow, formatter: Formatter) -> Block:
 
 def _activity(activity: ActivityRow, formatter: Formatter) -> list[Cell]:
     facts = activity.facts
+    deliverable = formatter.text(*activity.deliverable)
     responsible = activity.responsible and beside(quiet(_("Responsible:")), formatter.text(activity.responsible))
     return [
         stacked(formatter.numbered(facts.number, formatter.text(facts.title, facts.title_en)), responsible),
-        formatter.text(*activity.deliverable),
+        quiet(_("See below the table")) if _is_long(deliverable) else deliverable,
         _("On approval") if activity.starts_on_approval else formatter.short_day(facts.start),
         formatter.short_day(facts.finish),
         formatter.number(facts.weight),
     ]
+
+
+def _long_deliverables(row: PlanRow, formatter: Formatter) -> Iterator[Block]:
+    """As paragraphs, because a table row cannot continue on the next page."""
+    for activity in row.activities:
+        deliverable = formatter.text(*activity.deliverable)
+        if _is_long(deliverable):
+            number = formatter.words.digits(activity.facts.number)
+            yield words(strong(_("Activity %(number)s is done when:") % {"number": number}))
+            yield words(deliverable)
+
+
+def _is_long(cell: Cell) -> bool:
+    return estimate_lines(cell) > LONGEST_CELL
 
 
 def _schedule(row: PlanRow, formatter: Formatter) -> Iterator[Block]:

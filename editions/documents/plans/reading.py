@@ -21,17 +21,16 @@ def read_approved(year: ProgramYear, day: dt.date) -> PlanDocument:
     """The same for every reader, because staff pass the file on."""
     public = AnonymousUser()
     plans = _load(ActionPlan.objects.visible_to(public), year)
-    rows = read_approved_plans(year, plans, day, names_people=False)
+    rows = read_approved_plans(year, plans, day, public)
     return _document(Edition.APPROVED, year, day, rows, public)
 
 
 def read_draft(year: ProgramYear, user: AnyUser) -> PlanDocument:
     day = default_day(year)
     plans = _load(ActionPlan.objects.visible_to(user), year)
-    names_people = user.has_perm("actionplans.view_activity")
     pledges = Funding.objects.visible_to(user).exclude(decision__state=Decision.State.REJECTED)
-    rows = read_approved_plans(year, plans, day, names_people=names_people)
-    rows += read_draft_plans(plans, pledges, names_people=names_people)
+    rows = read_approved_plans(year, plans, day, user)
+    rows += read_draft_plans(plans, pledges, user)
     return _document(Edition.DRAFT, year, day, rows, user)
 
 
@@ -41,10 +40,11 @@ def read_proposals(item: AgendaItem) -> list[PlanDocument]:
     links = PlanProposal.objects.filter(decision__in=decisions, act=PlanProposal.Act.APPROVE)
     plans = ActionPlan.objects.filter(pk__in=links.values("plan"))
     pledges = Funding.objects.filter(decision__in=decisions)
+    public = AnonymousUser()
     documents = []
     for year in ProgramYear.objects.filter(pk__in=plans.values("year")).order_by("year"):
-        rows = read_draft_plans(_load(plans, year), pledges, names_people=False)
-        documents.append(_document(Edition.PROPOSAL, year, default_day(year), rows, AnonymousUser()))
+        rows = read_draft_plans(_load(plans, year), pledges, public)
+        documents.append(_document(Edition.PROPOSAL, year, default_day(year), rows, public))
     return documents
 
 

@@ -25,7 +25,6 @@ class Effect(Enum):
     AMENDED = auto()
     FUNDED = auto()
     STOPPED = auto()
-    CORRECTED = auto()  # the office's correction of a paper entry
 
 
 @dataclass(frozen=True)
@@ -54,6 +53,7 @@ class PlanRow:
     targets: list[tuple[Indicator, Decimal]]
     budget: list[BudgetRow]
     decisions: list[tuple[Decision, Effect]] = field(default_factory=list)
+    corrected_on: dt.date | None = None  # of a paper entry
     findings: list[Finding] = field(default_factory=list)
 
 

@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.urls import reverse
 
 from actionplans import services
 from actionplans.models import Activity, Funding
@@ -14,7 +15,8 @@ from tests.editions.plan_document.downloads import APPROVED, DRAFT, tables, word
 from tests.market.build_findings import finding
 from tests.reports.build_year import day
 from tests.support import build
-from tests.support.paper import approve_on_paper
+from tests.support.forms import submit_form
+from tests.support.paper import approve_on_paper, drafts
 
 pytestmark = pytest.mark.django_db
 BEFORE = "1403-06-31"
@@ -202,3 +204,61 @@ def test_coming_year_claims_no_future_day(client, draft, staff, time_machine):
 
     assert f'"{APPROVED}.pdf"' in client.get("/en/council/decisions/1403-01-01/").text
     assert "budgets as of 10 March 2024" in word(client).text()
+
+
+def test_earlier_day_has_old_weights(client, plan, staff):
+    added = build.plan(year=plan.year, weight=30)
+    decide(plan.year, (plan, "amend", {"weight": "70"}), (added, "approve", {}), day=day(7, 1), by=staff)
+
+    assert [row[2] for row in word(client).rows(0)[1:]] == ["70", "30", "100"]
+    assert [row[2] for row in word(client, as_of=BEFORE).rows(0)[1:]] == ["100", "100"]
+
+
+def test_later_translation_is_rewound(client, change):
+    change(AMENDMENT)
+    Activity.objects.update(done_when_en="Tickets bought")
+
+    assert "Tickets" not in word(client, as_of=BEFORE).text()
+
+
+def test_late_budget_is_explained(client, plan):
+    build.funding(plan, approved=700, decision=adopt(proposed_decision(plan.year, dt.date(2025, 5, 1))))
+
+    assert budget(client)[-1][-1] == "5,700"
+    assert "approved after the end of the year" in word(client).text()
+
+
+def test_deliverable_can_be_withheld(staff_client, plan, change, english):
+    change(AMENDMENT)
+    activity = plan.activities.get()
+    withhold = reverse("admin:filing_withhold", args=["deliverable", activity.pk])
+    assert withhold in staff_client.get(reverse("admin:actionplans_activity_progress", args=[activity.pk])).text
+
+    submit_form(staff_client, withhold, {"reason": "A phone number"})
+    public = word(staff_client).text() + word(staff_client, as_of=BEFORE).text()
+
+    assert public.count("A phone number") == 2
+    assert "Lease" not in public
+    assert "Tickets" not in public
+    assert "Tickets" in word(staff_client, DRAFT).text()
+
+
+def test_corrections_are_noted_once_a_plan(client, draft, staff):
+    year = draft.year
+    original = approve_on_paper(year, staff)
+    submit_correction(year=year, kind="date", payload={"decided_on": "2024-05-01"}, reason="Misread", by=staff)
+    assert "The office corrected" in word(client).text()
+
+    submit_correction(year=year, kind="add", plan=drafts(year, 30)[0], weights={draft: 70}, reason="Missed", by=staff)
+    text = word(client).text()
+
+    assert text.count("The office corrected") == 2
+    assert text.count(f"Approved by decision {original.number} of 1 May 2024") == 2
+
+
+def test_no_link_before_approval(client, plan):
+    assert "plans.pdf" not in client.get("/en/progress/1403/?as_of=1403-01-31").text
+
+
+def test_it_is_cached_like_a_page(client, plan):
+    assert "s-maxage" in client.get(f"{APPROVED}.docx")["Cache-Control"]

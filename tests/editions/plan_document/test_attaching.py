@@ -67,7 +67,7 @@ def test_it_holds_only_the_proposal(attach, decision, draft, staff):
     attach()
     text = attached_text()
 
-    assert all(expected in text for expected in ("Export", "Stands", "Showroom"))
+    assert all(expected in text for expected in ("Export", "Stands", "Showroom", "نویس", "شورا"))
     assert "Private" not in text
     assert "Karimi" not in text
 
@@ -117,3 +117,10 @@ def test_it_needs_access_to_drafts(staff_client, decision):
     send(staff_client, decision.agenda_item.meeting, act=f"attach-{decision.agenda_item_id}")
 
     assert not MeetingFile.objects.exists()
+
+
+def test_deferred_plans_can_be_attached(attach):
+    Decision.objects.update(state="deferred")
+    attach()
+
+    assert "Export" in attached_text()

@@ -29,7 +29,7 @@ def test_pledges_are_totalled_apart(staff_client, draft):
         ["2. Training", "", "40", "5,000", "—"],
         ["Total", "", "140", "5,000", "700"],
     ]
-    assert "do not add up to 100" in document.text()
+    assert "will add up to 100" in document.text()
     assert "Responsible: Karimi" in document.text()
     assert "Responsible: Rahimi" in document.text()
 

@@ -1,18 +1,26 @@
 """Both formats print what is stored, as text and tables."""
 
 from collections import Counter
+from dataclasses import replace
 from decimal import Decimal
+from io import BytesIO
 from random import Random
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
+from pypdf import PdfReader
 
 from actionplans.domain.shares import of_whole
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
-from council.models import Institution
+from core import governance
+from council.models import Institution, Section
+from documents.brand import Brand
+from documents.word.styles import shade_of
+from editions.documents.plans import files
 from editions.documents.plans.content import describe
 from editions.documents.plans.reading import read_draft
+from editions.documents.plans.values import Edition
 from tests.editions.plan_document.downloads import DRAFT, pages, squeezed, tables, word
 from tests.reports.build_year import day
 from tests.support import build
@@ -118,7 +126,7 @@ def test_bare_plans_share_a_page(client, year, staff):
 
 
 def test_long_plans_start_a_page(staff_client, year):
-    random_plans(year, 1, 3, activities=3)
+    random_plans(year, 1, 3, activities=5)
 
     assert [page.count("Activities") for page in pages(staff_client, DRAFT)[:4]] == [0, 1, 1, 1]
 
@@ -163,3 +171,51 @@ def test_long_mixed_persian(staff_client, draft):
     assert title in document.text()
     assert document.wrong_directions() == []
     assert "CRM" in pages(staff_client, address)[1]
+
+
+def test_mixed_heading_runs_right_to_left(client, draft):
+    retitle("آموزش CAD برای طراحان")
+    build.approve(draft)
+    heading = next(one for one in word(client).document.paragraphs if "CAD" in one.text)
+
+    assert heading._p.xpath("w:pPr/w:bidi")
+
+
+def test_each_language_has_its_names(staff_client, draft):
+    draft.partners.add(build.institution("bank", "بانک", name_en="Bank"), build.institution("union", "Union"))
+    draft.sections.add(Section.objects.create(order=1, name="فرش", name_en="Carpets"))
+
+    assert "Partners\nBank; Union\nSectors\nCarpets" in word(staff_client, DRAFT).text()
+    assert "فرش" in word(staff_client, DRAFT.removeprefix("/en")).text()
+
+
+@pytest.mark.parametrize(
+    "line", ["Lease\n", "قرارداد\n", "A lease that both of the parties have read and signed. " * 2]
+)
+def test_long_deliverable_runs_over_pages(staff_client, draft, line):
+    Activity.objects.update(done_when=line * 90 + "Last")
+
+    assert tables(word(staff_client, DRAFT), "Done when")[0][0][1] == "See below the table"
+    assert "Last" in "".join(pages(staff_client, DRAFT)[2:])
+
+
+def test_long_word_is_wrapped(draft, staff):
+    ActionPlan.objects.update(objective="x" * 300)
+    page = PdfReader(BytesIO(files.plans_pdf(read_draft(draft.year, staff)))).pages[1]
+
+    assert 0 < max(line.count("x") for line in page.extract_text().splitlines()) < 150
+
+
+def test_both_formats_take_the_brand(staff_client, draft, monkeypatch):
+    plain = staff_client.get(f"{DRAFT}.pdf").content
+    monkeypatch.setattr(files, "brand_at", lambda: Brand("#7a1f5c"))
+
+    assert staff_client.get(f"{DRAFT}.pdf").content != plain
+    assert shade_of("#7a1f5c") in word(staff_client, DRAFT).each("w:shd")[0].values()
+
+
+def test_proposal_names_the_governing_body(draft, staff, english):
+    proposal = replace(read_draft(draft.year, staff), edition=Edition.PROPOSAL)
+
+    with governance.using(governance.Names(body="هیئت‌مدیره", body_en="board")):
+        assert "proposed to the board" in describe(proposal)["marks"][0][1]
