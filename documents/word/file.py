@@ -17,7 +17,7 @@ from PIL import Image
 from core.images import to_rgba
 from core.reproducible_zip import fixed_archive
 from documents.brand import DEFAULT_BRAND, Brand
-from documents.cells import Cell, strong
+from documents.cells import Cell, code, strong
 from documents.word import markup, tables
 from documents.word.schedule import schedule
 from documents.word.styles import set_styles, shade_of, tighten_styles
@@ -142,8 +142,8 @@ class WordFile:
         self.write_table(self.read(head), read, shares, height)
 
     def schedule(self, head: Sequence[Cell], rows: Iterable[Sequence[Cell]]) -> None:
-        """Each row is a name and a mark for every period. Marked cells are shaded."""
-        read = [self.read([name, *map(strong, marks)]) for name, *marks in rows]
+        """Each row is a name and a mark for every period. Marks are shaded, and set in the heavier Latin font."""
+        read = [self.read([name, *(mark and strong(code(mark)) for mark in marks)]) for name, *marks in rows]
         shade = shade_of(self.brand.accent)
         self.append_table(schedule(self.read(head), read, TEXT_WIDTH // TWENTIETH, is_rtl=self.is_rtl, shade=shade))
 
