@@ -228,7 +228,7 @@ def test_views_in_unpublished_minutes_stay_inside(client):
         ("/council/meetings/", 4),
         ("/council/meetings/1403-01/", 18),  # one for paper decisions, as the meeting predates the setup
         ("/council/decisions/", 5),
-        ("/council/decisions/1403-01-01/", 12),  # editions among its panels
+        ("/council/decisions/1403-01-01/", 13),  # annual reports and the action-plan document among its panels
         ("/council/institutions/tvto/", 15),
     ],
 )
