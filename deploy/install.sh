@@ -13,7 +13,7 @@ unfinished=.venv/.unfinished
 
 case $(uname -sm 2>/dev/null) in
     MINGW* | MSYS* | CYGWIN*)
-        echo "The portal does not run on Windows itself: install WSL (wsl --install) and run it there." >&2
+        echo "On Windows, install the package as README.md describes. For make and development, use WSL." >&2
         exit 1 ;;
     "Darwin x86_64")
         echo "On an Intel Mac, cryptography is compiled: this needs Xcode's command line tools, Rust and OpenSSL." >&2

@@ -73,10 +73,8 @@ def test_the_package_asks_for_the_libraries_of_the_checkout(wheel, program):
     wanted = [line.partition("#")[0].strip() for line in (ROOT / "requirements.in").read_text().splitlines()]
     asked = [Requirement(line) for line in asked_by(next(program.parent.parent.glob("lib/*/site-packages")))]
 
-    assert {str(one).lower() for one in asked if not one.marker} == {
-        str(Requirement(line)).lower() for line in wanted if line
-    }
-    assert [str(one) for one in asked if one.marker] == ['django-storages[s3]~=1.14; extra == "s3"']
+    extra = 'django-storages[s3]~=1.14; extra == "s3"'
+    assert {str(one).lower() for one in asked} == {str(Requirement(line)).lower() for line in [*wanted, extra] if line}
 
 
 def test_the_command_says_in_both_languages_what_comes_next(program, tmp_path):
