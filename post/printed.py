@@ -17,6 +17,7 @@ from django.conf import settings
 from django.utils import timezone
 
 from core.paths import printed_messages_path
+from core.system import remove_file
 
 MOST_SHOWN = 100
 
@@ -41,7 +42,7 @@ def path() -> Path:
 
 def start() -> None:
     path().parent.mkdir(exist_ok=True)
-    path().unlink(missing_ok=True)
+    remove_file(path())
     path().touch(mode=0o600)
 
 

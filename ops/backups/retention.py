@@ -9,6 +9,7 @@ from typing import NamedTuple
 from django.conf import settings
 from django.utils import timezone
 
+from core.system import remove_file
 from persian.jalali import to_jalali
 
 _NAME = re.compile(r"portal-(\d{8}T\d{6})Z\.(?:tar|sealed)", re.ASCII)
@@ -64,7 +65,7 @@ def remove_outdated(folder: Path, newest: dt.datetime) -> list[str]:
     try:
         for backup in backups:
             if backup.time in old:
-                backup.place.unlink()
+                remove_file(backup.place)
     except OSError as error:
         return [f"Old backups in {folder} could not be removed: {error.strerror or error}."]
     return []

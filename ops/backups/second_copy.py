@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from django.conf import settings
 
+from core.system import remove_file
 from ops.backups.folders import UNFINISHED, give_name, leave_to_owner, private_file
 from ops.backups.results import COPY, Result, last_result, read_record, record, record_result
 from ops.backups.retention import remove_outdated, time_of
@@ -65,7 +66,7 @@ def write_copy(place: Path, away: Path) -> None:
     if claim_folder(away, name) != name:
         raise ClaimedError
     for left_over in away.glob(f"{UNFINISHED}portal-*"):
-        left_over.unlink()
+        remove_file(left_over)
     unfinished = away / f"{UNFINISHED}{place.name}"
     try:
         with place.open("rb") as content, private_file(unfinished) as out:
@@ -73,7 +74,7 @@ def write_copy(place: Path, away: Path) -> None:
         give_name(unfinished, away / place.name)
     except OSError:
         with suppress(OSError):
-            unfinished.unlink(missing_ok=True)
+            remove_file(unfinished)
         raise
 
 

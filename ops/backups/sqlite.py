@@ -10,6 +10,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db import connection
 
+from core.system import remove_file, replace_file
 from ops.backups import BackupError
 from ops.backups.database_copy import Copied, count_rows, read_copy
 from ops.disk_space import is_disk_full
@@ -59,7 +60,7 @@ def copy(folder: Path) -> Copied:
         with plain.open("rb") as content, gzip.open(packed, "wb", compresslevel=3) as out:
             shutil.copyfileobj(content, out, CHUNK)
     finally:
-        plain.unlink(missing_ok=True)
+        remove_file(plain)
     return copied
 
 
@@ -134,4 +135,4 @@ def set_aside(file: Path) -> None:
     for ending in ("-wal", "-shm", ""):
         part = file.with_name(f"{file.name}{ending}")
         if part.exists():
-            part.replace(file.with_name(f"{file.name}.damaged{ending}"))
+            replace_file(part, file.with_name(f"{file.name}.damaged{ending}"))

@@ -1,11 +1,12 @@
 """Setup: ask an office for the folder of the backups' second copy, and test writing there."""
 
-import tempfile
 from pathlib import Path
 
 from django.utils.translation import gettext as _
 
+from core import system
 from core.paths import data_folder
+from ops.backups.folders import private_file
 from ops.backups.second_copy import OWNER, is_claimed_by_another
 from ops.setup import Problem
 from ops.setup.prompts import Talk
@@ -36,9 +37,8 @@ def try_folder(folder: Path, backups: Path) -> str:
     """Write a test file there. Only the folder itself is created, so that a drive that is unplugged is noticed."""
     names = {"folder": folder, "mark": folder / OWNER}
     try:
-        folder.mkdir(mode=0o700, exist_ok=True)
-        with tempfile.TemporaryFile(dir=folder, buffering=0) as file:
-            file.write(b"test")
+        system.create_portable_folder(folder)
+        write_test_file(folder)
         is_claimed = is_claimed_by_another(folder, backups)
     except FileNotFoundError:
         text = _("%(folder)s was not found. Check that the drive is plugged in and that the path is right.")
@@ -56,3 +56,13 @@ def try_folder(folder: Path, backups: Path) -> str:
         text = _("Backups will be copied to %(folder)s, but it is on the portal’s own disk. Another drive is safer.")
         return text % names
     return _("Backups will be copied to %(folder)s.") % names
+
+
+def write_test_file(folder: Path) -> None:
+    """Without ``tempfile``, which on Windows keeps trying other names in a folder that it may not write to."""
+    path = folder / ".write-test"
+    try:
+        with private_file(path) as file:
+            file.write(b"test")
+    finally:
+        system.remove_file(path)

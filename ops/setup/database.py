@@ -15,6 +15,7 @@ from django.db.backends.sqlite3.base import DatabaseWrapper as Sqlite
 from django.utils.translation import gettext as _
 from environ import Env
 
+from core.system import remove_file
 from ops.setup import Problem
 from persian.digits import localised
 
@@ -66,7 +67,7 @@ def try_sqlite(path: Path) -> Found:
         words = _("Cannot write to %(file)s: %(error)s")
         raise Problem(words % {"file": path, "error": error}) from None
     if not was_there:
-        path.unlink(missing_ok=True)
+        remove_file(path)
     return Found(f"SQLite {sqlite3.sqlite_version}", *found)
 
 

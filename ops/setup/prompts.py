@@ -11,6 +11,7 @@ from typing import Any
 from django.contrib.auth.hashers import check_password
 from django.utils.translation import gettext as _
 
+from core.system import remove_file
 from ops.backups.folders import give_name, private_file
 from ops.setup import NOT_WORKING, WRONG_ANSWER, Problem, Stop
 from ops.setup.parsers import read_key
@@ -40,7 +41,7 @@ class Draft:
         give_name(new, self.path)
 
     def throw_away(self) -> None:
-        self.path.unlink(missing_ok=True)
+        remove_file(self.path)
 
 
 class Talk:

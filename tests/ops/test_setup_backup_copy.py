@@ -117,7 +117,7 @@ def test_read_only_drive_stops_a_script(session, drive, monkeypatch):
     def refuse(**_options):
         raise OSError(30, "Read-only file system")
 
-    monkeypatch.setattr(backup_copy.tempfile, "TemporaryFile", refuse)
+    monkeypatch.setattr(backup_copy, "private_file", refuse)
 
     with pytest.raises(Stop) as stop:
         session(is_asking=False, backup_copy=str(drive), **FLAGS)

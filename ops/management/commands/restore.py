@@ -14,6 +14,7 @@ from django.db import DatabaseError, connection
 
 from core import maintenance
 from core.command_name import COMMAND
+from core.system import replace_file
 from ops.backups import BackupError
 from ops.backups.create import engine
 from ops.backups.encryption import key_for
@@ -106,7 +107,7 @@ class Command(BaseCommand):
         if place:
             former = place.with_name(f"{place.name}.former")
             if place.exists():
-                place.replace(former)
+                replace_file(place, former)
                 self.stdout.write(f"The previous settings are in {former}.")
             write_settings(with_environment(restored.settings), place)
             self.stdout.write(f"The settings are in {place}.")

@@ -8,6 +8,7 @@ from pathlib import Path
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
+from core.system import remove_file
 from ops.server_config import CERTIFICATE, COMMAND, ServerFilesError, server_files, site
 
 
@@ -61,5 +62,5 @@ def certify(place: Path, names: list[str]) -> None:
     command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-noenc"]
     files = ["-keyout", str(own / "privkey.pem"), "-out", str(own / "fullchain.pem"), "-days", "365"]
     subprocess.run([*command, *subject, *files], check=True, capture_output=True, cwd=settings.BASE_DIR)  # noqa: S603
-    place.unlink(missing_ok=True)
+    remove_file(place)
     place.symlink_to(own.name)
