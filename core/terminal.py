@@ -5,6 +5,8 @@ from collections.abc import Mapping
 
 from django.conf import settings
 
+from core import system
+
 VARIABLES = ("LC_ALL", "LC_MESSAGES", "LANG")  # in gettext's order of precedence
 
 
@@ -16,4 +18,6 @@ def terminal_language(environment: Mapping[str, str] = os.environ) -> str:
 
 def command_language() -> str:
     """The language of every command's output: the terminal's, else the portal's, else (without settings) English."""
+    if not system.shows_persian():
+        return "en"
     return terminal_language() or (settings.LANGUAGE_CODE if settings.configured else "en")

@@ -9,6 +9,7 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils import translation
 
+from core import system
 from core.terminal import command_language
 from ops.backups.settings_file import values_in
 from ops.setup import INTERRUPTED, WRONG_ANSWER, Stop, bootstrap
@@ -84,7 +85,7 @@ def secrets_given(file: Path | None) -> dict[str, str]:
 def chosen_language(*, is_asking: bool) -> str:
     """Ask in both languages, since the operator's is not known yet."""
     default = command_language()
-    while is_asking:
+    while is_asking and system.shows_persian():
         try:
             typed = (
                 input(f"زبان / Language:  1) فارسی  2) English [{'1' if default == 'fa' else '2'}]: ").strip().lower()
