@@ -15,6 +15,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.kdf.scrypt import Scrypt
 
 from core.command_name import COMMAND
+from core.system import with_variable
 from ops.backups import BackupError
 
 MARK = b"cluster-portal sealed 1\n"
@@ -106,10 +107,8 @@ class Opened:
         self._key, expected = keys_from(typed, salt)
         if len(proof) == PROOF and proof != expected:
             what = "was made with another key" if typed else "is encrypted"
-            raise BackupError(
-                f"The backup {what}. Use the BACKUP_KEY that was set when it was made: BACKUP_KEY='…' {COMMAND} "
-                "restore …"
-            )
+            command = with_variable("BACKUP_KEY", f"{COMMAND} restore …")
+            raise BackupError(f"The backup {what}. Use the BACKUP_KEY that was set when it was made: {command}")
         self._next = stream.read(BLOCK + TAG)
 
     def read(self, size: int) -> bytes:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from core.paths import IS_INSTALLED
+from core.system import list_command
 from ops.disk_space import database_folder, existing
 from ops.monitoring.commands import START_WEB, advised
 from ops.monitoring.readings import LOOKS, TWICE, Reading, Words, moment_of
@@ -107,6 +108,7 @@ def disks() -> list[Reading]:
 def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozenset()) -> Reading:
     """Fails below 10% free space, or below 10 GB on a large disk."""
     room = shutil.disk_usage(folder)
+    list_backups = list_command(Path(settings.BACKUP_ROOT))
 
     def say() -> str:
         sizes = {"free": file_size(room.free), "all": file_size(room.total)}
@@ -118,9 +120,7 @@ def disk(name: str, title: Words, folder: Path, because: frozenset[str] = frozen
         say,
         is_wrong=room.free < min(room.total * TENTH, ENOUGH),
         advice=_("Saving will soon fail. Delete old backups and logs from this disk, or increase its size."),
-        command=advised(
-            f"journalctl --vacuum-size=200M; ls -lh {settings.BACKUP_ROOT}", f"ls -lh {settings.BACKUP_ROOT}"
-        ),
+        command=advised(f"journalctl --vacuum-size=200M; {list_backups}", list_backups),
         figures={f'disk_free_bytes{{disk="{name}"}}': room.free, f'disk_size_bytes{{disk="{name}"}}': room.total},
         because=because,
     )

@@ -13,6 +13,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
 from accounts.models import canonical_address
+from core import system
 from persian.contacts import plain, read_email, read_mobile
 from persian.digits import sent_number, to_latin
 from persian.jalali import MIN_YEAR, today, year_of
@@ -162,7 +163,7 @@ def read_folder(text: str) -> str:
     path = Path(os.path.expanduser(typed))  # noqa: PTH111  (pathlib raises for an unknown user)
     if typed and not path.is_absolute():
         words = _("Enter the folder’s full path, such as %(example)s.")
-        raise ValueError(words % {"example": "/media/office/USB/portal"})
+        raise ValueError(words % {"example": system.example("drive")})
     return str(path) if typed else ""
 
 

@@ -3,9 +3,10 @@
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from django.utils.functional import Promise
+from django.utils.functional import Promise, lazy
 from django.utils.translation import gettext_lazy as _
 
+from core import system
 from ops.setup import parsers
 
 Words = str | Promise
@@ -18,6 +19,11 @@ class Question:
     choices: dict[str, Words] = field(default_factory=dict)
     variable: str = ""  # for secrets: a flag would show in the process list
     may_be_empty: bool = False
+
+
+def backup_copy_question() -> str:
+    text = _("Folder on another drive for a copy of each backup, such as %(example)s (optional)")
+    return text % {"example": system.example("drive")}
 
 
 QUESTIONS = {
@@ -86,7 +92,7 @@ QUESTIONS = {
     "sms_code_template": Question(_("SMS: name or number of the approved template for one-time codes")),
     "test_sms_to": Question(_("Mobile number for a test SMS"), parsers.read_number),
     "backup_copy": Question(
-        _("Folder on another drive for a copy of each backup, such as /media/office/USB/portal (optional)"),
+        lazy(backup_copy_question, str)(),
         parsers.read_folder,
         may_be_empty=True,
     ),

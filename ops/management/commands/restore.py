@@ -14,7 +14,7 @@ from django.db import DatabaseError, connection
 
 from core import maintenance
 from core.command_name import COMMAND
-from core.system import replace_file
+from core.system import replace_file, with_variable
 from ops.backups import BackupError
 from ops.backups.create import engine
 from ops.backups.encryption import key_for
@@ -34,11 +34,11 @@ def bring_up_to_date() -> None:
 def refuse_data_of_others() -> None:
     """The settings of a backup name the database of the portal that it was made of, which may run on this machine."""
     if engine().has_data():
+        command = with_variable("DATABASE_URL", f"{COMMAND} restore …")
         raise BackupError(
             "This folder has no settings, and the database in the backup's settings, "
             f"{connection.settings_dict['NAME']}, contains data and may belong to a running portal. To test the "
-            f"backup, use another database: DATABASE_URL='…' {COMMAND} restore … To replace that data, add "
-            "--with-settings."
+            f"backup, use another database: {command} To replace that data, add --with-settings."
         )
 
 
