@@ -51,10 +51,11 @@ def test_the_table_of_commands_is_complete_with_every_option():
     expected["migrate"] = set()  # its options are Django's
     expected |= {name: {"--port"} for name in SERVERS}
     expected["demo"].add("--sample")
+    expected["start"].add("--open")
 
     assert listed == expected
     of_package = set(re.findall(r'add_argument\("(--[a-z-]+)', read("cluster_portal/command.py")))
-    assert of_package == {"--folder", "--port", "--sample"}
+    assert of_package == {"--folder", "--open", "--port", "--sample"}
     assert "`--folder" in read("docs/operations/reference.md")
 
 

@@ -11,15 +11,19 @@ from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
+from django.utils import translation
 
 from core import maintenance
 from core.command_name import COMMAND
+from core.paths import data_folder
 from core.system import replace_file, with_variable
 from ops.backups import BackupError
 from ops.backups.create import engine
 from ops.backups.encryption import key_for
 from ops.backups.restore import Restored, read_backup, restore_backup
 from ops.backups.settings_file import values_in, with_environment, write_settings
+from ops.setup.location import location_warning
+from ops.start_script import write_start_script
 from ops.upgrade import UpgradeError
 from ops.upgrade.processes import BY_HAND, begin_anew
 from ops.upgrade.runner import QUIET_AFTER, alone, refuse_while_others_work
@@ -92,6 +96,7 @@ class Command(BaseCommand):
         if restored.former:
             self.stdout.write(f"The previous data is in {restored.former}.")
         self.write_settings(restored, options["settings_to"])
+        self.prepare_folder()
         self.finish()
 
     def describe(self, manifest: dict[str, Any]) -> None:
@@ -119,6 +124,15 @@ class Command(BaseCommand):
                 "The backup has a different SECRET_KEY from this machine, so authenticator apps will not work. "
                 "Restore again with --with-settings, or add the old key to SECRET_KEY_FALLBACKS."
             )
+
+    def prepare_folder(self) -> None:
+        """Do what ``setup`` does on Windows, because a new computer needs only ``restore``."""
+        with translation.override("en"):
+            warning = location_warning(data_folder())
+        if warning:
+            self.stderr.write(warning)
+        if script := write_start_script():
+            self.stdout.write(f"A double click on {script} starts the portal.")
 
     def finish(self) -> None:
         """Restart the portal first, then run all checks and report failures."""
