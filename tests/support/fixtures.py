@@ -8,6 +8,7 @@ import time_machine
 from django.core.cache import cache
 from django.utils import translation
 
+from core import system
 from tests.editions import build_editions
 from tests.support import build, clock
 
@@ -112,3 +113,10 @@ def office_phone(cluster):
     """Pages link to the secretariat only if it can be reached."""
     cluster.office_phone = "06133330000"
     cluster.save()
+
+
+@pytest.fixture
+def windows(monkeypatch):
+    """The code takes its Windows paths."""
+    monkeypatch.setattr(system, "IS_WINDOWS", True)
+    monkeypatch.setattr(system, "RETRY_SECONDS", 0)
