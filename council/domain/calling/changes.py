@@ -41,7 +41,7 @@ def print_of(proposals: list[Any]) -> str:
 
 def said_by(invitation: Invitation, meeting: Meeting) -> Former | None:
     """The meeting as it was when this invitation, the first of its round, went out; None if unknown. Two queries."""
-    earlier = meeting.history.filter(history_date__lte=invitation.invited_at).order_by("-history_date")
+    earlier = meeting.history.filter(history_date__lte=invitation.invited_at).order_by("-history_date", "-history_id")
     then = earlier.values("held_on", "starts_at", "ends_at", "place").first()
     if then is None:
         return None
