@@ -3,6 +3,7 @@
 from pathlib import PurePath
 
 from django.utils.translation import gettext as _
+from django.utils.translation import override
 
 from core import system
 
@@ -21,3 +22,9 @@ def location_warning(folder: PurePath) -> str:
         return ""
     advice = _("A folder such as %(example)s is safer.") % {"example": system.example("folder")}
     return " ".join([risk % {"folder": folder}, advice])
+
+
+def english_location_warning(folder: PurePath) -> str:
+    """For commands that have no ``--language``."""
+    with override("en"):
+        return location_warning(folder)

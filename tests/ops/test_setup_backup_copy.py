@@ -114,7 +114,7 @@ def test_failed_folder_can_be_skipped(session, drive):
 
 
 def test_read_only_drive_stops_a_script(session, drive, monkeypatch):
-    def refuse(**_options):
+    def refuse(_path):
         raise OSError(30, "Read-only file system")
 
     monkeypatch.setattr(backup_copy, "private_file", refuse)

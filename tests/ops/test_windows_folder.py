@@ -4,6 +4,7 @@ from pathlib import PureWindowsPath
 
 import pytest
 from django.core.management import call_command
+from django.utils.translation import override
 
 from ops import start_script
 from ops.backups.create import make_backup
@@ -64,7 +65,7 @@ def test_setup_on_linux(session, tmp_path):
 def test_restore_on_windows(windows, backup_folder, monkeypatch, tmp_path, capsys):
     monkeypatch.setattr(restore.Command, "finish", lambda _command: None)
     backup = make_backup().backup.place
-    with empty_place(tmp_path):
+    with empty_place(tmp_path), override("fa"):
         call_command("restore", str(backup))
 
     assert "outside your user folder" in capsys.readouterr().err

@@ -11,7 +11,6 @@ from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
-from django.utils import translation
 
 from core import maintenance
 from core.command_name import COMMAND
@@ -22,7 +21,7 @@ from ops.backups.create import engine
 from ops.backups.encryption import key_for
 from ops.backups.restore import Restored, read_backup, restore_backup
 from ops.backups.settings_file import values_in, with_environment, write_settings
-from ops.setup.location import location_warning
+from ops.setup.location import english_location_warning
 from ops.start_script import write_start_script
 from ops.upgrade import UpgradeError
 from ops.upgrade.processes import BY_HAND, begin_anew
@@ -127,9 +126,7 @@ class Command(BaseCommand):
 
     def prepare_folder(self) -> None:
         """Do what ``setup`` does on Windows, because a new computer needs only ``restore``."""
-        with translation.override("en"):
-            warning = location_warning(data_folder())
-        if warning:
+        if warning := english_location_warning(data_folder()):
             self.stderr.write(warning)
         if script := write_start_script():
             self.stdout.write(f"A double click on {script} starts the portal.")
