@@ -4,7 +4,7 @@ SHELL := /bin/sh
 .SUFFIXES:
 .PHONY: help run test test-postgresql old-browsers check coverage lint proofs messages lock audit bench deploy-check
 .PHONY: simulate snapshot test-all test-extended test-extended-sqlite test-remaining lint-static
-.PHONY: smoke test-ci test-release format
+.PHONY: smoke test-ci test-release format windows-check
 
 # Always cache bytecode, whatever the environment says: otherwise every process compiles every module again.
 export PYTHONDONTWRITEBYTECODE :=
@@ -126,6 +126,9 @@ bench: .venv/.installed-dev ## run the benchmarks
 
 deploy-check: .venv/.installed ## test the production configuration on this machine, in a temporary folder
 	$(PYTHON) deploy/check_kit.py
+
+windows-check: .venv/.installed-dev ## test the package with Windows Python under Wine; required before a release
+	@deploy/with_wine.sh $(ON_SQLITE) $(PYTEST) tests/windows/under_wine.py --exitfirst --verbose --tb=short --durations=0
 
 # A system upgrade can remove the Python that .venv links to; everything is then reinstalled.
 LOST := $(shell test -x $(PYTHON) || echo lost-python)

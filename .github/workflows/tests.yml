@@ -28,3 +28,18 @@ jobs:
         with:
           persist-credentials: false
       - run: make ${{ matrix.target }}
+
+  # This job has never run. `make windows-check` runs the same tests under Wine.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.13"
+      - run: pip install . -r deploy/smoke_requirements.txt
+      - run: cluster-portal version
+      - run: python manage.py test tests/journeys

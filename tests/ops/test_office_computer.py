@@ -13,9 +13,9 @@ from django.conf import settings
 from deploy.demo import is_ready
 from tests.support.http_user import HttpUser
 from tests.support.live import free_port
+from tests.support.manual import code_blocks
 from tests.support.package import build, call, install, own_environment
 
-MANUAL = settings.BASE_DIR / "docs" / "operations"
 EXAMPLE_FOLDER = "/media/office/USB/portal"
 MOBILE = "09161234567"
 PASSWORD = "three blue rivers"
@@ -23,8 +23,7 @@ INSTITUTION = "Work that must survive"
 
 
 def commands_under(page, heading):
-    section = (MANUAL / page).read_text(encoding="utf-8").partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
-    return re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
+    return code_blocks(f"docs/operations/{page}", heading, "sh")
 
 
 def test_persian_page_has_the_same_commands():

@@ -1,0 +1,304 @@
+"""``make windows-check``: an office follows the manual's Windows commands. Each test continues from the one before."""
+
+import io
+import re
+import shutil
+import socket
+import sqlite3
+import subprocess
+from contextlib import closing, contextmanager
+from urllib.request import urlopen
+
+import psutil
+from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
+from pypdf import PdfReader
+
+from core.ports import is_ready, require_free_port
+from core.system import EXAMPLES
+from tests.spreadsheets.workbooks import WRITERS, Page
+from tests.support import package
+from tests.support.http_user import HttpUser
+from tests.support.images import image
+from tests.support.manual import code_blocks
+from tests.support.wine import DRIVE_C, PREFIX, PROFILE, Window, run
+
+PORT = 8000
+SOURCE = PROFILE / "Downloads" / "cluster-portal"
+FOLDER = PROFILE / "my-cluster"
+USB = PREFIX / "usb"
+OPENED = DRIVE_C / "opened.txt"
+INSTALL, DEMO, SETUP = code_blocks("README.md", "On Windows", "bat")
+ACTIVATE = EXAMPLES["activate"][1] + "\n"
+DOUBLE_CLICK = '"Start portal.cmd"'
+CLUSTER = "خوشه کاشی یزد"
+PLAN = "نمایشگاه صادراتی"
+MOBILE = "09161234567"
+PASSWORD = "three blue rivers"
+ANSWERS = {
+    "Site domain name": "",
+    "Database [": "",
+    "How should emails": "",
+    "How should SMS": "",
+    r"such as E:\portal": "",
+    "full name": "علی رضایی",
+    "mobile number": MOBILE,
+    "leave blank": PASSWORD,
+    "Enter it again": PASSWORD,
+    "Your cluster": "",
+    "Cluster name": CLUSTER,
+    "province or region": "یزد",
+    "How far along": "",
+}
+BROWSER = """
+import sys, threading
+with open("C:/opened.txt", "a") as file:
+    print(sys.argv[1], file=file)
+threading.Event().wait()
+"""
+REGISTER_BROWSER = r'reg add HKCR\http\shell\open\command /ve /f /d "C:\Python\pythonw.exe C:\browser.py %%1"'
+MIGRATION = """
+from pathlib import Path
+from django.db import migrations
+
+def fail_on_request(apps, editor):
+    assert not Path("fail").exists(), "asked to fail"
+
+class Migration(migrations.Migration):
+    atomic = False
+    dependencies = [("ideas", "{previous}")]
+    operations = [migrations.RunSQL("CREATE TABLE next_release (id integer)"), migrations.RunPython(fail_on_request)]
+"""
+
+
+def manual(heading):
+    return code_blocks("docs/operations/windows.md", heading, "bat")
+
+
+def column(query, folder=FOLDER):
+    """Only while the portal is stopped: Linux and Wine do not share SQLite's locks."""
+    with closing(sqlite3.connect(folder / "db.sqlite3")) as database:
+        return [value for (value,) in database.execute(query)]
+
+
+def contents(folder):
+    return {path.relative_to(folder): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def get(path):
+    with urlopen(f"http://localhost:{PORT}{path}", timeout=300) as response:
+        return response.read()
+
+
+def running(name):
+    """The processes with this name on the Windows computer."""
+    processes = psutil.process_iter(["name", "environ"])
+    named = [process for process in processes if process.info["name"] == name]
+    return [process for process in named if (process.info["environ"] or {}).get("WINEPREFIX") == str(PREFIX)]
+
+
+def opened():
+    return OPENED.read_text().split()
+
+
+def double_click(folder=FOLDER):
+    before = opened()
+    window = Window(DOUBLE_CLICK, folder)
+    window.wait_until(lambda: opened() != before)
+    return window
+
+
+def stop(window):
+    window.interrupt()
+    _gone, alive = psutil.wait_procs(running("python.exe"), timeout=120)
+    assert alive == []
+    assert re.findall(r".*(?:Traceback| ERROR ).*", window.text) == []
+
+
+def sign_in():
+    clerk = HttpUser(PORT)
+    clerk.open("/en/accounts/login/")
+    clerk.submit(login=MOBILE, password=PASSWORD)
+    return clerk
+
+
+@contextmanager
+def portal(folder=FOLDER):
+    window = double_click(folder)
+    yield sign_in()
+    stop(window)
+
+
+def add_plan(clerk, title):
+    clerk.open("/en/admin/actionplans/actionplan/add/")
+    clerk.submit(title=title)
+    assert title in list_plans(clerk)
+
+
+def list_plans(clerk):
+    clerk.open("/en/admin/actionplans/actionplan/")
+    return clerk.page.text_content()
+
+
+def newest_backup(folder):
+    return max(folder.glob("portal-*.tar"))
+
+
+def test_install():
+    require_free_port(str(PORT), advice="the check needs it")
+    names = subprocess.check_output(["git", "ls-files", "-z"], cwd=settings.BASE_DIR, text=True)
+    for name in filter(None, names.split("\0")):
+        (SOURCE / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(settings.BASE_DIR / name, SOURCE / name)
+    USB.mkdir()
+    (PREFIX / "dosdevices" / "e:").symlink_to(USB)
+    OPENED.touch()
+    (DRIVE_C / "browser.py").write_text(BROWSER)
+    run(REGISTER_BROWSER, DRIVE_C)
+
+    assert "cluster-portal setup" in run(INSTALL + "cluster-portal", SOURCE)
+
+
+def test_demo():
+    window = Window(ACTIVATE + DEMO, PROFILE)
+    window.wait_for("The portal is open")
+    report = PdfReader(io.BytesIO(get("/en/progress/1403/state.pdf")))
+
+    assert "خوشه فناوری اطلاعات خوزستان" in get("/").decode()
+    assert "2024/25" in report.pages[0].extract_text()
+    stop(window)
+
+
+def test_setup():
+    window = Window(ACTIVATE + SETUP, PROFILE)
+    for question, answer in ANSWERS.items():
+        window.wait_for(question)
+        window.type(f"{answer}\r")
+
+    assert window.finish() == 0, window.text
+    assert "double-click" in window.text
+    assert "Warning" not in window.text
+    assert column("SELECT name FROM council_cluster") == [CLUSTER]
+
+
+def test_error_keeps_the_window_open():
+    with socket.create_server(("127.0.0.1", PORT)):
+        window = Window(DOUBLE_CLICK, FOLDER)
+        window.wait_for("Press any key")
+    window.type("\r")
+
+    assert window.finish() == 1
+    assert f"Port {PORT} is " in window.text
+    assert opened() == []
+
+
+def test_second_click_only_opens_the_browser():
+    with portal():
+        assert "already running" in run(DOUBLE_CLICK, FOLDER)
+
+    assert opened() == [f"http://localhost:{PORT}"] * 2
+    assert len(running("pythonw.exe")) == 2
+
+
+def test_plan_photo_and_import():
+    seats = Page([["Name", "Role", "Voting", "From"], ["سارا کریمی", "observer", "no", "1402/02/01"]])
+    with portal() as clerk:
+        add_plan(clerk, PLAN)
+        clerk.open("/en/admin/reports/newsitem/add/")
+        clerk.page.xpath("//textarea[@name='text']")[0].value = "We went."
+        clerk.submit(title="Fair", photo_upload=image(), photo_description="Stand", is_published="on")
+        clerk.open("/en/admin/council/seat/import/")
+        clerk.submit(file=SimpleUploadedFile("اعضا.xlsx", WRITERS["xlsx"](seats)))
+        clerk.submit(act="write")
+        clerk.open("/en/admin/watch/")
+        assert "Last backup" in clerk.page.text_content()
+
+    assert column("SELECT title FROM reports_newsitem WHERE photo_id IS NOT NULL") == ["Fair"]
+    assert column("SELECT person FROM council_seat") == ["سارا کریمی"]
+
+
+def test_copy_on_a_usb_drive():
+    (commands,) = manual("A copy on a USB drive")
+    run(ACTIVATE + commands, PROFILE)
+
+    assert newest_backup(USB / "portal").read_bytes() == newest_backup(FOLDER / "backups").read_bytes()
+
+
+def test_restore_under_a_running_portal():
+    backup = newest_backup(FOLDER / "backups")
+    window = double_click()
+    add_plan(sign_in(), "After the backup")
+
+    run(ACTIVATE + rf"cluster-portal restore backups\{backup.name}", PROFILE)
+    window.wait_for("Press any key")
+    window.type("\r")
+    window.finish()
+
+    assert "Start it again" in window.text
+    assert not is_ready(PORT, "/healthz")
+    assert column("SELECT title FROM actionplans_actionplan") == [PLAN]
+
+
+def test_backup_moves_to_linux_and_back(tmp_path):
+    uploads = contents(FOLDER / "media" / "files")
+    program = package.install(package.build(SOURCE, "wheel", tmp_path / "wheel"), tmp_path / "installed")
+    for words in (["restore", newest_backup(USB / "portal")], ["backup"]):
+        done = package.call(program, *words, folder=tmp_path, BACKUP_COPY="", TEST_CLOCK_OFFSET="0")
+        assert done.returncode == 0, done.stdout + done.stderr
+    assert uploads
+    assert contents(tmp_path / "media" / "files") == uploads
+
+    shutil.copy(newest_backup(tmp_path / "backups"), USB / "portal" / "FILE.tar")
+    lost = FOLDER.rename(PROFILE / "lost")
+    FOLDER.mkdir()
+    (lost / ".venv").rename(FOLDER / ".venv")
+    (commands,) = manual("Restoring on a new computer")
+    run(ACTIVATE + commands + "cluster-portal backup", PROFILE)
+
+    assert contents(FOLDER / "media" / "files") == uploads
+    assert column("SELECT title FROM actionplans_actionplan") == [PLAN]
+
+
+def test_failed_upgrade_is_rolled_back():
+    migrations = SOURCE / "ideas" / "migrations"
+    previous = max(migrations.glob("0*.py")).stem
+    (migrations / "0999_next.py").write_text(MIGRATION.format(previous=previous))
+    with (SOURCE / "ops" / "upgrade" / "pending_migrations.py").open("a") as file:
+        file.write('NEEDS_REST.add("ideas.0999_next")\n')
+    (FOLDER / "fail").touch()
+    static = set(contents(FOLDER / "staticfiles"))
+    (commands,) = manual("Upgrading")
+
+    output = run(commands, SOURCE, status=1)
+
+    assert "asked to fail" in output
+    assert "The database is as it was before the upgrade." in output
+    assert "next_release" not in column("SELECT name FROM sqlite_master")
+    assert set(contents(FOLDER / "staticfiles")) == static
+
+
+def test_upgrade():
+    (FOLDER / "fail").unlink()
+    run(ACTIVATE + "cluster-portal upgrade", PROFILE)
+
+    assert "next_release" in column("SELECT name FROM sqlite_master")
+
+
+def test_folder_with_an_awkward_name():
+    moved = FOLDER.rename(PROFILE / "خوشه ما 50% & (۲)")
+    with portal(moved) as clerk:
+        assert PLAN in list_plans(clerk)
+        font = re.search(r'/static/[^"]+\.woff2', get("/").decode())[0]
+        assert get(font).startswith(b"wOF2")
+    moved.rename(FOLDER)
+
+
+def test_smoke():
+    commands = [
+        r'cd /d "%USERPROFILE%\Downloads\cluster-portal"',
+        r"pip install --no-compile -r deploy\smoke_requirements.txt",
+        "python manage.py test tests/journeys",
+    ]
+    (SOURCE / "ideas" / "migrations" / "0999_next.py").unlink()
+
+    assert " passed" in run(ACTIVATE + "\n".join(commands), PROFILE)
