@@ -29,7 +29,7 @@ def windows_path(path):
 def environment():
     """Nothing of the tests' settings, and downloaded libraries in place of the package index."""
     kept = {name: value for name, value in os.environ.items() if name.startswith("WINE") or name in {"PATH", "HOME"}}
-    return kept | {"LC_ALL": "C.UTF-8", "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": r"C:\wheels"}
+    return kept | {"LC_ALL": "C.UTF-8", "PIP_COMPILE": "0", "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": r"C:\wheels"}
 
 
 class Window:

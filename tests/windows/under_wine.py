@@ -296,7 +296,7 @@ def test_folder_with_an_awkward_name():
 def test_smoke():
     commands = [
         r'cd /d "%USERPROFILE%\Downloads\cluster-portal"',
-        r"pip install --no-compile -r deploy\smoke_requirements.txt",
+        r"pip install -r deploy\smoke_requirements.txt",
         "python manage.py test tests/journeys",
     ]
     (SOURCE / "ideas" / "migrations" / "0999_next.py").unlink()
