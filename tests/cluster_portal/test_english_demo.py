@@ -157,8 +157,7 @@ def test_restart_rebuilds_the_directory(monkeypatch, tmp_path):
     DirectoryEntry.objects.all().delete()
     call = startup.call_command
     monkeypatch.setattr(startup, "call_command", lambda name, *_a, **_k: name == "rebuild_directory" and call(name))
-    monkeypatch.setattr(startup, "multiprocessing", Mock())
-    startup.multiprocessing.get_context().Process().exitcode = 0
+    monkeypatch.setattr(startup, "new_process", Mock(return_value=Mock(exitcode=0)))
     monkeypatch.setattr(startup, "is_empty", lambda: False)
 
     startup.prepare(samples=[], chosen=tmp_path, messages=tmp_path / "messages.txt")
