@@ -10,7 +10,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.views.demo_sign_in import is_demo_request
-from actionplans.admin.editing.workspace import first_day, last_day, open_meetings, pending_proposal
+from actionplans.domain.editing.workspace import (
+    find_open_meetings,
+    find_pending_proposal,
+    get_first_amendment_day,
+    get_last_amendment_day,
+)
 from actionplans.domain.progress.figures import year_progress
 from actionplans.domain.progress.status_rules import shortfall
 from actionplans.models import ActionPlan, Evidence, PlanProposal
@@ -51,9 +56,13 @@ def edit_tour(spared: int | None = None) -> dict[str, Any] | None:
     rows = furthest_behind_first(year) if year else []
     for row in sorted(rows, key=lambda row: row.plan.pk == spared):
         plan = row.plan
-        pending = pending_proposal(plan)
+        pending = find_pending_proposal(plan)
         is_blocked = pending and pending.act != PlanProposal.Act.AMEND
-        if plan.is_in_progress and not is_blocked and first_day(plan) <= today() <= last_day(plan):
+        if (
+            plan.is_in_progress
+            and not is_blocked
+            and get_first_amendment_day(plan) <= today() <= get_last_amendment_day(plan)
+        ):
             movable = plan.activities.filter(finish__lte=plan.year.end - EXAMPLE_DELAY)
             activity = movable.order_by("finish").last() or plan.activities.earliest("finish")
             later = min(activity.finish + EXAMPLE_DELAY, plan.year.end)
@@ -63,9 +72,9 @@ def edit_tour(spared: int | None = None) -> dict[str, Any] | None:
 
 def meeting_stage(plan: ActionPlan) -> str:
     """Where the meeting that the plan editor suggests stands: "later", or its state if it is today."""
-    meeting = open_meetings(plan).filter(held_on__gte=today()).first()
+    meeting = find_open_meetings(plan).filter(held_on__gte=today()).first()
     if meeting is None:
-        return "later" if today() < last_day(plan) else Meeting.State.DRAFT
+        return "later" if today() < get_last_amendment_day(plan) else Meeting.State.DRAFT
     return "later" if today() < meeting.held_on else str(meeting.state)
 
 

@@ -67,6 +67,42 @@ NAMES = {
     "trainings.public.panels.course_panels": "trainings.views.public.views.course_panels",
 }
 
+# The plan editor's renamed names, which releases had in two packages.
+_EDITOR = {
+    "amounts.increases": "actionplans.domain.editing.amounts.build_increases",
+    "amounts.reductions": "actionplans.domain.editing.amounts.build_reductions",
+    "routes.Routes": "actionplans.domain.editing.changes.SortedChanges",
+    "routes.budget_parts": "actionplans.domain.editing.changes.build_budget_payload",
+    "routes.pending_payload": "actionplans.domain.editing.changes.build_pending_payload",
+    "routes.pledge_changes": "actionplans.domain.editing.changes.list_pledge_changes",
+    "routes.proposed_lines": "actionplans.domain.editing.changes.list_proposed_lines",
+    "routes.total_weight": "actionplans.domain.editing.changes.sum_activity_weights",
+    "routes.with_funder_name": "actionplans.domain.editing.changes.substitute_funder_name",
+    "routes.without_blanks": "actionplans.domain.editing.changes.fill_blank_values",
+    "saving.by_row": "actionplans.services.editing.group_by_row",
+    "saving.hold_unchanged": "actionplans.services.editing.lock_unchanged_plan",
+    "saving.note_translation": "actionplans.services.editing.record_translation",
+    "saving.reweigh": "actionplans.services.editing.replace_proposed_weights",
+    "saving.reworded_rows": "actionplans.services.editing.lock_reworded_rows",
+    "saving.save_edit": "compat.plan_editor.save_edit",
+    "saving.touched_approval": "actionplans.services.editing.lock_affected_approval",
+    "workspace.budget_line": "actionplans.domain.editing.workspace.read_budget_line",
+    "workspace.budget_lines": "actionplans.domain.editing.workspace.read_budget_lines",
+    "workspace.clashes": "actionplans.domain.editing.merging.find_conflicts",
+    "workspace.editable_kinds": "actionplans.domain.editing.workspace.list_editable_kinds",
+    "workspace.first_day": "actionplans.domain.editing.workspace.get_first_amendment_day",
+    "workspace.last_day": "actionplans.domain.editing.workspace.get_last_amendment_day",
+    "workspace.merge": "actionplans.domain.editing.merging.merge_edits",
+    "workspace.mode_of": "actionplans.domain.editing.workspace.choose_mode",
+    "workspace.open_meetings": "actionplans.domain.editing.workspace.find_open_meetings",
+    "workspace.pending_proposal": "actionplans.domain.editing.workspace.find_pending_proposal",
+    "workspace.proposed_amount": "actionplans.domain.editing.workspace.compute_proposed_amount",
+    "workspace.reopened": "actionplans.domain.editing.workspace.apply_earlier_proposal",
+    "workspace.with_proposal": "actionplans.domain.editing.workspace.apply_proposal",
+}
+NAMES |= {f"actionplans.editing.{old}": new for old, new in _EDITOR.items()}
+NAMES |= {f"actionplans.admin.editing.{old}": new for old, new in _EDITOR.items()}
+
 # Names that left a module which still exists. That module ends with ``__getattr__ = moved_names(__name__)``.
 ATTRIBUTES = {
     "accounts.views.account_home": "accounts.views.account.views.account_home",
@@ -74,8 +110,10 @@ ATTRIBUTES = {
     "accounts.views.account_name": "accounts.views.account.views.account_name",
     "accounts.views.demo_messages": "accounts.views.account.views.demo_messages",
     "accounts.views.second_factors": "accounts.views.account.views.second_factors",
+    "actionplans.hooks.correcting.TRANSLATED": "actionplans.services.titles.TRANSLATED",
     "actionplans.models.progress.Evidence": "actionplans.models.evidence.Evidence",
     "actionplans.models.progress.EvidenceQuerySet": "actionplans.models.evidence.EvidenceQuerySet",
+    "actionplans.services.drafts.next_number": "actionplans.domain.plan_numbers.next_number",
     "actionplans.services.reductions.REDUCTIONS": "actionplans.domain.amendments.snapshots.REDUCTIONS",
     "actionplans.services.reductions.Reduction": "actionplans.domain.budget.reductions.Reduction",
     "actionplans.services.reductions.amount_on": "actionplans.domain.budget.reductions.amount_on",
@@ -98,7 +136,7 @@ ATTRIBUTES = {
     "dues.services.surplus.purpose_of": "dues.domain.settlement.purpose_of",
     "filing.loading.remove_bytes": "filing.content.remove_bytes",
     "filing.services.hear": "filing.audit.dry_run.hear",
-    "ideas.services.converting.next_number": "actionplans.services.drafts.next_number",
+    "ideas.services.converting.next_number": "actionplans.domain.plan_numbers.next_number",
     "market.admin.cases.ActForm": "market.admin.case_record.ActForm",
     "market.admin.cases.CheckForm": "market.admin.case_record.CheckForm",
     "market.admin.cases.CountForm": "market.admin.case_record.CountForm",

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from actionplans.models import ActionPlan, PlanProposal
-from actionplans.services.amendments import withdraw_with_budget
+from actionplans.services.amendments import discard_deferred_changes
 from actionplans.services.proposals import deferred_changes
 from core.admin.record_parts import admin_url
 
@@ -50,5 +50,4 @@ class DeferredChangesForm(forms.Form):
 
     def discard_deferred(self, by: User) -> None:
         """Call it in the transaction that saves the new proposal, before any plan is locked."""
-        for row in deferred_changes().filter(pk__in=[row.pk for row in self.deferred]):
-            withdraw_with_budget(proposal=row, by=by)
+        discard_deferred_changes(proposals=self.deferred, by=by)

@@ -11,11 +11,12 @@ from django.urls import reverse
 from accounts.models import User
 from actionplans.models import ActionPlan, Activity, Indicator
 from actionplans.services.baselines import WORDS
+from actionplans.services.titles import correct_namesakes, follow_title
+from compat.aliases import moved_names
 from core.governance import gettext as _
-from filing.corrections import Correctable, correct
+from filing.corrections import Correctable
 from filing.models import ValueCorrection
 
-TRANSLATED = "translated"  # in the audit log: an English text that was missing when the plan was approved
 PERMISSION = "actionplans.change_actionplan"
 
 
@@ -87,24 +88,8 @@ def refuse_part(row: Any) -> None:
         )
 
 
-def correct_namesakes(plan: ActionPlan, former: dict[str, str], *, reason: str, by: User) -> None:
-    """Give the plan's corrected title to each approved activity that has exactly the ``former`` one."""
-    for name in ("title", "title_en"):
-        title = getattr(plan, name)
-        if former.get(name) and former[name] != title:
-            for activity in plan.activities.exclude(baseline_rows=None).filter(**{name: former[name]}):
-                correct(row=activity, values={name: title}, reason=reason, by=by)
-
-
 def note_slip(activity: Any, correction: ValueCorrection, by: User) -> None:
     follow_title(activity, correction.field, correction.former, correction.value)
 
 
-def follow_title(activity: Any, name: str, former: str, value: str) -> None:
-    """Every baseline that holds the former title reads as the new one from now on, also after a second change."""
-    slips = activity.slips or {}
-    found = {was: value if now == former else now for was, now in slips.get(name, {}).items()}
-    found[former] = value
-    slips[name] = {was: now for was, now in found.items() if was != now}
-    activity.slips = slips
-    activity.save(update_fields=["slips"])
+__getattr__ = moved_names(__name__)

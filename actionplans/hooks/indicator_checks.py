@@ -6,7 +6,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from actionplans.admin.editing.workspace import last_day, open_meetings
+from actionplans.domain.editing.workspace import find_open_meetings, get_last_amendment_day
 from actionplans.hooks.data_checks import EDIT, plan_finding
 from actionplans.models import ActionPlan, Indicator
 from council.models import ProgramYear
@@ -34,7 +34,7 @@ def is_amendable(plan: ActionPlan) -> bool:
     """Whether a council decision or the correction of a paper entry can still change the plan."""
     if plan.year.state == ProgramYear.State.CLOSED or not plan.is_in_progress:
         return False
-    can_meet = today() <= last_day(plan) or open_meetings(plan).exists()
+    can_meet = today() <= get_last_amendment_day(plan) or find_open_meetings(plan).exists()
     return bool(plan.approved_by and plan.approved_by.paper) or can_meet
 
 

@@ -14,8 +14,10 @@ from simple_history.utils import bulk_create_with_history
 
 from accounts.models import User
 from actionplans.domain.defaults import fill_blanks, share_activities, share_weights
+from actionplans.domain.plan_numbers import free_number, taken_numbers
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from actionplans.services.dropping import drop_row
+from compat.aliases import moved_names
 from core.db.validation import validate
 from council.models import Institution, ProgramYear, Section
 from filing.services import record_change
@@ -170,15 +172,4 @@ def hold_open_year(year: ProgramYear) -> ProgramYear:
     return year
 
 
-def taken_numbers(year: ProgramYear) -> set[int]:
-    """Those of the year's plans, and those that went to the council: its papers must never mean another plan."""
-    proposed = ActionPlan.history.filter(year_id=year.pk).exclude(state=ActionPlan.State.DRAFT)
-    return {*year.plans.values_list("number", flat=True), *proposed.values_list("number", flat=True)}
-
-
-def free_number(taken: set[int], wanted: int | None = None) -> int:
-    return max(taken, default=0) + 1 if wanted is None or wanted in taken else wanted
-
-
-def next_number(year: ProgramYear) -> int:
-    return free_number(taken_numbers(year))
+__getattr__ = moved_names(__name__)

@@ -14,7 +14,6 @@ from actionplans.domain.amendments.snapshots import REDUCTIONS, Row
 from actionplans.domain.defaults import share_weights
 from actionplans.domain.paper import rules
 from actionplans.domain.paper.changes import changes_of, wording
-from actionplans.hooks.correcting import correct_namesakes
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -29,6 +28,7 @@ from actionplans.services.dropping import drop_row
 from actionplans.services.earlier_approval import check_paper_date
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.proposed_edits import send_to_council
+from actionplans.services.titles import correct_namesakes
 from actionplans.services.undoing import release, return_to_draft
 from actionplans.services.weights import check_plan_weights
 from core.governance import gettext as _

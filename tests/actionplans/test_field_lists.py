@@ -6,8 +6,8 @@ import pytest
 from django.contrib.admin.utils import flatten_fieldsets
 
 from actionplans.admin.editing.forms import PlanForm
-from actionplans.admin.editing.routes import AT_ONCE
 from actionplans.domain.amendments.snapshots import ACTIVITIES, FIELDS, INDICATORS, MANY_TO_MANY, MODELS, PLAN
+from actionplans.domain.editing.changes import AT_ONCE
 from actionplans.models import BaselineActivity, BaselineWords
 from actionplans.services import baselines, opening, undoing
 from tests.actionplans.approved_plan import running_plan
@@ -19,7 +19,7 @@ NOT_COPIED = {
     ACTIVITIES: {"weight", "start", "finish"},
     INDICATORS: {"baseline_value", "baseline_on"},
 }
-OR_AT_ONCE = "or, if a change needs no decision, to AT_ONCE in actionplans/admin/editing/routes.py"
+OR_AT_ONCE = "or, if a change needs no decision, to AT_ONCE in actionplans/domain/editing/changes.py"
 
 
 def fields_of(model):

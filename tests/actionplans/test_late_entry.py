@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from actionplans.admin.editing.workspace import Mode, mode_of
+from actionplans.domain.editing.workspace import Mode, choose_mode
 from actionplans.models import Funding, Payment
 from persian.jalali import today
 from tests.actionplans import build_plans
@@ -79,8 +79,8 @@ def test_meeting_before_the_stop_can_amend(plan, staff):
     plan.state = "stopped"
     plan.stopped_by = decision
     plan.stopped_on = decision.adopted_on
-    assert mode_of(plan, staff, None) == Mode.DETAILS
+    assert choose_mode(plan, staff, None) == Mode.DETAILS
 
     plan.stopped_on = STOP
 
-    assert mode_of(plan, staff, None) == Mode.AMEND
+    assert choose_mode(plan, staff, None) == Mode.AMEND

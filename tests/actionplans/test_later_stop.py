@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import translation
 
 from actionplans import services
-from actionplans.admin.editing.workspace import open_meetings
+from actionplans.domain.editing.workspace import find_open_meetings
 from actionplans.models import ActionPlan, Activity, PlanProposal
 from persian.jalali import to_jalali, today
 from tests.actionplans import build_plans
@@ -74,7 +74,7 @@ def test_it_can_be_amended_until_the_stop_but_not_stopped_again(client, staff, s
     editor, stop = (client.get(reverse(f"admin:actionplans_{page}", args=[stopping.pk])) for page in ("edit", "stop"))
 
     assert (editor.context["mode"], stop.status_code) == ("amend", 404)  # an earlier meeting may still be entered
-    assert open_meetings(ActionPlan.objects.get()).filter(held_on=today()).exists() == bool(days_left)
+    assert find_open_meetings(ActionPlan.objects.get()).filter(held_on=today()).exists() == bool(days_left)
     if days_left:
         build_plans.decide(stopping.year, (stopping, Act.AMEND, {"title": "تازه"}), day=today(), by=staff)
         assert (ActionPlan.objects.get().title, ActionPlan.objects.get().weight) == ("تازه", Decimal(100))

@@ -3,8 +3,9 @@
 import pytest
 
 from actionplans import services
+from actionplans.domain.plan_numbers import next_number
 from actionplans.models import ActionPlan
-from actionplans.services.drafts import Draft, next_number, write_drafts
+from actionplans.services.drafts import Draft, write_drafts
 from actionplans.services.dropping import drop_draft
 from tests.actionplans import editing
 from tests.spreadsheets.importers import Wizard

@@ -8,8 +8,8 @@ import pytest
 from django.urls import reverse
 
 from actionplans.admin.editing.forms import RowForm
-from actionplans.admin.editing.workspace import Mode
 from actionplans.domain.amendments.snapshots import INDICATORS
+from actionplans.domain.editing.workspace import Mode
 from actionplans.registries import measures
 from council.services.modules import switch_modules
 from dues import services

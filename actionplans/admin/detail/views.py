@@ -16,8 +16,8 @@ from actionplans.admin.detail import selectors
 from actionplans.admin.detail.history import history_of
 from actionplans.admin.detail.proposals import agenda_link, decision_url, last_proposal
 from actionplans.admin.detail.selectors import Badge
-from actionplans.admin.editing.workspace import Mode, council_can_amend, may_edit, mode_of
 from actionplans.domain.amendments.change_lines import share
+from actionplans.domain.editing.workspace import Mode, choose_mode, council_can_amend, may_edit
 from actionplans.domain.paper.rules import may_correct
 from actionplans.domain.progress.figures import plan_progress
 from actionplans.models import ActionPlan, Payment
@@ -56,7 +56,7 @@ def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
     is_open = plan.year.state != ProgramYear.State.CLOSED
     may_propose = user.has_perm("actionplans.propose_plan") and is_open
     is_running = plan.current_state == ActionPlan.State.RUNNING
-    mode = mode_of(plan, user, pending)
+    mode = choose_mode(plan, user, pending)
     is_editable = may_edit(plan, user)
     return {
         "edit": is_editable,

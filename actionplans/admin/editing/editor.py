@@ -3,13 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
+from typing import Any, Self
 
 from django.core import signing
 from django.http import QueryDict
 
-from actionplans.admin.editing.forms import PlanForm, RowForm, columns_of, typed_total
-from actionplans.admin.editing.workspace import APPROVED, PLEDGE_ONLY, STATUS, Mode, can_add_rows
+from actionplans.admin.editing.forms import PlanForm, RowForm, list_columns, sum_typed_weights
 from actionplans.domain.amendments.change_lines import label_of
 from actionplans.domain.amendments.snapshots import (
     ACTIVITIES,
@@ -24,6 +23,7 @@ from actionplans.domain.amendments.snapshots import (
     keys_of,
     values_of,
 )
+from actionplans.domain.editing.workspace import APPROVED, PLEDGE_ONLY, STATUS, Mode, can_add_rows
 from actionplans.domain.shares import FULL
 from actionplans.models import ActionPlan
 from core.governance import gettext_lazy as _
@@ -53,95 +53,109 @@ class Section:
 
 
 @dataclass(frozen=True)
-class Seen:
+class OpenedVersion:
     """What a form was opened with. It comes back with the form, so that only the user's own changes are applied."""
 
     mode: Mode
     kinds: list[str]
     snapshot: Snapshot
 
-    def signed(self, plan: ActionPlan) -> str:
+    def to_token(self, plan: ActionPlan) -> str:
         return signing.dumps([self.mode, self.kinds, self.snapshot], salt=f"plan-edit:{plan.pk}", compress=True)
 
     @classmethod
-    def read(cls, text: str, plan: ActionPlan) -> "Seen | None":
+    def from_token(cls, token: str, plan: ActionPlan) -> Self | None:
         try:
-            mode, kinds, snapshot = signing.loads(text, salt=f"plan-edit:{plan.pk}")
+            mode, kinds, snapshot = signing.loads(token, salt=f"plan-edit:{plan.pk}")
         except signing.BadSignature:
             return None
         return cls(Mode(mode), kinds, snapshot)
 
 
 class Editor:
-    """All forms of the page. ``values`` prefills an unbound editor with other values than those that were seen."""
+    """All forms of the page. ``values`` prefills an unbound editor with other values than the stored ones."""
 
     def __init__(
         self,
         plan: ActionPlan,
-        seen: Seen,
+        opened: OpenedVersion,
         data: QueryDict | None = None,
         values: Snapshot | None = None,
         *,
         may_add_funder: bool = False,
     ) -> None:
         self.may_add_funder = may_add_funder
-        self.seen = seen
+        self.opened = opened
         self.data = data
-        self.start = values or seen.snapshot
-        self.token = seen.signed(plan)
-        self.form = PlanForm(data, plan=plan, row=self.start[PLAN], mode=seen.mode)
+        self.start = values or opened.snapshot
+        self.token = opened.to_token(plan)
+        self.form = PlanForm(data, plan=plan, row=self.start[PLAN], mode=opened.mode)
         self.form.is_valid()  # the rows are checked against the chosen year
-        self.can_add = seen.mode in (Mode.DRAFT, Mode.AMEND)
-        self.rows = {kind: list(self.row_forms(kind)) for kind in seen.kinds}
+        self.can_add = opened.mode in (Mode.DRAFT, Mode.AMEND)
+        self.rows = {kind: list(self.build_row_forms(kind)) for kind in opened.kinds}
 
-    def row_forms(self, kind: str) -> Iterator[RowForm]:
-        stored = keys_of(self.seen.snapshot, kind)
+    def build_row_forms(self, kind: str) -> Iterator[RowForm]:
+        stored = keys_of(self.opened.snapshot, kind)
         keys = stored + [key for key in keys_of(self.start, kind) if key not in stored]
         for place, key in enumerate(keys):
-            number = id_of(key) and (place + 1 if kind == BUDGET else id_of(key))
+            number = id_of(key)
+            if number and kind == BUDGET:
+                number = place + 1  # a budget line has no number of its own, only a primary key
             row = self.start[key]
             if key not in stored:
                 row = {name: row[name] for name in (*FIELDS[kind], PLEDGE_ONLY) if name in row}
-            yield self.row_form(kind, key, row, place, number)
-        blank = 0
-        if self.data is not None:
-            total = sent_number(self.data.get(f"{kind}-TOTAL_FORMS", "")[:4]) or 0
-            blank = total - len(keys) + (self.data.get("add") == kind)
-        for place in range(len(keys), len(keys) + min(blank, MOST_NEW_ROWS) * can_add_rows(kind, self.seen.mode)):
-            yield self.blank_form(kind, place)
+            yield self.build_row_form(kind, key, row, place, number)
+        for offset in range(self.count_added_rows(kind, len(keys))):
+            yield self.build_blank_form(kind, len(keys) + offset)
 
-    def row_form(self, kind: str, key: str, row: Row, place: int | str, number: int | None) -> RowForm:
+    def count_added_rows(self, kind: str, existing: int) -> int:
+        """Count the rows that the user has added to the page, with the one that this request asks for."""
+        if self.data is None or not can_add_rows(kind, self.opened.mode):
+            return 0
+        total = sent_number(self.data.get(f"{kind}-TOTAL_FORMS", "")[:4]) or 0
+        if self.data.get("add") == kind:
+            total += 1
+        return min(total - existing, MOST_NEW_ROWS)
+
+    def build_row_form(self, kind: str, key: str, row: Row, place: int | str, number: int | None) -> RowForm:
         is_posted = self.data is not None and any(name.startswith(f"{kind}-{place}-") for name in self.data)
         data = self.data if is_posted and isinstance(place, int) else None
         form = RowForm(
-            data, prefix=f"{kind}-{place}", kind=kind, key=key, row=row, mode=self.seen.mode, year=self.form.year
+            data, prefix=f"{kind}-{place}", kind=kind, key=key, row=row, mode=self.opened.mode, year=self.form.year
         )
         if self.may_add_funder:
             form.offer_new_institution()
         form.name_row(number)
         return form
 
-    def blank_form(self, kind: str, place: int | str) -> RowForm:
+    def build_blank_form(self, kind: str, place: int | str) -> RowForm:
         row = values_of(kind, MODELS[kind]())
         if kind == INDICATORS:
             row["direction"] = ""  # it decides what “Met” means, so the model's default is no answer
-        form = self.row_form(kind, f"{kind}:added{place}", row, place, None)
+        form = self.build_row_form(kind, f"{kind}:added{place}", row, place, None)
         form.empty_permitted = True
         return form
 
     @property
     def sections(self) -> Iterator[Section]:
         for kind, rows in self.rows.items():
-            has_approved = self.can_add and any(form.row.get(STATUS) == APPROVED for form in rows)
-            headings = [label_of(kind, name) for name in columns_of(kind, self.seen.mode)]
-            blank = self.blank_form(kind, "__prefix__") if can_add_rows(kind, self.seen.mode) else None
-            hint = DEFAULTS_HINT if kind == ACTIVITIES and self.seen.mode == Mode.DRAFT else ""
+            headings = [label_of(kind, name) for name in list_columns(kind, self.opened.mode)]
+            blank = self.build_blank_form(kind, "__prefix__") if can_add_rows(kind, self.opened.mode) else None
             if rows or blank:
-                yield Section(kind, *SECTIONS[kind], BUDGET_HINT if has_approved else hint, headings, rows, blank)
+                title, add_label = SECTIONS[kind]
+                yield Section(kind, title, add_label, self.get_hint(kind), headings, rows, blank)
+
+    def get_hint(self, kind: str) -> Any:
+        has_approved_line = any(form.row.get(STATUS) == APPROVED for form in self.rows[kind])
+        if self.can_add and has_approved_line:
+            return BUDGET_HINT
+        if kind == ACTIVITIES and self.opened.mode == Mode.DRAFT:
+            return DEFAULTS_HINT
+        return ""
 
     @property
     def has_stored_rows(self) -> bool:
-        return any(keys_of(self.seen.snapshot, kind) for kind in self.rows)
+        return any(keys_of(self.opened.snapshot, kind) for kind in self.rows)
 
     @property
     def posted_rows(self) -> list[RowForm]:
@@ -155,12 +169,16 @@ class Editor:
         """The rows are always checked, so that the funders they add are known before the page is rendered."""
         return not self.invalid_rows and self.form.is_valid()
 
-    def values(self) -> Snapshot:
-        forms_ = [form for form in self.posted_rows if not form.empty_permitted or form.has_changed()]
-        rows = {form.key: form.values() for form in forms_ if not (form.empty_permitted and form.is_removed)}
-        return self.seen.snapshot | {PLAN: self.form.values()} | rows
+    def get_values(self) -> Snapshot:
+        """Return the plan as typed. A blank row that was left empty or removed is not part of it."""
+        rows = {}
+        for form in self.posted_rows:
+            is_unused = form.empty_permitted and (not form.has_changed() or form.is_removed)
+            if not is_unused:
+                rows[form.key] = form.get_values()
+        return self.opened.snapshot | {PLAN: self.form.get_values()} | rows
 
     @property
     def total_weight(self) -> Decimal | None:
         rows = [form for form in self.rows.get(ACTIVITIES, []) if "weight" in form.fields and not form.is_removed]
-        return typed_total([form["weight"] for form in rows]) if rows else FULL
+        return sum_typed_weights([form["weight"] for form in rows]) if rows else FULL

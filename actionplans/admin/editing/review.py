@@ -8,10 +8,10 @@ from django import forms
 
 from accounts.models import User
 from actionplans.admin.editing.agenda import AgendaForm
-from actionplans.admin.editing.routes import Routes
-from actionplans.admin.editing.workspace import Workspace
 from actionplans.admin.paper.forms import CorrectionForm
 from actionplans.domain.amendments.snapshots import ACTIVITIES, PLAN, REMOVED, amended, id_of, keys_of
+from actionplans.domain.editing.changes import SortedChanges
+from actionplans.domain.editing.workspace import Workspace
 from actionplans.domain.progress.figures import plan_progress
 from actionplans.domain.shares import FULL, sum_of
 from actionplans.models import ActionPlan
@@ -29,7 +29,7 @@ class ReviewForm(AgendaForm, CorrectionForm):
         self,
         *args: Any,
         workspace: Workspace,
-        routes: Routes,
+        changes: SortedChanges,
         user: User,
         decision: str,
         again: int | None = None,
@@ -40,7 +40,7 @@ class ReviewForm(AgendaForm, CorrectionForm):
         super().__init__(*args, **kwargs)
         self.plan = workspace.plan
         self.pending = workspace.pending
-        if routes.corrections:
+        if changes.corrections:
             self.fields["correction_reason"] = NormalisedCharField(
                 label=_("Reason for the correction"),
                 help_text=_("Shown on the public page."),
@@ -51,25 +51,28 @@ class ReviewForm(AgendaForm, CorrectionForm):
         self.proposed: list[ActionPlan] = []
         if is_paper:
             self.add_correction_fields(user)
-            if "weight" in routes.payload:
-                self.add_paper_weights(self.plan, Decimal(routes.payload["weight"]))
-            return
-        if routes.sent_count:
+            if "weight" in changes.payload:
+                self.add_paper_weights(self.plan, Decimal(changes.payload["weight"]))
+        else:
+            self.add_council_fields(workspace, changes, user, decision)
+            self.proposed = [self.plan] if changes.sent_count else []
+            self.ask_about_deferred(self.proposed, agreed=again)
+
+    def add_council_fields(self, workspace: Workspace, changes: SortedChanges, user: User, decision: str) -> None:
+        if changes.sent_count:
             self.fields["council_reason"] = reason_field(
                 _("Reason for the council"),
                 help_text=_("Printed in the agenda."),
                 max_length=2000,
                 initial=self.pending.reason if self.pending else "",
             )
-        if routes.sent_count and not self.pending:
+        if changes.sent_count and not self.pending:
             self.add_agenda_fields(user, decision)
-        self.weight = Decimal(routes.payload.get("weight", self.plan.weight))
-        is_reweighted = routes.is_revised and self.weight != Decimal(workspace.shown[PLAN]["weight"])
+        self.weight = Decimal(changes.payload.get("weight", self.plan.weight))
+        is_reweighted = changes.is_revised and self.weight != Decimal(workspace.shown[PLAN]["weight"])
         if is_reweighted and self.plan.year.state != ProgramYear.State.PLANNING:
             pending = self.pending.decision_id if self.pending else None
             self.add_weight_fields(self.plan.year, {self.plan.pk: self.weight}, pending)
-        self.proposed = [self.plan] if routes.sent_count else []
-        self.ask_about_deferred(self.proposed, agreed=again)
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
@@ -88,17 +91,19 @@ class ProgressEffect:
     removes_activity: bool
 
 
-def progress_effect(workspace: Workspace, routes: Routes) -> ProgressEffect | None:
-    """The plan's public figure now and once the proposal is adopted; None if it stays the same.
+def compute_progress_effect(workspace: Workspace, changes: SortedChanges) -> ProgressEffect | None:
+    """Return the plan's public figure now and once the proposal is adopted; None if it stays the same.
 
     That is verified progress, or reported progress while nothing is verified.
     """
-    figures = plan_progress(workspace.plan).figures if ACTIVITIES in routes.payload else None
+    if ACTIVITIES not in changes.payload:
+        return None
+    figures = plan_progress(workspace.plan).figures
     if figures is None:
         return None
     is_verified = figures.has_verification
     done = {row.facts.number: (row.verified if is_verified else row.reported) or 0 for row in figures.activities}
-    after = amended(workspace.current, routes.payload)
+    after = amended(workspace.current, changes.payload)
     keys = [key for key in keys_of(after, ACTIVITIES) if not after[key].get(REMOVED)]
     now = rounded_percent(figures.verified if is_verified else figures.reported)
     then = rounded_percent(sum_of(Decimal(after[key]["weight"]) * done.get(id_of(key) or 0, 0) for key in keys) / FULL)

@@ -6,7 +6,7 @@ from decimal import Decimal
 from django import forms
 from django.utils.translation import gettext as _
 
-from actionplans.admin.editing.forms import typed_total
+from actionplans.admin.editing.forms import sum_typed_weights
 from actionplans.domain.shares import FULL, scaled, sum_of
 from actionplans.forms import FigureInput
 from actionplans.forms.deferred_form import DeferredChangesForm
@@ -41,7 +41,9 @@ class YearWeightsForm(DeferredChangesForm):
             payload = proposal.payload if proposal and proposal.decision_id == decision else None
             weight = Decimal((payload or {}).get("weight", plan.weight))
             is_free = proposal is None or (proposal.act == PlanProposal.Act.AMEND and set(payload or ()) == {"weight"})
-            if is_free and (only is None or plan in only) and (plan.is_in_progress or plan.stopped_on):
+            is_included = only is None or plan in only
+            can_be_reweighted = plan.is_in_progress or plan.stopped_on
+            if is_free and is_included and can_be_reweighted:
                 name = f"weight_{plan.pk}"
                 self.fields[name] = PercentField(label=str(plan), initial=weight, widget=FigureInput)
                 others[name] = plan
@@ -49,8 +51,8 @@ class YearWeightsForm(DeferredChangesForm):
                 self.fixed += weight
         self.others = others
 
-    def balanced(self) -> dict[str, Decimal]:
-        """The other plans' weights in their present proportions, so that the year totals 100."""
+    def suggest_weights(self) -> dict[str, Decimal]:
+        """Return the other plans' weights in their present proportions, so that the year totals 100."""
         weights = [self.fields[name].initial for name in self.others]
         return dict(zip(self.others, scaled(weights, max(FULL - self.fixed, Decimal(0))), strict=True))
 
@@ -60,7 +62,7 @@ class YearWeightsForm(DeferredChangesForm):
 
     @property
     def total_weight(self) -> Decimal | None:
-        total = typed_total(self.weight_fields)
+        total = sum_typed_weights(self.weight_fields)
         return None if total is None else self.fixed + total
 
     def require_balance(self) -> None:

@@ -6,8 +6,8 @@ So each that the document holds must stand in the tables as it stood then; what 
 from functools import partial
 from operator import attrgetter
 
-from actionplans.hooks.correcting import TRANSLATED
 from actionplans.models import ActionPlan, Baseline, BaselineActivity, BaselineTarget, BaselineWords
+from actionplans.services.titles import TRANSLATED
 from council.domain.minutes.canonical import in_nfc
 from council.domain.minutes.check import faults_of
 from council.models import Minutes, Revocation

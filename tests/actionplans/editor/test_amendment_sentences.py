@@ -2,11 +2,11 @@
 
 import pytest
 
-from actionplans.admin.editing import amounts
-from actionplans.admin.editing.workspace import PARTS
 from actionplans.domain.amendments.amendment_texts import amendment_sentence
 from actionplans.domain.amendments.drafted_motion import UNKNOWN_ITEMS, items_digest
 from actionplans.domain.amendments.snapshots import snapshot_of
+from actionplans.domain.editing import amounts
+from actionplans.domain.editing.workspace import PARTS
 from actionplans.models import PlanProposal
 from council.registries.subjects import repeats_changes
 from tests.actionplans.approved_plan import adopt, pending
@@ -136,7 +136,7 @@ def test_equal_lines_of_one_funder_stay_apart(plan):
     for purpose in ("Hall", "Food"):
         rows = [build.funding(plan, institution=plan.lead, subject=purpose, pledged=rials) for rials in (700, 300)]
         parts = [{"id": row.pk, "amount": row.pledged, "paid": 0} for row in rows]
-        cuts += amounts.reductions({"institution": plan.lead_id, "pledged": 1000, PARTS: parts}, 500)
+        cuts += amounts.build_reductions({"institution": plan.lead_id, "pledged": 1000, PARTS: parts}, 500)
 
     assert drafted(plan, {"reductions": cuts}).count("falls from 1,000 to 500 rials") == 2
 

@@ -3,14 +3,14 @@
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from actionplans.admin.editing.workspace import ADDED, PARTS
 from actionplans.domain.amendments.snapshots import BUDGET, FIELDS, Row
 from actionplans.domain.budget.budget_lines import LINE, LOWERED_FROM, RAISED_FROM
+from actionplans.domain.editing.workspace import ADDED, PARTS
 from council.models import Institution
 from persian.numbers import rial
 
 
-def increases(line: Row, rials: int) -> list[Row]:
+def build_increases(line: Row, rials: int) -> list[Row]:
     """The rows that bring the line up to ``rials``. Those that are already proposed are reused."""
     more = rials - line["pledged"]
     added = line[ADDED]
@@ -28,7 +28,7 @@ def is_outdated(line: Row) -> bool:
     return any(row[RAISED_FROM] not in (None, line["pledged"]) for row in line.get(ADDED, []))
 
 
-def reductions(line: Row, rials: int) -> list[Row]:
+def build_reductions(line: Row, rials: int) -> list[Row]:
     """The cuts that bring the line down to ``rials``: newest row first, and none below its payments."""
     rows = []
     less = line["pledged"] - rials

@@ -4,9 +4,9 @@ from collections.abc import Collection
 
 from django.core.exceptions import ValidationError
 
-from actionplans.admin.editing.routes import Routes
-from actionplans.admin.editing.workspace import Workspace
 from actionplans.domain.amendments.snapshots import ACTIVITIES, PLAN, REMOVED, Change, Snapshot, id_of, keys_of
+from actionplans.domain.editing.changes import SortedChanges
+from actionplans.domain.editing.workspace import Workspace
 from actionplans.models import ActionPlan, ProgressEntry
 from core.governance import gettext as _
 from persian.text import search_key
@@ -21,15 +21,15 @@ def find_reported_keys(plan: ActionPlan) -> set[str]:
     return keys | {PLAN} if keys else keys
 
 
-def find_retitled(workspace: Workspace, routes: Routes) -> dict[str, Change]:
+def find_retitled(workspace: Workspace, changes: SortedChanges) -> dict[str, Change]:
     """Return the new main titles of reported work that go to the council, and unrelated short titles.
 
     Those of a pending amendment are included, so that a mistaken answer can be changed and a later report is noticed.
     """
-    changes = [change for change in routes.at_once if is_unrelated_short_title(change)]
-    changes += [change for change in routes.council if change.field == "title"]
-    reported = find_reported_keys(workspace.plan) if changes else set()
-    return {change.key: change for change in changes if change.key in reported}
+    titles = [change for change in changes.at_once if is_unrelated_short_title(change)]
+    titles += [change for change in changes.council if change.field == "title"]
+    reported = find_reported_keys(workspace.plan) if titles else set()
+    return {change.key: change for change in titles if change.key in reported}
 
 
 def is_unrelated_short_title(change: Change) -> bool:

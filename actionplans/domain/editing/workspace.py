@@ -16,21 +16,18 @@ from actionplans.domain.amendments.snapshots import (
     MODELS,
     PLAN,
     REDUCTIONS,
-    REMOVED,
-    Change,
     Row,
     Snapshot,
     amended,
-    id_of,
     plain,
     snapshot_of,
     values_of,
 )
 from actionplans.domain.budget.budget_lines import LOWERED_FROM, RAISED_FROM, is_same_line
 from actionplans.domain.paper.rules import may_correct
+from actionplans.domain.plan_numbers import next_number
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import is_undecided, undecided
-from actionplans.services.drafts import next_number
 from core import cluster_settings
 from council.models import Meeting, ProgramYear
 from persian.jalali import today
@@ -57,13 +54,13 @@ class Mode(StrEnum):
 
 @dataclass(frozen=True)
 class Workspace:
-    """``current`` is in force; ``shown`` is the same with the ``pending`` amendment applied."""
+    """A plan as one user may edit it now."""
 
     plan: ActionPlan
     mode: Mode
-    kinds: list[str]
-    current: Snapshot
-    shown: Snapshot
+    kinds: list[str]  # the kinds of row that the user may edit: activities, indicators, budget
+    current: Snapshot  # the values in force
+    shown: Snapshot  # the values in force, with the pending amendment applied
     pending: PlanProposal | None = None
     may_add_funder: bool = False
 
@@ -81,57 +78,61 @@ def may_edit(plan: ActionPlan, user: User) -> bool:
     return user.has_perm("actionplans.change_actionplan") and not is_stale_draft and not plan.is_under_ballot
 
 
-def pending_proposal(plan: ActionPlan) -> PlanProposal | None:
+def find_pending_proposal(plan: ActionPlan) -> PlanProposal | None:
     rows = plan.proposals.filter(undecided()).select_related("decision__agenda_item__meeting__year")
     found: PlanProposal | None = rows.order_by("pk").last()
     return found
 
 
-def last_day(plan: ActionPlan) -> dt.date:
+def get_last_amendment_day(plan: ActionPlan) -> dt.date:
     """The last day on which the council can amend the plan."""
     day: dt.date = min(plan.year.end, plan.stopped_on - dt.timedelta(days=1)) if plan.stopped_on else plan.year.end
     return day
 
 
-def first_day(plan: ActionPlan) -> dt.date:
+def get_first_amendment_day(plan: ActionPlan) -> dt.date:
     """A decision cannot be dated before the baseline that it replaces."""
     day: dt.date = plan.baselines.aggregate(day=Max("in_force_on"))["day"] or plan.year.start
     return day
 
 
-def open_meetings(plan: ActionPlan) -> QuerySet[Meeting]:
+def find_open_meetings(plan: ActionPlan) -> QuerySet[Meeting]:
     """The meetings that can still adopt an amendment of the plan, by date."""
-    rows = Meeting.objects.filter(state__in=Meeting.OPEN, held_on__range=(first_day(plan), last_day(plan)))
+    rows = Meeting.objects.filter(
+        state__in=Meeting.OPEN, held_on__range=(get_first_amendment_day(plan), get_last_amendment_day(plan))
+    )
     found: QuerySet[Meeting] = rows.select_related("year").order_by("held_on", "pk")
     return found
 
 
-def mode_of(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
+def choose_mode(plan: ActionPlan, user: User, pending: PlanProposal | None) -> Mode:
     if plan.is_draft:
         return Mode.DRAFT
     if plan.year.state == ProgramYear.State.CLOSED:
         return Mode.CORRECTIONS
-    if not (plan.is_in_progress or has_deferred_stop(plan)) or not user.has_perms(MAY_PROPOSE):
+    is_amendable = plan.is_in_progress or has_deferred_stop(plan)
+    if not is_amendable or not user.has_perms(MAY_PROPOSE):
         return Mode.DETAILS
     if pending:
+        # A plan has one open proposal at a time, so a proposed stop leaves no room for an amendment.
         return Mode.AMEND if pending.act == PlanProposal.Act.AMEND else Mode.DETAILS
     return Mode.AMEND if council_can_amend(plan) or may_correct(plan, user) else Mode.DETAILS
 
 
 def council_can_amend(plan: ActionPlan) -> bool:
     """A meeting can be entered after the year's end. A year that was kept wholly on paper is corrected instead."""
-    if today() <= last_day(plan):
+    if today() <= get_last_amendment_day(plan):
         return True
     set_up_on = getattr(cluster_settings.cluster(), "set_up_on", None)
     ended_before_setup = set_up_on is not None and plan.year.end < set_up_on
     is_paper_year = ended_before_setup and plan.approved_by is not None and plan.approved_by.paper
-    return not is_paper_year or open_meetings(plan).exists()
+    return not is_paper_year or find_open_meetings(plan).exists()
 
 
 def has_deferred_stop(plan: ActionPlan) -> bool:
     """Whether the council could meet between its decision to stop the plan and the stop date."""
     decided_on = plan.stopped_by.adopted_on if plan.stopped_by else None
-    return decided_on is not None and decided_on <= last_day(plan)
+    return decided_on is not None and decided_on <= get_last_amendment_day(plan)
 
 
 def can_add_rows(kind: str, mode: Mode) -> bool:
@@ -139,7 +140,7 @@ def can_add_rows(kind: str, mode: Mode) -> bool:
     return mode in (Mode.DRAFT, Mode.AMEND) or (kind == BUDGET and mode == Mode.DETAILS)
 
 
-def editable_kinds(user: User, mode: Mode) -> list[str]:
+def list_editable_kinds(user: User, mode: Mode) -> list[str]:
     kinds = [ACTIVITIES, INDICATORS]
     if mode == Mode.DRAFT or (mode != Mode.CORRECTIONS and user.has_perm("actionplans.propose_funding")):
         kinds.append(BUDGET)
@@ -152,14 +153,17 @@ def editable_kinds(user: User, mode: Mode) -> list[str]:
 
 
 def open_plan(plan: ActionPlan, user: User) -> Workspace:
-    pending = pending_proposal(plan)
-    mode = mode_of(plan, user, pending)
-    pending = pending if mode == Mode.AMEND else None
+    pending = find_pending_proposal(plan)
+    mode = choose_mode(plan, user, pending)
+    if mode != Mode.AMEND:
+        pending = None
     current = snapshot_of(plan)
     current[PLAN] |= {name: plain(getattr(plan, name).all()) for name in MANY_TO_MANY}
-    current |= budget_lines(plan, pending)
-    shown = with_proposal(current, pending.payload) if pending else current
-    return Workspace(plan, mode, editable_kinds(user, mode), current, shown, pending, user.has_perm(MAY_ADD_FUNDER))
+    current |= read_budget_lines(plan, pending)
+    shown = apply_proposal(current, pending.payload) if pending else current
+    return Workspace(
+        plan, mode, list_editable_kinds(user, mode), current, shown, pending, user.has_perm(MAY_ADD_FUNDER)
+    )
 
 
 def open_new_plan(year: ProgramYear, user: User) -> Workspace:
@@ -167,17 +171,18 @@ def open_new_plan(year: ProgramYear, user: User) -> Workspace:
     plan = ActionPlan(year=year, number=next_number(year))
     current = {PLAN: values_of(PLAN, plan) | {"weight": None} | {name: [] for name in MANY_TO_MANY}}
     return Workspace(
-        plan, Mode.DRAFT, editable_kinds(user, Mode.DRAFT), current, current, None, user.has_perm(MAY_ADD_FUNDER)
+        plan, Mode.DRAFT, list_editable_kinds(user, Mode.DRAFT), current, current, None, user.has_perm(MAY_ADD_FUNDER)
     )
 
 
-def budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:
+def read_budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:
     """One row for each approved line, whatever was added to it, and one for each pledge."""
     fundings = plan.fundings.with_paid().select_related("decision__agenda_item__meeting").order_by("pk")
     lines: Snapshot = {}
-    for funding in sorted(fundings, key=lambda row: row.is_open):
+    approved_first = sorted(fundings, key=lambda row: row.is_open)
+    for funding in approved_first:
         key = f"{BUDGET}:{funding.pk}"
-        row = budget_line(funding, pending)
+        row = read_budget_line(funding, pending)
         line = next((one for one in lines.values() if one[STATUS] == APPROVED and is_same_line(one, row)), None)
         if not funding.is_open:
             line = line or lines.setdefault(key, row | {"pledged": 0, PARTS: [], ADDED: []})
@@ -190,7 +195,7 @@ def budget_lines(plan: ActionPlan, pending: PlanProposal | None) -> Snapshot:
     return lines
 
 
-def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
+def read_budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
     row = values_of(BUDGET, funding)
     if funding.approved is not None:
         return row | {STATUS: APPROVED, "pledged": funding.approved}
@@ -202,16 +207,16 @@ def budget_line(funding: Funding, pending: PlanProposal | None) -> Row:
     return row | {STATUS: OPEN, PROPOSE: is_proposed_here}
 
 
-def with_proposal(current: Snapshot, payload: Row) -> Snapshot:
+def apply_proposal(current: Snapshot, payload: Row) -> Snapshot:
     """The plan with the amendment applied. Each approved line has the amount that was typed for it."""
     values = amended(current, payload)
     for line in values.values():
         if line.get(STATUS) == APPROVED:
-            line["pledged"] = proposed_amount(line, payload.get(REDUCTIONS, []), line[ADDED])
+            line["pledged"] = compute_proposed_amount(line, payload.get(REDUCTIONS, []), line[ADDED])
     return values
 
 
-def proposed_amount(line: Row, reductions: list[Row], added: list[Row]) -> int:
+def compute_proposed_amount(line: Row, reductions: list[Row], added: list[Row]) -> int:
     """A reduction of a row whose amount has changed since is left out."""
     amounts = {part["id"]: part["amount"] for part in line[PARTS]}
     cuts = [row for row in reductions if amounts.get(row["id"]) == row["before"]]
@@ -220,48 +225,17 @@ def proposed_amount(line: Row, reductions: list[Row], added: list[Row]) -> int:
     return int(start + sum(row["pledged"] for row in added) - sum(row["before"] - row["after"] for row in cuts))
 
 
-def reopened(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
+def apply_earlier_proposal(workspace: Workspace, proposal: PlanProposal) -> Snapshot:
     """The form's values for proposing again what the council rejected, deferred or never reached."""
-    values = with_proposal(workspace.current, proposal.payload)
+    values = apply_proposal(workspace.current, proposal.payload)
     for line in proposal.payload.get(BUDGET, []):
         row = values.get(f"{BUDGET}:{line.get('id')}", {})
         if row.get(STATUS) == OPEN:
             row[PROPOSE] = True
-        for approved in values.values() if line.get(RAISED_FROM) is not None else ():
+        is_increase = line.get(RAISED_FROM) is not None
+        if not is_increase:
+            continue
+        for approved in values.values():
             if approved.get(STATUS) == APPROVED and is_same_line(approved, line):
                 approved["pledged"] = line[RAISED_FROM] + line["pledged"]
     return values
-
-
-def merge(seen: Snapshot, typed: Snapshot, now: Snapshot) -> tuple[Snapshot, list[Change]]:
-    """Apply what the user changed in ``seen`` to ``now``, so that a colleague's other changes stay.
-
-    Also returns the values that both changed, with the colleague's as ``before`` and the user's as ``after``.
-    """
-    merged = {key: dict(row) for key, row in now.items()}
-    conflicts = []
-    for key, row in typed.items():
-        was = seen.get(key)
-        theirs = now.get(key)
-        mine = {name: value for name, value in row.items() if was is None or value != was.get(name)}
-        if was is None:
-            merged[key] = row
-        elif not mine or (theirs is None and row.get(REMOVED)):
-            continue
-        elif theirs is None or (key != PLAN and id_of(key) is None and theirs not in (was, row)):
-            merged[key.replace(":", ":lost")] = row  # its stored row is gone, or its position means another row now
-            conflicts.append(Change(key, "", None, row, row))
-        else:
-            merged[key] |= mine
-            conflicts += clashes(key, was, theirs, mine)
-    return merged, conflicts
-
-
-def clashes(key: str, was: Row, theirs: Row, mine: Row) -> list[Change]:
-    changed = {name for name in was.keys() | theirs.keys() if was.get(name) != theirs.get(name)}
-    if mine.get(REMOVED) and changed - {REMOVED}:
-        return [Change(key, "", theirs, None, theirs)] if not theirs.get(REMOVED) else []
-    if theirs.get(REMOVED) and REMOVED in changed and not mine.get(REMOVED):
-        return [Change(key, "", None, was | mine, theirs)]
-    names = [name for name in mine if name in changed - {REMOVED, PROPOSE} and mine[name] != theirs[name]]
-    return [Change(key, name, theirs[name], mine[name], theirs) for name in names]

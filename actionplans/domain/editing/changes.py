@@ -9,8 +9,6 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from actionplans.admin.editing.amounts import increases, is_outdated, reductions, require_paid_covered
-from actionplans.admin.editing.workspace import APPROVED, LOCKED, PLEDGE_ONLY, PROPOSE, STATUS, Mode, Workspace
 from actionplans.domain.amendments.proposal_changes import amendment_changes
 from actionplans.domain.amendments.snapshots import (
     ACTIVITIES,
@@ -31,11 +29,14 @@ from actionplans.domain.amendments.snapshots import (
     typed,
 )
 from actionplans.domain.defaults import BLANK_FLAGS
+from actionplans.domain.editing.amounts import build_increases, build_reductions, is_outdated, require_paid_covered
+from actionplans.domain.editing.workspace import APPROVED, LOCKED, PLEDGE_ONLY, PROPOSE, STATUS, Mode, Workspace
 from actionplans.domain.shares import FULL, fitted, sum_of
 from council.models import Institution
 from persian.numbers import number
 from persian.typos import can_shorten, can_translate, is_typo
 
+# The fields of an approved plan and its rows that change without a decision.
 AT_ONCE = frozenset(
     {
         "contact",
@@ -50,18 +51,19 @@ AT_ONCE = frozenset(
         "is_yearly",
     }
 )
+# The texts in which a typing mistake is a correction; any larger change goes to the council.
 CORRECTABLE = frozenset({"title", "title_en", "objective", "objective_en", "unit", "unit_en"})
 
 
 @dataclass
-class Routes:
-    """``council`` and ``payload`` are the whole proposal; ``is_revised``: it differs from the pending one, if any."""
+class SortedChanges:
+    """The changes of one edit, grouped by what happens to them."""
 
-    at_once: list[Change] = field(default_factory=list)
-    corrections: list[Change] = field(default_factory=list)
-    council: list[Change] = field(default_factory=list)
-    payload: Row = field(default_factory=dict)
-    is_revised: bool = False
+    at_once: list[Change] = field(default_factory=list)  # saved with no reason or decision
+    corrections: list[Change] = field(default_factory=list)  # typing mistakes, published with a reason
+    council: list[Change] = field(default_factory=list)  # the whole amendment, including what was already pending
+    payload: Row = field(default_factory=dict)  # that amendment as ``PlanProposal.payload`` stores it
+    is_revised: bool = False  # the edit creates, changes or withdraws the amendment
     answers: Mapping[str, bool] = field(default_factory=dict)  # by reworded indicator: whether it is still the same
     replaces_work: bool = False  # the user said that a retitled activity is different work
 
@@ -84,14 +86,14 @@ class Routes:
     def fingerprint(self, workspace: Workspace) -> str:
         """Goes with the review page, so that nothing is saved that it did not show."""
         shown = [
-            [(one.key, one.field, one.before, with_funder_name(one)) for one in group]
+            [(one.key, one.field, one.before, substitute_funder_name(one)) for one in group]
             for group in (self.at_once, self.corrections, self.council)
         ]
         decision = workspace.pending and workspace.pending.decision_id
         return hashlib.sha256(repr([shown, self.is_revised, decision, self.answers]).encode()).hexdigest()[:32]
 
 
-def with_funder_name(change: Change) -> Any:
+def substitute_funder_name(change: Change) -> Any:
     """The new value with the funder's name for its key: a funder that is typed in has another key in each request."""
     is_row = not change.field and change.after and "institution" in change.after
     if not is_row and change.field != "institution":
@@ -107,42 +109,51 @@ def is_translation(name: str, stored: Row, text: str) -> bool:
 
 def sort_changes(
     workspace: Workspace, wanted: Snapshot, *, changes_meaning: bool = False, answers: Mapping[str, bool] | None = None
-) -> Routes:
-    """Raises ValidationError if the result could not be saved or adopted."""
+) -> SortedChanges:
+    """Compare ``wanted`` with the plan in force, and group the differences.
+
+    ``changes_meaning``: the user says that what looks like a typing mistake needs a decision.
+    ``answers``: for each reworded indicator, whether it still measures the same thing.
+    Raises ValidationError if the result could not be saved or adopted.
+    """
     current = workspace.current
     answers = answers or {}
     replaced = [key for key, is_same in answers.items() if not is_same]
     require_editable(workspace, wanted)
     if workspace.mode == Mode.DRAFT:
-        routes = Routes(at_once=diff(current, wanted), answers=answers)
-        require_open_lines(current, routes.at_once)
-        return routes
-    wanted = without_blanks(current, wanted)
+        changes = SortedChanges(at_once=diff(current, wanted), answers=answers)
+        require_open_lines(current, changes.at_once)
+        return changes
+    wanted = fill_blank_values(current, wanted)
     pending = [change for change in diff(current, workspace.shown) if change.kind != BUDGET]
-    routes = sort_values(current, wanted, pending, changes_meaning=changes_meaning, replaced=replaced)
-    routes.answers = answers
-    require_faithful_short_titles(current[PLAN], routes.at_once)
-    routes.at_once += pledge_changes(current, wanted)
-    require_open_lines(current, routes.at_once)
-    routes.payload = payload_of(current, routes.council) | budget_parts(current, wanted)
+    changes = sort_values(current, wanted, pending, changes_meaning=changes_meaning, replaced=replaced)
+    changes.answers = answers
+    require_faithful_short_titles(current[PLAN], changes.at_once)
+    changes.at_once += list_pledge_changes(current, wanted)
+    require_open_lines(current, changes.at_once)
+    changes.payload = payload_of(current, changes.council) | build_budget_payload(current, wanted)
     if workspace.mode != Mode.AMEND:
-        if routes.payload:
+        if changes.payload:
             raise ValidationError(_("This plan can no longer be amended. Only typing mistakes can be corrected."))
-        return routes
+        return changes
     require_full_weight(wanted)
     if answers:
-        routes.payload[REPLACED] = [id_of(key) for key in replaced]
-    routes.council = amendment_changes(workspace.plan.pk, current, routes.payload)
-    routes.is_revised = pending_payload(workspace, pending) != routes.payload or any(map(is_outdated, current.values()))
-    return routes
+        changes.payload[REPLACED] = [id_of(key) for key in replaced]
+    changes.council = amendment_changes(workspace.plan.pk, current, changes.payload)
+    differs_from_pending = build_pending_payload(workspace, pending) != changes.payload
+    has_outdated_increase = any(is_outdated(row) for row in current.values())
+    changes.is_revised = differs_from_pending or has_outdated_increase
+    return changes
 
 
-def without_blanks(current: Snapshot, wanted: Snapshot) -> Snapshot:
+def fill_blank_values(current: Snapshot, wanted: Snapshot) -> Snapshot:
     """Give new activities their share, so that the review shows it. An approved value cannot become blank."""
-    rows = {
-        key: row | {name: current[key][name] for name in BLANK_FLAGS if key in current and row.get(name, "") is None}
-        for key, row in wanted.items()
-    }
+    rows = {key: dict(row) for key, row in wanted.items()}
+    for key, row in rows.items():
+        for name in BLANK_FLAGS:
+            is_blank = name in row and row[name] is None
+            if is_blank and key in current:
+                row[name] = current[key][name]
     activities = [rows[key] for key in keys_of(rows, ACTIVITIES) if not rows[key].get(REMOVED)]
     weights = fitted([typed(ACTIVITIES, "weight", row["weight"]) for row in activities])
     for row, weight in zip(activities, weights, strict=True):
@@ -150,11 +161,13 @@ def without_blanks(current: Snapshot, wanted: Snapshot) -> Snapshot:
     return rows
 
 
-def pending_payload(workspace: Workspace, changes: list[Change]) -> Row:
+def build_pending_payload(workspace: Workspace, changes: list[Change]) -> Row:
     """The pending amendment as the editor would write it, but with the reductions and answers that it stores."""
     stored = workspace.pending.payload if workspace.pending else {}
-    lines = proposed_lines(workspace.current, workspace.shown)
-    payload = payload_of(workspace.current, changes) | ({BUDGET: lines} if lines else {})
+    lines = list_proposed_lines(workspace.current, workspace.shown)
+    payload = payload_of(workspace.current, changes)
+    if lines:
+        payload[BUDGET] = lines
     return payload | {name: stored[name] for name in (REDUCTIONS, REPLACED) if name in stored}
 
 
@@ -179,40 +192,42 @@ def require_faithful_short_titles(plan: Row, changes: list[Change]) -> None:
 
 def sort_values(
     current: Snapshot, wanted: Snapshot, pending: list[Change], *, changes_meaning: bool, replaced: Collection[str] = ()
-) -> Routes:
+) -> SortedChanges:
     """A value that is before the council stays there, and a new text takes its translation along."""
-    routes = Routes()
+    changes = SortedChanges()
     to_council = {(change.key, change.field) for change in pending}
     for change in diff(current, wanted):
         if change.kind == BUDGET:
             continue
         is_pending = (change.key, change.field) in to_council
-        follows = (change.key, change.field.removesuffix("_en")) in {(one.key, one.field) for one in routes.council}
+        persian_field = (change.key, change.field.removesuffix("_en"))
+        follows_persian = persian_field in {(one.key, one.field) for one in changes.council}
         translates = is_translation(change.field, current.get(change.key, {}), change.after)
+        translates_approved_text = translates and not is_pending and not follows_persian
+        is_correctable = change.field in CORRECTABLE and not is_pending and not changes_meaning
         if change.key in replaced:
-            routes.council.append(change)  # it describes the new indicator
-        elif change.field in AT_ONCE or (translates and not (is_pending or follows)):
-            routes.at_once.append(change)
-        elif (
-            change.field in CORRECTABLE and not (is_pending or changes_meaning) and is_typo(change.before, change.after)
-        ):
-            routes.corrections.append(change)
+            changes.council.append(change)  # it describes the new indicator
+        elif change.field in AT_ONCE or translates_approved_text:
+            changes.at_once.append(change)
+        elif is_correctable and is_typo(change.before, change.after):
+            changes.corrections.append(change)
         else:
-            routes.council.append(change)
-    return routes
+            changes.council.append(change)
+    return changes
 
 
-def budget_parts(current: Snapshot, wanted: Snapshot) -> Row:
+def build_budget_payload(current: Snapshot, wanted: Snapshot) -> Row:
     """What a payload says of the budget: the lines to approve, and the approved amounts to lower."""
     cuts = []
     for key in keys_of(current, BUDGET):
         if current[key][STATUS] == APPROVED:
             require_paid_covered(current[key], wanted[key]["pledged"])
-            cuts += reductions(current[key], wanted[key]["pledged"])
-    return {name: rows for name, rows in ((BUDGET, proposed_lines(current, wanted)), (REDUCTIONS, cuts)) if rows}
+            cuts += build_reductions(current[key], wanted[key]["pledged"])
+    parts = {BUDGET: list_proposed_lines(current, wanted), REDUCTIONS: cuts}
+    return {name: rows for name, rows in parts.items() if rows}
 
 
-def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
+def list_proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
     """The budget lines for the council. Raising an approved amount adds a row for the difference."""
     lines = []
     for key in keys_of(wanted, BUDGET):
@@ -224,13 +239,13 @@ def proposed_lines(current: Snapshot, wanted: Snapshot) -> list[Row]:
         if stored is None:
             lines.append(values)
         elif stored[STATUS] == APPROVED:
-            lines += increases(stored, row["pledged"])
+            lines += build_increases(stored, row["pledged"])
         elif row.get(PROPOSE):
             lines.append(values | {"id": id_of(key)})
     return lines
 
 
-def pledge_changes(current: Snapshot, wanted: Snapshot) -> list[Change]:
+def list_pledge_changes(current: Snapshot, wanted: Snapshot) -> list[Change]:
     """A pledge that the council has not approved is not public, so it is edited or removed at once."""
 
     def is_proposed(change: Change) -> bool:
@@ -249,12 +264,12 @@ def require_open_lines(current: Snapshot, changes: list[Change]) -> None:
         raise ValidationError(_("A budget line was approved or put to the vote in the meantime and cannot be changed."))
 
 
-def total_weight(snapshot: Snapshot) -> Decimal:
+def sum_activity_weights(snapshot: Snapshot) -> Decimal:
     rows = [snapshot[key] for key in keys_of(snapshot, ACTIVITIES)]
     return sum_of(Decimal(row["weight"]) for row in rows if not row.get(REMOVED))
 
 
 def require_full_weight(wanted: Snapshot) -> None:
-    total = total_weight(wanted)
+    total = sum_activity_weights(wanted)
     if total != FULL:
         raise ValidationError(_("The activity weights total %(sum)s. They must total 100.") % {"sum": number(total)})
