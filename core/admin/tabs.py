@@ -100,7 +100,9 @@ class ChoiceTabs(Tabs, admin.ChoicesFieldListFilter):
     The query parameter is Django's.
     """
 
-    def __init__(self, field: Any, request: Any, params: Any, model: Any, model_admin: Any, field_path: str) -> None:
+    def __init__(
+        self, field: Any, request: HttpRequest, params: Any, model: Any, model_admin: Any, field_path: str
+    ) -> None:
         super().__init__(field, request, params, model, model_admin, field_path)
         self.parameter_name = self.lookup_kwarg
         self.selected = list(self.lookup_val or [ALL])

@@ -11,13 +11,13 @@ from contextvars import ContextVar
 from copy import copy
 from functools import wraps
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from django.conf import settings
 from django.contrib.messages import get_messages
 from django.core.cache import caches
 from django.db import connection
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.template.response import SimpleTemplateResponse
 from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
@@ -31,12 +31,20 @@ from core.proxies import demo_variant
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
 
+    from accounts.models import User
+
 CACHE_ALIAS = "views"
 MAX_RESPONSE_BYTES = 512 * 1024
 ROLE_FLAGS = ("is_authenticated", "is_anonymous", "is_active", "is_staff", "is_superuser")
 PERMISSION_METHODS = ("has_perm", "has_perms", "has_module_perms", "get_all_permissions")
 T = TypeVar("T")
 _rendering: ContextVar[str | None] = ContextVar("version of the page being rendered", default=None)
+
+
+class PinnedRequest(HttpRequest):
+    """The type of a request once ``pin_data_version()`` has stored the version on it."""
+
+    data_version: str | None
 
 
 class Reader(SimpleLazyObject):
@@ -54,7 +62,7 @@ class Reader(SimpleLazyObject):
         raise TypeError("A user is not subscriptable.")
 
 
-def cached_response(request: Any, render: Callable[[], Any]) -> Any:
+def cached_response(request: HttpRequest, render: Callable[[], Any]) -> Any:
     """The cached response to this request, else that of ``render()``."""
     key = cache_key(request)
     if key is None:
@@ -120,20 +128,20 @@ def current_version() -> str | None:
     return f"{version} {until.timestamp()}"
 
 
-def pin_data_version(request: Any) -> str | None:
+def pin_data_version(request: HttpRequest) -> str | None:
     """The current version when this request first asked; None if its response cannot be cached.
 
     Call it before reading a row that the view will reuse. Otherwise a write between the two would store
     a page made from the old row under the new version.
     """
-    if not hasattr(request, "data_version"):
+    pinned = cast(PinnedRequest, request)
+    if not hasattr(pinned, "data_version"):
         is_cacheable = settings.CACHE_PAGES and request.method in ("GET", "HEAD") and hasattr(request, "session")
-        request.data_version = current_version() if is_cacheable else None
-    version: str | None = request.data_version
-    return version
+        pinned.data_version = current_version() if is_cacheable else None
+    return pinned.data_version
 
 
-def cache_key(request: Any) -> str | None:
+def cache_key(request: HttpRequest) -> str | None:
     """None if the request must bypass the cache."""
     version = None if get_messages(request) else pin_data_version(request)
     if version is None:
@@ -151,7 +159,7 @@ def digest(*parts: object) -> str:
     return hashlib.sha256(repr(parts).encode()).hexdigest()
 
 
-def observed(request: Any, render: Callable[[], Any]) -> tuple[Any, bool]:
+def observed(request: HttpRequest, render: Callable[[], Any]) -> tuple[Any, bool]:
     """The response, and whether rendering it used anything personal, or a table that the data version ignores."""
     user = request.user
     session = request.session
@@ -166,11 +174,11 @@ def observed(request: Any, render: Callable[[], Any]) -> tuple[Any, bool]:
         untracked.extend(table for table in WORKER_TABLES if table in sql)
         return execute(sql, *arguments)
 
-    token = _rendering.set(request.data_version)
+    token = _rendering.set(pin_data_version(request))
     was_accessed = session.accessed
     session.accessed = False
     if user.is_authenticated:
-        request.user = Reader(user, identify)
+        request.user = cast("User", Reader(user, identify))
     try:
         with connection.execute_wrapper(watch):
             response = render()
