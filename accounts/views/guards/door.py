@@ -26,6 +26,13 @@ PROVED = "accounts.proved"  # session key for contacts verified in this browser
 MOST_PROVED = 20
 
 
+class DraftRequest(HttpRequest):
+    """The type of a request behind ``@with_draft``."""
+
+    draft: ContactDraft
+    is_proved: bool
+
+
 def prove(request: HttpRequest, proof: ContactProof, form: CodeForm, may: Callable[..., bool]) -> bool:
     """Verify the form's code, or add a field error. ``may`` is the app's rate limiter."""
     if not form.is_valid():
@@ -99,7 +106,7 @@ def with_draft(
 
     def decorate(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
         @wraps(view)
-        def answer(request: Any, token: str, *args: Any, **kwargs: Any) -> HttpResponse:
+        def answer(request: DraftRequest, token: str, *args: Any, **kwargs: Any) -> HttpResponse:
             try:
                 draft, is_proved = open_draft(rows, token, request)
             except LinkRefusedError as refused:
