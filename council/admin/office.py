@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import admin
+from django.http import HttpRequest
 from django.utils import timezone
 
 from council.admin.base import CouncilAdmin
@@ -47,6 +48,6 @@ class SitePageAdmin(CouncilAdmin):
     search_fields = ["text", "text_en"]
     never = ("add", "delete")
 
-    def save_model(self, request: Any, obj: Any, form: Any, change: bool) -> None:
+    def save_model(self, request: HttpRequest, obj: Any, form: Any, change: bool) -> None:
         obj.changed_at = timezone.now()
         super().save_model(request, obj, form, change)
