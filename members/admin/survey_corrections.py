@@ -6,12 +6,13 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import path, reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.domain.current_user import signed_in_user
 from accounts.registries.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
@@ -48,7 +49,7 @@ def _page_of(survey: ReturnRound) -> str:
     return reverse("admin:members_returnround_change", args=[survey.pk])
 
 
-def _confirm(request: Any, survey: ReturnRound, **page: Any) -> HttpResponse:
+def _confirm(request: HttpRequest, survey: ReturnRound, **page: Any) -> HttpResponse:
     subject = _("Annual survey of %(year)s") % {"year": localised(survey.year.year)}
     return confirm_step(request, model=ReturnRound, subject=subject, back=_page_of(survey), **page)
 
@@ -59,7 +60,7 @@ def _require_any(topics: Sequence[str]) -> None:
 
 
 @for_who_may(PERMISSION)
-def withdraw(request: Any, pk: int) -> HttpResponse:
+def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
     survey = get_object_or_404(ReturnRound, pk=pk)
     topics = services.withdrawable(survey)
     return _confirm(
@@ -74,13 +75,13 @@ def withdraw(request: Any, pk: int) -> HttpResponse:
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),
-        perform=partial(services.withdraw_figures, survey=survey, by=request.user),
+        perform=partial(services.withdraw_figures, survey=survey, by=signed_in_user(request)),
         done=_("The figures were withdrawn."),
     )
 
 
 @for_who_may(PERMISSION)
-def restore(request: Any, pk: int) -> HttpResponse:
+def restore(request: HttpRequest, pk: int) -> HttpResponse:
     survey = get_object_or_404(ReturnRound, pk=pk)
     topics = withdrawn_of(survey)
     return _confirm(
@@ -92,13 +93,13 @@ def restore(request: Any, pk: int) -> HttpResponse:
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),
-        perform=partial(services.restore_figures, survey=survey, by=request.user),
+        perform=partial(services.restore_figures, survey=survey, by=signed_in_user(request)),
         done=_("The figures were restored."),
     )
 
 
 @for_who_may(PERMISSION)
-def reopen(request: Any, pk: int) -> HttpResponse:
+def reopen(request: HttpRequest, pk: int) -> HttpResponse:
     survey = get_object_or_404(ReturnRound, pk=pk)
     return _confirm(
         request,
@@ -110,13 +111,15 @@ def reopen(request: Any, pk: int) -> HttpResponse:
         ],
         form_class=partial(ReopenForm, initial={"due_on": survey.due_on if survey.due_on > today() else None}),
         check=lambda: services.require_reopenable(survey),
-        perform=lambda **typed: services.reopen_survey(survey=survey, by=request.user, **typed).report(request),
+        perform=lambda **typed: services.reopen_survey(survey=survey, by=signed_in_user(request), **typed).report(
+            request
+        ),
         done=_("The survey is open again."),
     )
 
 
 @for_who_may(PERMISSION)
-def delete(request: Any, pk: int) -> HttpResponse:
+def delete(request: HttpRequest, pk: int) -> HttpResponse:
     survey = get_object_or_404(ReturnRound, pk=pk)
     return confirm_deletion(
         request,
@@ -124,19 +127,19 @@ def delete(request: Any, pk: int) -> HttpResponse:
         name=_("Annual survey of %(year)s") % {"year": localised(survey.year.year)},
         back=_page_of(survey),
         success_url=reverse("admin:members_returnround_changelist"),
-        check=lambda: services.require_unanswered(survey, request.user),
-        perform=lambda why: services.delete_survey(survey=survey, by=request.user, why=why).report(request),
+        check=lambda: services.require_unanswered(survey, signed_in_user(request)),
+        perform=lambda why: services.delete_survey(survey=survey, by=signed_in_user(request), why=why).report(request),
     )
 
 
 @for_who_may("members.add_firmreturn")
-def delete_response(request: Any, pk: int, year: int) -> HttpResponse:
+def delete_response(request: HttpRequest, pk: int, year: int) -> HttpResponse:
     survey = get_object_or_404(ReturnRound, year__year=year)
     response = get_object_or_404(FirmReturn, firm=pk, year=survey.year_id)
     back = reverse("admin:members_firm_change", args=[pk], query={"tab": "surveys"})
 
     def perform(why: str) -> None:
-        outcome_of(services.delete_response(response=response, by=request.user, why=why)).report(request)
+        outcome_of(services.delete_response(response=response, by=signed_in_user(request), why=why)).report(request)
 
     return confirm_deletion(
         request,

@@ -1,15 +1,15 @@
 """The secretariat removes a firm's representative, or undoes a removal."""
 
 from collections.abc import Iterator
-from typing import Any
 
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.domain.current_user import signed_in_user
 from accounts.domain.identity import require_same_person
 from accounts.forms.same_person import SamePersonForm
 from accounts.views.guards.closed_forms import closed_form
@@ -32,7 +32,7 @@ class RepresentativeForm(SamePersonForm):
 
 
 @for_who_may(STAFF_PERMISSION)
-def change_representative(request: Any, pk: int, act: str) -> HttpResponse:
+def change_representative(request: HttpRequest, pk: int, act: str) -> HttpResponse:
     if act not in ACTIONS:
         raise Http404
     service, title = ACTIONS[act]
@@ -48,7 +48,7 @@ def change_representative(request: Any, pk: int, act: str) -> HttpResponse:
     def perform(reason: str, same_person: str) -> None:
         if act == "restore" and row.user.former_names:  # otherwise the page names the person who was removed
             require_same_person(row.user, row.user.full_name, same_person)
-        service(representative=row, by=request.user, reason=reason).report(request)
+        service(representative=row, by=signed_in_user(request), reason=reason).report(request)
 
     return confirm_step(
         request,

@@ -8,11 +8,12 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.domain.current_user import signed_in_user
 from accounts.registries.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
@@ -123,7 +124,7 @@ CORRECTIONS = {
 }
 
 
-def correction_page(request: Any, firm: Firm, correction: Correction) -> HttpResponse:
+def correction_page(request: HttpRequest, firm: Firm, correction: Correction) -> HttpResponse:
     if not request.user.has_perm(correction.permission):
         raise PermissionDenied
 
@@ -158,7 +159,7 @@ def correction_page(request: Any, firm: Firm, correction: Correction) -> HttpRes
 
 
 @for_who_may(DELETE)
-def delete_page(request: Any, pk: int) -> HttpResponse:
+def delete_page(request: HttpRequest, pk: int) -> HttpResponse:
     firm = get_object_or_404(Firm, pk=pk, merged_into=None)
     removed = _("It is removed from the joint action “%(action)s”.")
 
@@ -172,7 +173,7 @@ def delete_page(request: Any, pk: int) -> HttpResponse:
         back=reverse("admin:members_firm_change", args=[pk]),
         success_url=reverse("admin:members_firm_changelist"),
         check=check,
-        perform=lambda why: delete_firm(firm=firm, by=request.user, why=why).report(request),
+        perform=lambda why: delete_firm(firm=firm, by=signed_in_user(request), why=why).report(request),
         notes=[
             *(removed % {"action": action} for action in JointAction.objects.filter(firms=firm)),
             _("Its representatives keep their accounts."),

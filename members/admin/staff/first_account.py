@@ -3,10 +3,11 @@
 from typing import Any
 
 from django import forms
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.domain.current_user import signed_in_user
 from accounts.forms.same_person import SamePersonForm
 from accounts.forms.sign_in_fields import AnyAddressField
 from accounts.models import User
@@ -38,7 +39,7 @@ class AccountForm(SamePersonForm):
 
 
 @for_who_may(ADMINISTER)
-def account_page(request: Any) -> HttpResponse:
+def account_page(request: HttpRequest) -> HttpResponse:
     """``?firm=`` fills in the contact of a member without a representative, for an administrator who may read it."""
     initial = {}
     context = {}
@@ -62,7 +63,9 @@ def account_page(request: Any) -> HttpResponse:
         form_class=AccountForm,
         initial=initial,
         check=require_no_messages,
-        perform=lambda same_person, **person: create_member_account(by=request.user, same_person=same_person, **person),
+        perform=lambda same_person, **person: create_member_account(
+            by=signed_in_user(request), same_person=same_person, **person
+        ),
         done=lambda user: _("%(person)s now represents the member.") % {"person": user},
         success_url=lambda user: (
             back if copy_obstacle(user) else reverse("admin:accounts_user_invitation", args=[user.pk])

@@ -5,12 +5,13 @@ from typing import Any
 from django import forms
 from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.domain.current_user import signed_in_user
 from accounts.views.guards.closed_forms import closed_form
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
@@ -53,7 +54,7 @@ class MergeForm(forms.Form):
 
 
 @for_who_may([EDIT, MERGE])
-def merge_page(request: Any, pk: int) -> HttpResponse:
+def merge_page(request: HttpRequest, pk: int) -> HttpResponse:
     """The record in the URL survives; ``?duplicate=`` names the other."""
     keep = get_object_or_404(Firm, pk=pk)
     asked = request.GET.get("duplicate", "")
@@ -61,7 +62,7 @@ def merge_page(request: Any, pk: int) -> HttpResponse:
         return choose(request, keep)
     duplicate = get_object_or_404(Firm, pk=asked)
     try:
-        require_mergeable(keep, duplicate, request.user)
+        require_mergeable(keep, duplicate, signed_in_user(request))
     except ValidationError as refusal:
         return closed_form(request, refusal.messages[0], back=page_of(keep))
     form = MergeForm(posted(request), conflicts=conflicts_of(keep, duplicate))
@@ -70,7 +71,7 @@ def merge_page(request: Any, pk: int) -> HttpResponse:
         with refusal_in(form):
             choices = dict(form.cleaned_data)
             step = merge_firms(
-                keep=keep, duplicate=duplicate, by=request.user, seen=choices.pop("seen"), choices=choices
+                keep=keep, duplicate=duplicate, by=signed_in_user(request), seen=choices.pop("seen"), choices=choices
             )
             messages.success(request, _("The records were merged."))
             outcome_of(step).report(request)
@@ -80,14 +81,15 @@ def merge_page(request: Any, pk: int) -> HttpResponse:
     return render(request, "admin/members/member/merge.html", context, status=REFUSED if form.errors else 200)
 
 
-def choose(request: Any, keep: Firm) -> HttpResponse:
+def choose(request: HttpRequest, keep: Firm) -> HttpResponse:
     query = request.GET.get("q", "").strip()
     if query:
         found = admin.site.get_model_admin(Firm).get_search_results(request, Firm.objects.all(), query)[0]
     else:
         found = possible_duplicates(keep)
     found = found.filter(state__in=PRECEDENCE, is_sample=keep.is_sample).exclude(pk=keep.pk)
-    rows = [(other, likeness(keep, other)) for other in found.exclude(representatives__user=request.user)[:MOST_FOUND]]
+    found = found.exclude(representatives__user=signed_in_user(request))
+    rows = [(other, likeness(keep, other)) for other in found[:MOST_FOUND]]
     context = frame(request, title=TITLE, firm=keep, query=query, found=rows)
     return render(request, "admin/members/member/merge_choose.html", context)
 

@@ -5,8 +5,10 @@ from itertools import pairwise
 from typing import Any
 
 from django.db.models import Exists, OuterRef
+from django.http import HttpRequest
 from django.utils.text import capfirst
 
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from core.admin.confirmation import refusals_from
 from filing.versions import readable
@@ -38,8 +40,8 @@ def entries_of(firm: Firm, user: User) -> list[registry.Entry]:
     return sorted(found, key=lambda entry: entry.day, reverse=True)
 
 
-def overview(request: Any, firm: Firm) -> dict[str, Any]:
-    entries = entries_of(firm, request.user)
+def overview(request: HttpRequest, firm: Firm) -> dict[str, Any]:
+    entries = entries_of(firm, signed_in_user(request))
     kinds = {entry.kind.key: entry.kind for entry in entries}
     chosen = request.GET.get("kind") if request.GET.get("kind") in kinds else ""
     restorable = Representative.objects.restorable().filter(pk=OuterRef("pk"))
@@ -58,12 +60,12 @@ def overview(request: Any, firm: Firm) -> dict[str, Any]:
     }
 
 
-def documents(request: Any, firm: Firm) -> dict[str, Any]:
+def documents(request: HttpRequest, firm: Firm) -> dict[str, Any]:
     rows = FirmDocument.objects.visible_to(request.user).filter(firm=firm)
     return {"documents": list(rows.select_related("file", "added_by"))}
 
 
-def surveys(request: Any, firm: Firm) -> dict[str, Any]:
+def surveys(request: HttpRequest, firm: Firm) -> dict[str, Any]:
     def may_enter(survey: Any) -> bool:
         is_member = not refusals_from(lambda: require_member(firm, survey.year, by_staff=True))
         return bool(request.user.has_perm("members.add_firmreturn") and survey.is_open and is_member)
@@ -81,9 +83,9 @@ def surveys(request: Any, firm: Firm) -> dict[str, Any]:
     }
 
 
-def history(request: Any, firm: Firm) -> dict[str, Any]:
+def history(request: HttpRequest, firm: Firm) -> dict[str, Any]:
     return {
-        "is_own": is_own(firm, request.user),
+        "is_own": is_own(firm, signed_in_user(request)),
         "steps": list(FirmReview.objects.filter(firm__in=firm.records).select_related("by").order_by("-at", "-pk")),
         "versions": versions_of(firm),
         "changes": list(firm.changes.select_related("asked_by")),

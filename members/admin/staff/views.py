@@ -2,14 +2,14 @@
 
 from dataclasses import replace
 from functools import partial
-from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
+from accounts.domain.current_user import signed_in_user
 from accounts.views.guards.closed_forms import closed_form
 from core import modules
 from core.admin.confirmation import confirm_step
@@ -53,7 +53,7 @@ def page_of(firm: Firm) -> str:
 
 
 @for_who_may("members.view_firm")
-def member_page(request: Any, pk: int) -> HttpResponse:
+def member_page(request: HttpRequest, pk: int) -> HttpResponse:
     firm = get_object_or_404(Firm.objects.select_related("entry", "merged_into"), pk=pk)
     if firm.merged_into and request.method == "POST":
         return closed_form(request, _("This record was merged into another one."), back=page_of(firm.merged_into))
@@ -61,7 +61,8 @@ def member_page(request: Any, pk: int) -> HttpResponse:
         return redirect(page_of(firm.merged_into))
     if request.GET.get("export") == "timeline":
         return timeline_file(request, firm)
-    may_edit = request.user.has_perm(EDIT) and firm.state != State.DRAFT and not is_barred(firm, request.user)
+    user = signed_in_user(request)
+    may_edit = user.has_perm(EDIT) and firm.state != State.DRAFT and not is_barred(firm, user)
     if request.method != "POST":
         return show(request, firm, may_edit=may_edit)
     if not may_edit:
@@ -77,11 +78,11 @@ def member_page(request: Any, pk: int) -> HttpResponse:
     return show(request, firm, may_edit=True, form=form)
 
 
-def save(request: Any, form: EditMemberForm) -> bool:
+def save(request: HttpRequest, form: EditMemberForm) -> bool:
     """False, with the reason in the form, when it was refused. Raises RowChanged."""
     facts = {"values": form.values(), "channel": form.cleaned_data["channel"], "seen": form.current_version}
     with refusal_in(form, at_fields=True):
-        steps = staff_entry.edit_member(firm=form.instance, by=request.user, **facts)
+        steps = staff_entry.edit_member(firm=form.instance, by=signed_in_user(request), **facts)
         messages.success(request, _("Saved.") if steps else _("Nothing was changed."))
         if steps:
             sum(map(outcome_of, steps), Outcome()).report(request)
@@ -89,12 +90,13 @@ def save(request: Any, form: EditMemberForm) -> bool:
     return False
 
 
-def show(request: Any, firm: Firm, *, may_edit: bool, form: EditMemberForm | None = None) -> HttpResponse:
+def show(request: HttpRequest, firm: Firm, *, may_edit: bool, form: EditMemberForm | None = None) -> HttpResponse:
     allowed = {key: tab for key, tab in TABS.items() if request.user.has_perm(tab[1])}
     if not modules.is_on("surveys"):
         allowed.pop("surveys", None)
     tab = request.GET.get("tab", "") if form is None and request.GET.get("tab") in allowed else ""
-    actions = [*registry.actions.of(firm, request.user), *menu_of(firm, request.user)]
+    user = signed_in_user(request)
+    actions = [*registry.actions.of(firm, user), *menu_of(firm, user)]
     context = frame(
         request,
         title=str(firm),
@@ -127,21 +129,21 @@ def header_actions(actions: list[registry.Action]) -> dict[str, list[registry.Ac
 
 
 @released()
-def timeline_file(request: Any, firm: Firm) -> HttpResponse:
+def timeline_file(request: HttpRequest, firm: Firm) -> HttpResponse:
     head = [_("Date"), _("Type"), _("Title"), _("Details"), _("Notes")]
     rows = [
         [format_day(one.day, "numeric"), *map(str, (one.kind.label, one.title, one.detail, one.remark))]
-        for one in tabs.entries_of(firm, request.user)
+        for one in tabs.entries_of(firm, signed_in_user(request))
     ]
     response: HttpResponse = csv_response(f"timeline-{firm.tracking_code}", head, rows)
     return response
 
 
 @for_who_may("members.add_firm")
-def member_add(request: Any) -> HttpResponse:
+def member_add(request: HttpRequest) -> HttpResponse:
     def add(form: AddMemberForm) -> Firm:
         facts = {name: form.cleaned_data[name] for name in ("channel", "joined_on")}
-        step = staff_entry.add_member(values=form.values(), by=request.user, **facts)
+        step = staff_entry.add_member(values=form.values(), by=signed_in_user(request), **facts)
         messages.success(request, _("%(firm)s was added as a member.") % {"firm": step.firm})
         outcome_of(step).report(request)
         return step.firm
@@ -165,14 +167,14 @@ def member_add(request: Any) -> HttpResponse:
 
 
 @for_who_may("members.view_firm")
-def member_action(request: Any, pk: int, name: str) -> HttpResponse:
+def member_action(request: HttpRequest, pk: int, name: str) -> HttpResponse:
     if name in CORRECTIONS:
         return correction_page(request, get_object_or_404(Firm, pk=pk), CORRECTIONS[name])
     if name not in ACTIONS:
         raise Http404
     action = ACTIONS[name]
     firm = get_object_or_404(Firm, pk=pk)
-    if not request.user.has_perm(action.permission) or is_barred(firm, request.user):
+    if not request.user.has_perm(action.permission) or is_barred(firm, signed_in_user(request)):
         raise PermissionDenied
     if not action.is_possible(firm):
         form = action.form(firm=firm, data=posted(request), files=request.FILES or None)
@@ -194,7 +196,7 @@ def member_action(request: Any, pk: int, name: str) -> HttpResponse:
 
 
 @for_who_may("members.add_firmreturn")
-def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
+def member_survey(request: HttpRequest, pk: int, year: int) -> HttpResponse:
     """``?from=survey`` leads back to the list of those who have not answered."""
     firm = get_object_or_404(Firm, pk=pk)
     survey = get_object_or_404(ReturnRound.objects.select_related("year"), year__year=year)
@@ -228,7 +230,7 @@ def member_survey(request: Any, pk: int, year: int) -> HttpResponse:
     )
 
 
-def enter(request: Any, firm: Firm, survey: ReturnRound, form: StaffSurveyForm) -> None:
+def enter(request: HttpRequest, firm: Firm, survey: ReturnRound, form: StaffSurveyForm) -> None:
     facts = {"channel": form.cleaned_data["channel"], "seen": form.cleaned_data["seen_version"], "by": request.user}
     with form.catching_up():
         step = staff_entry.enter_survey(firm=firm, return_round=survey, figures=form.figures(), **facts)

@@ -4,13 +4,14 @@ from functools import partial
 from typing import Any
 
 from django import forms
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from accounts.domain.current_user import signed_in_user
 from accounts.views.guards.closed_forms import closed_form
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import read_or_write
@@ -69,13 +70,13 @@ class RecipientsForm(forms.Form):
 
 @read_or_write
 @own_firm
-def desk_people_remove(request: Any, firm: Firm, pk: int) -> HttpResponse:
-    row = get_object_or_404(firm.representatives.exclude(user=request.user).select_related("user"), pk=pk)
+def desk_people_remove(request: HttpRequest, firm: Firm, pk: int) -> HttpResponse:
+    row = get_object_or_404(firm.representatives.exclude(user=signed_in_user(request)).select_related("user"), pk=pk)
     form = ReasonForm(posted(request))
     back = reverse("members:desk_people", args=[firm.tracking_code])
     if not row.is_current:
         return closed_form(request, _("This person no longer represents the firm."), back=back, form=form)
-    remove = partial(remove_representative, representative=row, by=request.user)
+    remove = partial(remove_representative, representative=row, by=signed_in_user(request))
     return confirm_step(
         request,
         template=PORTAL_PAGE,
@@ -99,7 +100,7 @@ def loss_of_access(row: Representative) -> str:
 
 @read_or_write
 @own_firm
-def desk_notifications(request: Any, firm: Firm) -> HttpResponse:
+def desk_notifications(request: HttpRequest, firm: Firm) -> HttpResponse:
     people = list(firm.representatives.current().filter(user__is_active=True).select_related("user"))
     note = _(
         "Anyone who has worked on something, such as a bid, always gets updates about it. Everyone gets messages about "
@@ -113,7 +114,7 @@ def desk_notifications(request: Any, firm: Firm) -> HttpResponse:
         consequences=[note],
         form_class=partial(RecipientsForm, people=people),
         button=_("Save"),
-        save=lambda form: choose_recipients(firm=firm, muted=form.muted(), by=request.user),
+        save=lambda form: choose_recipients(firm=firm, muted=form.muted(), by=signed_in_user(request)),
         done=_("Saved."),
         success_url=request.path,
         back=reverse("members:account_profile", args=[firm.tracking_code]),

@@ -6,11 +6,12 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth import logout
 from django.db.models import Q
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.domain.current_user import signed_in_user
 from accounts.domain.identity import FIELD, Answer, Question, refuse_closed
 from accounts.domain.links import OpenedLink, codes
 from accounts.forms.contact_forms import CodeForm
@@ -32,7 +33,7 @@ TEMPLATE = "members/desk/join.html"
 
 @read_or_write
 @link_view(people.INVITATION_LINK)
-def desk_join(request: Any, link: OpenedLink) -> HttpResponse:
+def desk_join(request: HttpRequest, link: OpenedLink) -> HttpResponse:
     """Accept with the account that is signed in, or with a new one."""
     invitation = link.subject
     if not people.is_open(invitation):
@@ -56,7 +57,7 @@ def desk_join(request: Any, link: OpenedLink) -> HttpResponse:
     )
 
 
-def verify_address(request: Any, invitation: RepresentativeInvitation) -> HttpResponse:
+def verify_address(request: HttpRequest, invitation: RepresentativeInvitation) -> HttpResponse:
     """Offers sign-in or a code, and says nothing about the account."""
     step = request.POST.get("step")
     if step == "send" and can_reach(invitation.contact):
@@ -69,9 +70,9 @@ def verify_address(request: Any, invitation: RepresentativeInvitation) -> HttpRe
     return render(request, TEMPLATE, context, status=REFUSED if form.errors else 200)
 
 
-def join_signed_in(request: Any, invitation: RepresentativeInvitation) -> HttpResponse:
+def join_signed_in(request: HttpRequest, invitation: RepresentativeInvitation) -> HttpResponse:
     """A successor may be in her predecessor's session."""
-    if Question(request.user).read(request.POST.get(FIELD, "")) == Answer.NO:
+    if Question(signed_in_user(request)).read(request.POST.get(FIELD, "")) == Answer.NO:
         logout(request)
         messages.info(request, _("You were signed out. Accept the invitation with an account of your own."))
         return redirect(request.path)
@@ -82,7 +83,7 @@ def join_signed_in(request: Any, invitation: RepresentativeInvitation) -> HttpRe
     return join_page(request, invitation, form_class=partial(JoinForm, is_new=False), perform=accept)
 
 
-def join_as_successor(request: Any, invitation: RepresentativeInvitation, holder: User) -> HttpResponse:
+def join_as_successor(request: HttpRequest, invitation: RepresentativeInvitation, holder: User) -> HttpResponse:
     """The account's own holder signs in as usual, with their second factor."""
     question = Question(holder, invitation.contact)
     if question.read(request.POST.get(FIELD, "")) == Answer.YES:
@@ -96,11 +97,11 @@ def join_as_successor(request: Any, invitation: RepresentativeInvitation, holder
     )
 
 
-def join_as_new(request: Any, invitation: RepresentativeInvitation, same_person: str, **typed: str) -> None:
+def join_as_new(request: HttpRequest, invitation: RepresentativeInvitation, same_person: str, **typed: str) -> None:
     begin_session(request, people.accept_as_new(invitation=invitation, same_person=same_person, **typed))
 
 
-def join_page(request: Any, invitation: RepresentativeInvitation, **options: Any) -> HttpResponse:
+def join_page(request: HttpRequest, invitation: RepresentativeInvitation, **options: Any) -> HttpResponse:
     return confirm_step(
         request,
         template=TEMPLATE,

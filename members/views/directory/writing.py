@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 
+from accounts.domain.current_user import signed_in_user
 from accounts.forms.sign_in_fields import ContactField
 from accounts.views.guards import door
 from accounts.views.guards.closed_forms import closed_form
@@ -99,7 +100,7 @@ def pass_on_once(request: HttpRequest, firm: Firm, facts: dict[str, Any]) -> Non
 
 @read_or_write
 @own_firm
-def desk_enquiries(request: Any, firm: Firm) -> HttpResponse:
+def desk_enquiries(request: HttpRequest, firm: Firm) -> HttpResponse:
     """What was written to the firm, the newest first. POST sends a reply, or marks an enquiry as answered."""
     rows = Enquiry.objects.visible_to(request.user).filter(firm=firm)
     form = None
@@ -115,7 +116,7 @@ def desk_enquiries(request: Any, firm: Firm) -> HttpResponse:
         form = ReplyForm(request.POST, auto_id=f"id_{chosen.pk}_%s")
         if form.is_valid():
             with refusal_in(form, at_fields=True):
-                reply_to_enquiry(enquiry=chosen, by=request.user, **form.cleaned_data)
+                reply_to_enquiry(enquiry=chosen, by=signed_in_user(request), **form.cleaned_data)
                 messages.success(request, _("Your reply to %(name)s is queued for sending.") % {"name": chosen.name})
                 return redirect(request.get_full_path())
         rows = rows.filter(pk=chosen.pk)  # newer enquiries may have pushed it to another page

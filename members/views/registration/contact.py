@@ -12,6 +12,7 @@ from accounts.services.contact_codes import CODE_LIVES
 from accounts.views.guards import door
 from core.admin.confirmation import refusals_from
 from members.models import RegistrationDraft
+from members.views.registration.frame import RegistrationRequest
 from persian.contacts import mobile_of
 from persian.forms import PhoneField
 from post.channels import can_send_messages
@@ -40,11 +41,11 @@ def lacks_code(draft: RegistrationDraft) -> bool:
     return can_send_messages() and not (draft.confirmed_at or draft.code_sent_at or "@" in draft.contact)
 
 
-def remember_code(request: Any) -> None:
+def remember_code(request: RegistrationRequest) -> None:
     request.session[CODE_ENTERED] = [door.key_of(request.draft), (timezone.now() + CODE_LIVES).timestamp()]
 
 
-def needs_fresh_code(request: Any) -> bool:
+def needs_fresh_code(request: RegistrationRequest) -> bool:
     """Whether submitting would describe an account to somebody who has only a link, or entered a code long ago."""
     draft = request.draft
     key, until = request.session.get(CODE_ENTERED, ("", 0))

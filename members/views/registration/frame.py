@@ -7,6 +7,7 @@ from django.shortcuts import render
 from django.utils import timezone
 
 from accounts.services.drafts import KEPT_FOR
+from accounts.views.guards.door import DraftRequest
 from members.models import Firm, FirmReview, RegistrationDraft
 from members.services.drafts import (
     mark_of,
@@ -21,6 +22,12 @@ from members.views.registration.steps import (
 from persian.direction import contact
 
 
+class RegistrationRequest(DraftRequest):
+    """The type of a request for a step of the registration."""
+
+    draft: RegistrationDraft
+
+
 def stepper(draft: RegistrationDraft, token: str, current: Step) -> list[tuple[Step, str, bool, bool]]:
     """(step, address, whether something stands in it, whether it is this one) in their order."""
     done = {*draft.payload, *(["documents"] if "public" in draft.payload else [])}  # optional, so done once passed
@@ -29,7 +36,14 @@ def stepper(draft: RegistrationDraft, token: str, current: Step) -> list[tuple[S
 
 
 def page(
-    request: Any, token: str, step: Step, template: str, *, status: int = 200, stored: Any = None, **context: Any
+    request: RegistrationRequest,
+    token: str,
+    step: Step,
+    template: str,
+    *,
+    status: int = 200,
+    stored: Any = None,
+    **context: Any,
 ) -> HttpResponse:
     """One step in its frame; ``stored`` is what stands in the draft for it now, which the page carries as a mark."""
     draft = request.draft
