@@ -1,17 +1,16 @@
 """The admin page of pending applications for a buyer account, and its task on the dashboard."""
 
-from typing import Any
-
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import F
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.admin.invitation_page import warn_if_locked_out
+from accounts.domain.current_user import signed_in_user
 from accounts.domain.identity import FIELD, Answer
 from accounts.forms.same_person import SamePersonForm
 from accounts.models import User
@@ -44,7 +43,7 @@ class ApprovalForm(SamePersonForm):
 
 
 @for_who_may(APPOINT)
-def buyer_applications(request: Any) -> HttpResponse:
+def buyer_applications(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         with refusal_told(request):
             return decide(request)
@@ -58,14 +57,14 @@ def buyer_applications(request: Any) -> HttpResponse:
     return render(request, "admin/market/buyer_applications.html", context)
 
 
-def decide(request: Any) -> HttpResponse:
+def decide(request: HttpRequest) -> HttpResponse:
     form = DecisionForm(request.POST)
     action = request.POST.get("act")
     if "application" in form.errors:
         raise ValidationError(_("This application has already been dealt with."))
     application = form.cleaned_data["application"]
     if action == "decline":
-        services.decline_application(application=application, by=request.user)
+        services.decline_application(application=application, by=signed_in_user(request))
         if can_reach(application.contact):
             messages.success(request, _("The application was declined. The applicant will be notified."))
         else:
@@ -80,7 +79,7 @@ def decide(request: Any) -> HttpResponse:
     return redirect(PAGE)
 
 
-def approve(request: Any, application: BuyerApplication, institution: Institution) -> HttpResponse:
+def approve(request: HttpRequest, application: BuyerApplication, institution: Institution) -> HttpResponse:
     """Approves at once, unless there is a question about the account with the applicant's address."""
     if request.POST.get(FIELD, "").startswith(Answer.WRONG_ADDRESS):
         text = _("Nothing was changed. To discard the application, open it and choose “Remove without a reply”.")
@@ -89,7 +88,10 @@ def approve(request: Any, application: BuyerApplication, institution: Institutio
 
     def save(form: ApprovalForm) -> User:
         services.approve_application(
-            application=application, institution=institution, by=request.user, same_person=form.cleaned_data[FIELD]
+            application=application,
+            institution=institution,
+            by=signed_in_user(request),
+            same_person=form.cleaned_data[FIELD],
         )
         user: User = User.objects.find(application.contact)
         warn_if_locked_out(request, user)

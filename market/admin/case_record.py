@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import lazy
 from django.utils.translation import gettext as _
@@ -115,7 +116,7 @@ def needs_colleague(case: ProcurementCase, user: Any) -> bool:
     return case.state in NEXT_STEP and user.has_perm(NEXT_STEP[case.state]) and not may_take_step(case, user)
 
 
-def actions(request: Any, case: ProcurementCase) -> list[Action]:
+def actions(request: HttpRequest, case: ProcurementCase) -> list[Action]:
     user = request.user
     may_act = may_take_step(case, user)
 
@@ -199,7 +200,7 @@ def links(user: Any, case: ProcurementCase, *, may_act: bool) -> list[Action]:
     ]
 
 
-def lists(request: Any, case: ProcurementCase) -> list[RowList]:
+def lists(request: HttpRequest, case: ProcurementCase) -> list[RowList]:
     able = reading.able_members(case.category)
     alike = services.look_alikes(case).visible_to(request.user).select_related("firm", "institution", "category")
     duplicates = [
@@ -225,7 +226,7 @@ def filer_name(case: ProcurementCase) -> object:
     return case.filer or _("the secretariat")
 
 
-def history(request: Any, case: ProcurementCase) -> list[Event]:
+def history(request: HttpRequest, case: ProcurementCase) -> list[Event]:
     return [
         Event(STEPS.get(row.new, _("names made public")), row.at, row.by, "" if row.new == State.CHECKED else row.why)
         for row in reading.steps_of(case).reverse()

@@ -1,13 +1,13 @@
 """The page that returns a reported purchase to review."""
 
 from functools import partial
-from typing import Any
 
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
@@ -22,7 +22,7 @@ def is_reopenable(case: ProcurementCase, user: User) -> bool:
 
 
 @for_who_may(CHECK)
-def case_reopen(request: Any, pk: int) -> HttpResponse:
+def case_reopen(request: HttpRequest, pk: int) -> HttpResponse:
     case = get_object_or_404(ProcurementCase.objects.visible_to(request.user), pk=pk)
     consequences = [_("The case can be corrected, and does not count until it is reviewed and counted again.")]
     if case.is_released:
@@ -35,8 +35,8 @@ def case_reopen(request: Any, pk: int) -> HttpResponse:
         title=_("Reopen the case"),
         subject=case,
         consequences=consequences,
-        check=partial(require_reopenable, case, request.user),
-        perform=partial(reopen_case, case=case, by=request.user),
+        check=partial(require_reopenable, case, signed_in_user(request)),
+        perform=partial(reopen_case, case=case, by=signed_in_user(request)),
         back=reverse("admin:market_procurementcase_change", args=[case.pk]),
         done=_("The case was reopened."),
     )

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 from django.db.models import Q
+from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -47,7 +48,7 @@ class ReplyForm(forms.Form):
         self.asked = asked
 
 
-def is_too_often(request: Any, form: forms.Form, action: str, key: str) -> bool:
+def is_too_often(request: HttpRequest, form: forms.Form, action: str, key: str) -> bool:
     """Whether a valid form exceeds the rate limit; if so, adds an error."""
     if not form.is_valid() or throttle.may(request, action, key=key):
         return False

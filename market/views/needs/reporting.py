@@ -1,8 +1,7 @@
 """Tells the buyer which messages an action queued, without giving away who bid on a sealed request."""
 
-from typing import Any
-
 from django.contrib import messages
+from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -14,7 +13,7 @@ from persian.digits import localised
 from post.outcome import NOT_SENT, Outcome, if_sent
 
 
-def report_announcement(request: Any, need: Need) -> None:
+def report_announcement(request: HttpRequest, need: Need) -> None:
     """The background job queues it, by the same rules. Only staff may know the names of unlisted firms."""
     matching = matching_firms(need)
     people = audience_of(matching.filter(WANTS | UNASKED), Topic.MARKET)
@@ -43,7 +42,7 @@ def report_announcement(request: Any, need: Need) -> None:
         messages.warning(request, text % {"count": localised(unreachable)})
 
 
-def report_change(request: Any, need: Need) -> None:
+def report_change(request: HttpRequest, need: Need) -> None:
     """``need.delivery`` counts those who got the announcement; it is None if the action was a repeat."""
     if need.delivery is None:
         return

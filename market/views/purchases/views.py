@@ -33,9 +33,15 @@ from spreadsheets.importing.blank_file import blank_file, sent_file
 from spreadsheets.importing.wizard import import_steps
 
 
+class BuyerRequest(HttpRequest):
+    """The type of a request behind ``@for_buyers``. ``buyers`` holds up to three of the user's institutions."""
+
+    buyers: list[Institution]
+
+
 @read_or_write
 @for_buyers
-def purchase_new(request: HttpRequest) -> HttpResponse:
+def purchase_new(request: BuyerRequest) -> HttpResponse:
     """Prefill a tender from a pasted notice, then announce it."""
     is_read_only = "read" in request.POST
     teller = who_tells(request)
@@ -56,11 +62,11 @@ def purchase_new(request: HttpRequest) -> HttpResponse:
     return show(request, "purchase", status=REFUSED if data is not None and not is_read_only else 200, **context)
 
 
-def who_tells(request: Any) -> int | None:
+def who_tells(request: BuyerRequest) -> int | None:
     """The default announcer: the user's only or last used institution; for staff, the cluster's host."""
     if len(request.buyers) == 1:
         return request.buyers[0].pk
-    told = Need.objects.filter(posted_by=request.user, institution__in=buyers_of(request.user))
+    told = Need.objects.filter(posted_by=signed_in_user(request), institution__in=buyers_of(request.user))
     if last := told.exclude(setad_number=None).order_by("-pk").values_list("institution", flat=True).first():
         return last
     host = Cluster.objects.values_list("host_institution", flat=True).first()
@@ -107,7 +113,7 @@ def purchase_correct(request: HttpRequest, number: int) -> HttpResponse:
 
 @read_or_write
 @for_buyers
-def purchase_import(request: HttpRequest) -> HttpResponse:
+def purchase_import(request: BuyerRequest) -> HttpResponse:
     """The import wizard for tenders."""
     if request.method != "POST" and not request.GET and works_in_admin(request.user):
         return redirect("admin:market_need_import")
@@ -125,7 +131,7 @@ def purchase_import(request: HttpRequest) -> HttpResponse:
     )
 
 
-def who_may_tell(request: Any) -> list[Institution]:
+def who_may_tell(request: BuyerRequest) -> list[Institution]:
     """The cluster's host for staff, as in the admin; otherwise the user's institutions, the default first."""
     buyers = buyers_of(request.user)
     if request.user.has_perm(POST):

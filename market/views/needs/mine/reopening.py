@@ -5,10 +5,11 @@ from functools import partial
 from typing import Any
 
 from django import forms
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.domain.current_user import signed_in_user
 from core.admin.confirmation import PORTAL_PAGE, ReasonForm, confirm_step
 from core.admin.pages import read_or_write
 from market.models import Need
@@ -27,7 +28,7 @@ class DeadlineReasonForm(ReasonForm, DeadlineForm):
 
 @read_or_write
 @for_buyers
-def need_reopen(request: Any, number: int) -> HttpResponse:
+def need_reopen(request: HttpRequest, number: int) -> HttpResponse:
     need = own_need(request, number)
     consequences = [_("The outcome will be recorded again. Bids stay as they are and cannot be changed.")]
     if not need.is_state_purchase:
@@ -42,14 +43,14 @@ def need_reopen(request: Any, number: int) -> HttpResponse:
         services.reopen_need,
         title=_("Undo the outcome"),
         consequences=consequences,
-        check=partial(services.require_outcome_undoable, need, request.user),
+        check=partial(services.require_outcome_undoable, need, signed_in_user(request)),
         done=_("The outcome was undone. Record the right one."),
     )
 
 
 @read_or_write
 @for_buyers
-def need_restore(request: Any, number: int) -> HttpResponse:
+def need_restore(request: HttpRequest, number: int) -> HttpResponse:
     need = own_need(request, number)
     consequences = [_("The request becomes a draft again.")]
     if need.opened_at:
@@ -70,7 +71,7 @@ def need_restore(request: Any, number: int) -> HttpResponse:
 
 @read_or_write
 @for_buyers
-def need_deadline(request: Any, number: int) -> HttpResponse:
+def need_deadline(request: HttpRequest, number: int) -> HttpResponse:
     need = own_need(request, number)
     return _confirm(
         request,
@@ -91,7 +92,11 @@ def need_deadline(request: Any, number: int) -> HttpResponse:
 
 
 def _confirm(
-    request: Any, need: Need, service: Callable[..., Need], form_class: type[forms.Form] = ReasonForm, **page: Any
+    request: HttpRequest,
+    need: Need,
+    service: Callable[..., Need],
+    form_class: type[forms.Form] = ReasonForm,
+    **page: Any,
 ) -> HttpResponse:
     def throttled_form(**data: Any) -> forms.Form:
         form = form_class(**data)

@@ -1,8 +1,6 @@
 """Let a buyer write to a bidder, even an unlisted one."""
 
-from typing import Any
-
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -14,7 +12,7 @@ from members.views.directory.writing import writing_page
 
 @read_or_write
 @for_buyers
-def need_write(request: Any, number: int, pk: int) -> HttpResponse:
+def need_write(request: HttpRequest, number: int, pk: int) -> HttpResponse:
     """404 while the offers are sealed."""
     need = own_need(request, number)
     answer = next((one for one in reading.answers_to(need, request.user) if one.pk == pk), None)
