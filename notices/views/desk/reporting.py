@@ -4,9 +4,11 @@ from dataclasses import replace
 from typing import Any
 
 from django.contrib import messages
+from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from notices.domain.audience import reach_of
 from notices.models import READ, Notice
@@ -34,12 +36,12 @@ def reach_context(user: User, notice: Notice) -> dict[str, Any]:
     }
 
 
-def report_new(request: Any, notice: Notice) -> None:
+def report_new(request: HttpRequest, notice: Notice) -> None:
     """After a notice was saved. The background job queues its messages."""
     if notice.is_retrospective:
         messages.success(request, _("The gathering was recorded. Now add the firms that attended."))
         return
-    reach = reach_context(request.user, notice)
+    reach = reach_context(signed_in_user(request), notice)
     if reach["count"]:
         text = ngettext("Sending to %(count)s firm.", "Sending to %(count)s firms.", reach["count"])
         messages.success(request, text % {"count": localised(reach["count"])})
@@ -49,10 +51,10 @@ def report_new(request: Any, notice: Notice) -> None:
         messages.warning(request, reach["unreachable"])
 
 
-def report(request: Any, notice: Notice, outcome: Outcome) -> None:
+def report(request: HttpRequest, notice: Notice, outcome: Outcome) -> None:
     """After a correction, a cancellation or a purchase."""
     replace(outcome, unreachable=()).report(request)
     if outcome.unreachable:
-        messages.warning(request, unreachable_text(request.user, outcome.unreachable))
+        messages.warning(request, unreachable_text(signed_in_user(request), outcome.unreachable))
     if Notice.objects.filter(pk=notice.pk, told_at=None).exists():
         messages.info(request, _("The remaining messages are being queued in the background."))

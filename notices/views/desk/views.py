@@ -20,6 +20,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from accounts.domain.access import can_open_admin
+from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from accounts.registries.waiting import Desk
 from accounts.views.guards.closed_forms import closed_form
@@ -30,7 +31,7 @@ from core.forms.errors import refusal_in
 from filing.idempotency import claim_post
 from notices import services
 from notices.domain.audience import counted_replies
-from notices.domain.senders import senders_of
+from notices.domain.senders import Sender, senders_of
 from notices.domain.states import is_current, may_record_past
 from notices.models import READ, SEND, Notice, own_senders
 from notices.views.desk.forms import CancelForm, DoorForm, NoticeForm, PastGatheringForm, WithdrawForm
@@ -43,14 +44,20 @@ from persian.jalali import today
 ON_A_PAGE = 20
 
 
+class SenderRequest(HttpRequest):
+    """The type of a request behind ``@for_senders``."""
+
+    senders: list[Sender]
+
+
 def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     """Require the right to send or view notices, and set ``request.senders``."""
 
     @never_cache
     @login_required
     @wraps(view)
-    def guarded(request: Any, *args: Any, **kwargs: Any) -> HttpResponse:
-        request.senders = senders_of(request.user)
+    def guarded(request: SenderRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        request.senders = senders_of(signed_in_user(request))
         if not request.senders and not request.user.has_perm(READ):
             raise PermissionDenied(
                 _("Only the secretariat and representatives of an institution or network can message members.")
@@ -62,7 +69,7 @@ def for_senders(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse
 
 @require_safe
 @for_senders
-def notice_list(request: Any) -> HttpResponse:
+def notice_list(request: SenderRequest) -> HttpResponse:
     speaks_for_network = any(sender.from_network for sender in request.senders)
     if can_open_admin(request.user) and request.user.has_perms([READ, "notices.send_notice"]):
         if "page" in request.GET:  # the admin's lists call it “p”
@@ -79,13 +86,13 @@ def notice_list(request: Any) -> HttpResponse:
 
 @read_or_write
 @for_senders
-def notice_new(request: Any) -> HttpResponse:
+def notice_new(request: SenderRequest) -> HttpResponse:
     """Preview a notice with its number of recipients, then send it."""
     if not request.senders:
         raise PermissionDenied
     is_past = "past" in request.GET and request.user.has_perm(SEND)
     form_class = PastGatheringForm if is_past else NoticeForm
-    form = form_class(request.POST or None, senders=request.senders, user=request.user)
+    form = form_class(request.POST or None, senders=request.senders, user=signed_in_user(request))
     is_ready = request.method == "POST" and form.is_valid()
     if is_ready and "send" in request.POST:
         with refusal_in(form, at_fields=True):
@@ -95,12 +102,12 @@ def notice_new(request: Any) -> HttpResponse:
     title = _("Record a past gathering") if is_past else _("New message")
     context = {"form": form, "title": title, "key": request.POST.get("key") or uuid.uuid4().hex}
     if is_ready and not form.errors:
-        context |= {"notice": form.instance} | reach_context(request.user, form.instance)
+        context |= {"notice": form.instance} | reach_context(signed_in_user(request), form.instance)
     return show(request, "new", status=REFUSED if request.method == "POST" and form.errors else 200, **context)
 
 
 @transaction.atomic
-def send_once(request: Any, send: Callable[..., Notice]) -> Notice:
+def send_once(request: HttpRequest, send: Callable[..., Notice]) -> Notice:
     """Idempotent: a repeated POST returns the existing notice. ``send(by=…)`` may raise ValidationError."""
     page = claim_post(request, "send notice")
     if not page.is_first:
@@ -112,7 +119,7 @@ def send_once(request: Any, send: Callable[..., Notice]) -> Notice:
 
 @read_or_write
 @for_senders
-def notice_detail(request: Any, pk: int) -> HttpResponse:
+def notice_detail(request: HttpRequest, pk: int) -> HttpResponse:
     """Show recipients and replies, and allow cancelling an upcoming gathering or withdrawing a past one."""
     notice = own_notice(request, pk)
     if notice.unit:
@@ -130,7 +137,7 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
         return closed_form(request, reason, back=request.path, form=CancelForm())
     if form and request.method == "POST" and form.is_valid():
         with refusal_in(form, at_fields=True):
-            _notice, outcome = services.cancel_and_tell(notice=notice, by=request.user, **form.cleaned_data)
+            _notice, outcome = services.cancel_and_tell(notice=notice, by=signed_in_user(request), **form.cleaned_data)
             messages.success(request, _("The gathering was cancelled"))
             report(request, notice, outcome)
             return redirect("notices:notice", notice.pk)
@@ -144,7 +151,7 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
         "form": form,
         "may_correct": may_correct or may_withdraw,
         "may_withdraw": may_withdraw,
-        "unreachable": reach_context(request.user, notice)["unreachable"] if may_correct else "",
+        "unreachable": reach_context(signed_in_user(request), notice)["unreachable"] if may_correct else "",
         "is_held": notice.held_on and notice.held_on <= today() and not notice.is_cancelled,
     }
     return show(request, "notice", status=REFUSED if form and form.errors else 200, **context)
@@ -152,7 +159,7 @@ def notice_detail(request: Any, pk: int) -> HttpResponse:
 
 @read_or_write
 @for_senders
-def notice_door(request: Any, pk: int) -> HttpResponse:
+def notice_door(request: HttpRequest, pk: int) -> HttpResponse:
     """Record each firm's attendance."""
     notice = own_notice(request, pk)
     replies = list(services.coming(notice).select_related("firm"))
@@ -160,7 +167,7 @@ def notice_door(request: Any, pk: int) -> HttpResponse:
     def save(form: DoorForm) -> None:
         count = services.note_who_came(notice=notice, came=form.came(), others=form.cleaned_data["others"] or 0)
         if form.has_new_plan:
-            services.link_plan(notice=notice, plan=form.cleaned_data["plan"], by=request.user)
+            services.link_plan(notice=notice, plan=form.cleaned_data["plan"], by=signed_in_user(request))
         text = ngettext("%(count)s person attended.", "%(count)s people attended.", count)
         messages.success(request, text % {"count": localised(count)})
 
@@ -180,7 +187,7 @@ def notice_door(request: Any, pk: int) -> HttpResponse:
 
 @require_safe
 @for_senders
-def notice_sheet(request: Any, pk: int) -> HttpResponse:
+def notice_sheet(request: HttpRequest, pk: int) -> HttpResponse:
     """The attendance sheet as a PDF."""
     notice = own_notice(request, pk)
     if notice.held_on is None:
@@ -190,7 +197,7 @@ def notice_sheet(request: Any, pk: int) -> HttpResponse:
     return response
 
 
-def own_notice(request: Any, pk: int) -> Notice:
+def own_notice(request: HttpRequest, pk: int) -> Notice:
     rows = Notice.objects.visible_to(request.user).select_related("institution", "from_network")
     return get_object_or_404(rows.select_related("section", "capability", "to_network"), pk=pk)
 
