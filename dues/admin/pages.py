@@ -1,7 +1,6 @@
 """Admin pages for adding and deleting charges, reopening a receipt, refunds due, and exports."""
 
 from functools import partial
-from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
@@ -35,7 +34,7 @@ MAY_SEE = ("dues.view_charge", "dues.view_payment")
 
 
 @for_who_may("dues.change_feeschedule")
-def add_charges(request: Any) -> HttpResponse:
+def add_charges(request: HttpRequest) -> HttpResponse:
     """For the year in ``?year=``, or the latest that has begun: a preview of missing charges, and a form for one."""
     schedules = list(FeeSchedule.objects.filter(starts_on__lte=today()))
     schedule = next((one for one in schedules if request.GET.get("year", one.key) == one.key), None)
@@ -47,7 +46,7 @@ def add_charges(request: Any) -> HttpResponse:
         "single",
         _("Add a single charge"),
         form_class=partial(ChargeForm, prefix="single"),
-        perform=partial(services.add_charge, schedule=schedule, by=request.user),
+        perform=partial(services.add_charge, schedule=schedule, by=signed_in_user(request)),
         done=_("The member was charged."),
         success_url=admin_url,
         is_primary=not missing,
@@ -60,9 +59,9 @@ def add_charges(request: Any) -> HttpResponse:
     return render(request, "admin/dues/add_charges.html", context | {"page_actions": actions}, status=actions.status)
 
 
-def charge_selected(request: Any, schedule: FeeSchedule) -> None:
+def charge_selected(request: HttpRequest, schedule: FeeSchedule) -> None:
     firms = {sent_number(value) or 0 for value in request.POST.getlist("firm")}
-    if charges := services.add_missing_charges(schedule=schedule, firms=firms, by=request.user):
+    if charges := services.add_missing_charges(schedule=schedule, firms=firms, by=signed_in_user(request)):
         facts = {"count": number(len(charges)), "amount": rial(sum(charge.amount or 0 for charge in charges))}
         messages.success(request, _("Members charged: %(count)s, for %(amount)s in total.") % facts)
     else:
@@ -83,10 +82,10 @@ def refunds_due(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 @permission_required(MAY_SEE, raise_exception=True)
-def export(request: Any) -> HttpResponse:
+def export(request: HttpRequest) -> HttpResponse:
     form = ExportForm(request.GET if "kind" in request.GET else None, initial={"kind": "payments"})
     if form.is_valid():
-        return export_response(request.user, **form.cleaned_data)
+        return export_response(signed_in_user(request), **form.cleaned_data)
     context = frame(
         request, title=_("Export for the accountant"), form=form, is_partial=hides_course_fees(request.user)
     )
