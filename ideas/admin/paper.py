@@ -4,10 +4,11 @@ from functools import partial
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.domain.current_user import signed_in_user
 from accounts.domain.links.personal import is_of_closed_account
 from accounts.forms.sign_in_fields import AnyAddressField, latin_input
 from core.admin.confirmation import confirm_step
@@ -41,7 +42,7 @@ class PaperIdeaForm(IdeaForm):
 
 
 @for_who_may("ideas.screen_idea")
-def enter_from_paper(request: Any) -> HttpResponse:
+def enter_from_paper(request: HttpRequest) -> HttpResponse:
     done = _("%(code)s is the tracking code, shown only once. Give it to the submitter, to use at %(url)s")
     return confirm_step(
         request,
@@ -50,7 +51,7 @@ def enter_from_paper(request: Any) -> HttpResponse:
         consequences=[_("Check the text and the contact details: an idea cannot be edited once it is saved.")],
         form_class=PaperIdeaForm,
         button=_("Save"),
-        perform=partial(enter_idea, by=request.user),
+        perform=partial(enter_idea, by=signed_in_user(request)),
         done=lambda idea: done % {"code": left_to_right(idea.code), "url": left_to_right(absolute("ideas:track_form"))},
         success_url=admin_url,
         back=reverse("admin:ideas_idea_changelist"),

@@ -4,11 +4,12 @@ from typing import Any, NamedTuple
 
 from django import forms
 from django.core.exceptions import PermissionDenied
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from accounts.domain.current_user import signed_in_user
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
 from core.governance import gettext
@@ -46,7 +47,7 @@ class UndoForm(ReasonForm):
 
 
 @for_who_may(SCREEN)
-def undo_page(request: Any, pk: int) -> HttpResponse:
+def undo_page(request: HttpRequest, pk: int) -> HttpResponse:
     idea = get_object_or_404(Idea, pk=pk)
     state = request.POST.get("state", idea.state)
     undo = UNDO.get(state, REOPEN)
@@ -58,7 +59,7 @@ def undo_page(request: Any, pk: int) -> HttpResponse:
         consequence = gettext("The council’s decision and the scores stay. Only a new decision can adopt the idea.")
 
     def perform(**typed: str) -> None:
-        if outcome := undo_step(idea=idea, by=request.user, **typed):
+        if outcome := undo_step(idea=idea, by=signed_in_user(request), **typed):
             outcome.report(request)
 
     return confirm_step(
@@ -69,7 +70,7 @@ def undo_page(request: Any, pk: int) -> HttpResponse:
         consequences=[consequence],
         form_class=UndoForm,
         initial={"state": state},
-        check=lambda: require_undoable(idea, request.user, state),
+        check=lambda: require_undoable(idea, signed_in_user(request), state),
         perform=perform,
         back=reverse("admin:ideas_idea_change", args=[pk]),
         done=_("Saved."),
