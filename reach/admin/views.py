@@ -8,11 +8,12 @@ from django.core.paginator import Paginator
 from django.db import transaction
 from django.db.models import OuterRef, Q
 from django.db.models.functions import Coalesce
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from accounts.domain.current_user import signed_in_user
 from core.admin.admin import LONGEST_SEARCH
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.db.pagination import how_many
@@ -37,7 +38,7 @@ def gatherings() -> Any:
 
 @require_safe
 @permission_required(READ, raise_exception=True)
-def gathering_list(request: Any) -> HttpResponse:
+def gathering_list(request: HttpRequest) -> HttpResponse:
     came = sources.attendances().filter(notice=OuterRef("pk")).annotate(one=Coalesce("firm__merged_into", "firm"))
     rows = gatherings().annotate(firms=how_many(came, different="one")).order_by("-held_on", "-pk")
     page = Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
@@ -45,13 +46,13 @@ def gathering_list(request: Any) -> HttpResponse:
 
 
 @for_who_may([READ, SEND, "members.view_firm"])
-def gathering_page(request: Any, pk: int) -> HttpResponse:
+def gathering_page(request: HttpRequest, pk: int) -> HttpResponse:
     notice = get_object_or_404(gatherings(), pk=pk)
     form = GatheringForm(request.POST if request.method == "POST" else None, notice=notice)
     if form.is_valid():
         with refusal_in(form), transaction.atomic():
             if "plan" in form.changed_data:
-                services.set_gathering_plan(notice=notice, plan=form.cleaned_data["plan"], by=request.user)
+                services.set_gathering_plan(notice=notice, plan=form.cleaned_data["plan"], by=signed_in_user(request))
             if firms := form.cleaned_data.get("firms"):
                 services.add_attendees(notice=notice, firms=firms)
             messages.success(request, _("Saved."))
@@ -69,14 +70,14 @@ def gathering_page(request: Any, pk: int) -> HttpResponse:
 
 @require_safe
 @permission_required(["reach.view_visit", "members.view_firm"], raise_exception=True)
-def not_reached(request: Any) -> HttpResponse:
+def not_reached(request: HttpRequest) -> HttpResponse:
     query = normalise(request.GET.get("q", ""), one_line=True)[:LONGEST_SEARCH]
     cities = stored_cities(Firm.objects.all()) if query else []
     wanted = {query.casefold(), canonical_city(query)}
     names = {city: "\n".join(city_spellings(city)).casefold() for city in cities}
     in_city = Q(city__in=[city for city in cities if any(text in names[city] for text in wanted)])
     firms = Firm.objects.filter(Q(name__icontains=query) | Q(name_en__icontains=query) | in_city)
-    page = Paginator(members_not_reached(request.user, firms), PER_PAGE).get_page(request.GET.get("page"))
+    page = Paginator(members_not_reached(signed_in_user(request), firms), PER_PAGE).get_page(request.GET.get("page"))
     shown = Firm.objects.in_bulk([pk for pk, _day in page])
     context = frame(
         request,
@@ -91,11 +92,11 @@ def not_reached(request: Any) -> HttpResponse:
 
 @require_POST
 @permission_required("reach.change_visit", raise_exception=True)
-def follow_up_done(request: Any, pk: int) -> HttpResponse:
+def follow_up_done(request: HttpRequest, pk: int) -> HttpResponse:
     visit = Visit.objects.visible_to(request.user).filter(pk=pk).first()
     if visit is None:
         messages.info(request, _("This visit has been deleted."))
         return redirect("admin:reach_visit_changelist")
-    services.complete_follow_up(visit=visit, by=request.user)
+    services.complete_follow_up(visit=visit, by=signed_in_user(request))
     messages.success(request, _("The follow-up is marked as done."))
     return redirect("admin:members_firm_change", visit.firm_id)
