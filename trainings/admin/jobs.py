@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import admin
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import path
 from django.utils.html import format_html
@@ -36,7 +36,7 @@ class VacancyAdmin(SeenAdmin, VacancyRecord):  # type: ignore[misc]  # its bases
     exclude = ["row_version", "told_up_to", "told_at", "asked_at", "revised_at", "is_paused"]
     own_pages = [path("<int:pk>/mistake/", vacancy_mistake, name="trainings_vacancy_mistake")]
 
-    def change_view(self, request: Any, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
+    def change_view(self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any) -> HttpResponse:
         """Leads to the page where it is changed and closed. A role that may only read keeps the record."""
         is_redirected = request.method != "POST" and request.user.has_perm(CHANGE)
         if is_redirected and (vacancy := self.get_object(request, object_id)):
