@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from django import forms
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path
 from django.utils import translation
 from django.utils.text import capfirst
@@ -138,7 +138,7 @@ PAGES: dict[str, tuple[Any, ChoiceList, type[KindsForm | SalesBandsForm]]] = {
 
 
 @for_who_may("council.change_cluster")
-def edit_list(request: Any, name: str) -> HttpResponse:
+def edit_list(request: HttpRequest, name: str) -> HttpResponse:
     title, choice_list, form_class = PAGES[name]
     return setting_page(
         request,

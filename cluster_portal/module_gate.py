@@ -25,22 +25,23 @@ class ModuleMiddleware:
         with cluster_settings.read_from(lambda: cluster_of(request)), governance.as_of():
             return self.get_response(request)
 
-    def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
-        name = request.resolver_match.view_name
+    def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
+        name = request.resolver_match.view_name if request.resolver_match else ""
         for module in modules.owners("urls", name):
             stays_open = module.always_open + (module.published if request.method in SAFE_METHODS else ())
             if not modules.matches(name, stays_open) and not modules.is_on(module.key):
                 return switched_off(request, module)
         return needs_messages_page(request, name)
 
-    def process_exception(self, request: Any, error: Exception) -> HttpResponse | None:
+    def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponse | None:
         return switched_off(request, error.module) if isinstance(error, modules.SwitchedOffError) else None
 
 
-def switched_off(request: Any, module: modules.Module) -> HttpResponse:
+def switched_off(request: HttpRequest, module: modules.Module) -> HttpResponse:
     """Say that the module is not in use. A posted form is not saved, and its text is shown so that it can be copied."""
     context = {"module": module, "title": module.title}
-    is_admin = request.resolver_match.namespace == "admin" and admin.site.has_permission(request)
+    namespace = request.resolver_match.namespace if request.resolver_match else ""
+    is_admin = namespace == "admin" and admin.site.has_permission(request)
     if is_admin:
         context |= admin.site.each_context(request)
     template = "admin/module_off.html" if is_admin else "module_off.html"

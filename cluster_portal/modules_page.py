@@ -3,10 +3,11 @@
 from typing import Any
 
 from django import forms
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from accounts.domain.current_user import signed_in_user
 from cluster_portal.context import cluster_of
 from cluster_portal.setting_page import setting_page
 from core import modules
@@ -45,14 +46,14 @@ def unfinished_work(keys: list[str]) -> list[tuple[str, int]]:
 
 
 @for_who_may("council.change_cluster")
-def choose_modules(request: Any) -> HttpResponse:
+def choose_modules(request: HttpRequest) -> HttpResponse:
     cluster = cluster_of(request)
     has_chosen = cluster is not None and cluster.modules is not None
     return setting_page(
         request,
         title=_("Modules"),
         form_class=ModulesForm,
-        save=lambda form: switch_modules(choices=form.choices, by=request.user),
+        save=lambda form: switch_modules(choices=form.choices, by=signed_in_user(request)),
         done=_("The modules were saved."),
         success_url=reverse("admin:modules" if has_chosen else "admin:index"),
         template="admin/modules.html",
