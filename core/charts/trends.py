@@ -1,6 +1,6 @@
 """Small charts of a few periods, such as years, with every value labelled. A missing value reads “No data”."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
@@ -86,26 +86,53 @@ def _axes(title: str, periods: Sequence[Period], values: Values, label: Label) -
 
 def _draw_line(plot: Plot, places: list[float], series: Series, other: Series | None, label: Label, css: str) -> None:
     """Labels go on the side away from the other line; where both lines meet, only the main one is labelled."""
-    pairs = list(zip(places, series.values, strict=True))
+    _draw_segments(plot, places, series.values, is_filled=other is None)
+    name = series.name if other else ""
+    start_together = other is not None and series.values[0] == other.values[0]  # the names then go at the far end
+    end = _find_line_end(places, series.values)
+    for x, value, is_below in _find_labelled_points(places, series, other, is_main=css != "remark"):
+        plot.dot(x, value)
+        plot.text(x, value, label(value), dy=18 if is_below else -11, css=css)
+        is_place_for_name = x == end or not start_together
+        if name and is_place_for_name:
+            _draw_name(plot, x, value, name, is_below=is_below, is_at_end=start_together)
+            name = ""
+
+
+def _draw_segments(plot: Plot, places: list[float], values: Values, *, is_filled: bool) -> None:
+    """Join neighbouring values. A missing value interrupts the line."""
+    pairs = list(zip(places, values, strict=True))
     for _is_gap, run in groupby(pairs, key=lambda pair: pair[1] is None):
         points: list[Point] = [(x, value) for x, value in run if value is not None]
         if len(points) > 1:
-            if other is None:
+            if is_filled:
                 plot.area([*points, (points[-1][0], 0), (points[0][0], 0)])
             plot.line(points)
-    name = series.name if other else ""
-    start_together = other is not None and series.values[0] == other.values[0]  # the names then go at the far end
-    end = max((x for x, value in pairs if value is not None), default=None)
-    for (x, value), beside in zip(pairs, other.values if other else [None] * len(pairs), strict=True):
-        if value is None or (css == "remark" and value == beside):
+
+
+def _find_line_end(places: list[float], values: Values) -> float | None:
+    return max((x for x, value in zip(places, values, strict=True) if value is not None), default=None)
+
+
+def _find_labelled_points(
+    places: list[float], series: Series, other: Series | None, *, is_main: bool
+) -> Iterator[tuple[float, Number, bool]]:
+    """Yield the place and value of each point that gets a label, and whether it lies below the other line."""
+    other_values = other.values if other else [None] * len(places)
+    for x, value, other_value in zip(places, series.values, other_values, strict=True):
+        is_covered = not is_main and value == other_value
+        if value is None or is_covered:
             continue
-        is_below = beside is not None and float(value) < float(beside)
-        plot.dot(x, value)
-        plot.text(x, value, label(value), dy=18 if is_below else -11, css=css)
-        if name and (x == end or not start_together):
-            dx, anchor = (18, "end") if start_together else (-18, "start")
-            plot.text(x, value, name, dx=dx, dy=32 if is_below else -28, anchor=anchor, css="remark")
-            name = ""
+        is_below = other_value is not None and float(value) < float(other_value)
+        yield x, value, is_below
+
+
+def _draw_name(plot: Plot, x: float, value: Number, name: str, *, is_below: bool, is_at_end: bool) -> None:
+    dy = 32 if is_below else -28
+    if is_at_end:
+        plot.text(x, value, name, dx=18, dy=dy, anchor="end", css="remark")
+    else:
+        plot.text(x, value, name, dx=-18, dy=dy, anchor="start", css="remark")
 
 
 def _mark_gaps(plot: Plot, places: list[float], values: Values) -> None:
