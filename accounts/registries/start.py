@@ -137,14 +137,35 @@ def groups_for(user: User) -> list[Group]:
     if not any(place.navigation for place in places):  # a firm lists them under “Activity”
         parts = [*own_pages(user), *parts]
     asks = sorted((part for part in parts if isinstance(part, Ask)), key=urgency)
-    panels = combined(part for part in parts if isinstance(part, Panel) and (part.rows or part.template))
-    if len(places) < 2:
-        return [Group(places[0] if places else None, asks, panels)]
+    panels = combined(part for part in parts if isinstance(part, Panel) and has_content(part))
+    if len(places) > 1:
+        return group_by_place(places, asks, panels)
+    only_place = places[0] if places else None
+    return [Group(only_place, asks, panels)]
+
+
+def has_content(panel: Panel) -> bool:
+    return bool(panel.rows or panel.template)
+
+
+def group_by_place(places: list[Place], asks: list[Ask], panels: list[Panel]) -> list[Group]:
+    """Return a group of all tasks if there are any, one for each place, and one of the personal panels."""
     names = {place.key: place.name for place in places}
-    asks = [replace(ask, facts=[names[ask.place], *ask.facts]) if ask.place in names else ask for ask in asks]
-    own = [panel for panel in panels if panel.place not in names]
-    groups = [Group(place, panels=[panel for panel in panels if panel.place == place.key]) for place in places]
-    return [*([Group(asks=asks)] if asks else []), *groups, Group(panels=own)]
+    groups = []
+    if asks:
+        groups.append(Group(asks=[add_place_name(ask, names) for ask in asks]))
+    for place in places:
+        own_panels = [panel for panel in panels if panel.place == place.key]
+        groups.append(Group(place, panels=own_panels))
+    personal_panels = [panel for panel in panels if panel.place not in names]
+    return [*groups, Group(panels=personal_panels)]
+
+
+def add_place_name(ask: Ask, names: Mapping[str, str]) -> Ask:
+    """Say which firm or other place a task is for, because the tasks of all places share one list."""
+    if ask.place not in names:
+        return ask
+    return replace(ask, facts=[names[ask.place], *ask.facts])
 
 
 def combined(panels: Iterable[Panel]) -> list[Panel]:
