@@ -1,7 +1,8 @@
 """What a firm agreed or refused to publish, and when, according to its history."""
 
 import datetime as dt
-from typing import NamedTuple
+from dataclasses import dataclass
+from typing import Any, NamedTuple
 
 from django.utils import timezone
 
@@ -10,6 +11,7 @@ from members.models import Firm, FirmReview
 
 CONSENTS = ("is_listed", *Firm.CONSENTS)
 UNDATED = (dt.datetime.min.replace(tzinfo=dt.UTC), 0)  # an imported list may be older than any refusal
+Moment = tuple[dt.datetime, int]
 
 
 class Statement(NamedTuple):
@@ -17,10 +19,69 @@ class Statement(NamedTuple):
 
     is_given: bool
     is_refused: bool
-    when: tuple[dt.datetime, int]
+    when: Moment
 
     def overrides(self, other: "Statement") -> bool:
         return self.is_refused and other.is_given and self.when >= other.when
+
+
+@dataclass(frozen=True)
+class ConsentHistory:
+    """A record's versions, newest first, and the ``merged_statements()`` of the records that were merged into it.
+
+    ``was_asked`` is False if staff added or imported the record: then a missing consent need not be a refusal.
+    """
+
+    firm: Firm
+    versions: list[dict[str, Any]]
+    merges: dict[int, dict[str, Statement]]
+    was_asked: bool
+    was_imported: bool
+
+    def get_statement(self, name: str) -> Statement:
+        is_given = self.is_given(name)
+        when = self.find_answer_time(name, is_given=is_given)
+        if is_given:
+            return Statement(is_given=True, is_refused=False, when=when)
+        refusals = self.find_refusal_times(name, missing_since=when)
+        return Statement(is_given=False, is_refused=bool(refusals), when=max(refusals, default=when))
+
+    def is_given(self, name: str) -> bool:
+        """Whether the consent is given now or, for a merged record, was given just before the merge."""
+        if self.firm.merged_into_id and self.versions:
+            return self.versions[0][name]
+        return getattr(self.firm, name)
+
+    def find_answer_time(self, name: str, *, is_given: bool) -> Moment:
+        """Return since when the consent has been given, or missing, without interruption."""
+        since = self.firm.created_at
+        version_id = 0
+        state = ""
+        for version in self.versions:
+            if version[name] != is_given:
+                break
+            since = version["history_date"]
+            version_id = version["history_id"]
+            state = version["state"]
+        if source := self.merges.get(version_id, {}).get(name):
+            # With two applications in the queue, merging the first must not make its answer look like the newer one.
+            is_copied = source.is_given if is_given else source.is_refused
+            if is_copied:
+                return source.when
+        is_from_imported_list = self.was_imported and state == Firm.State.APPLIED
+        if is_given and is_from_imported_list:
+            return UNDATED
+        return since, version_id
+
+    def find_refusal_times(self, name: str, *, missing_since: Moment) -> list[Moment]:
+        """Return when the firm refused a consent that is missing now; empty if it was never asked."""
+        refusals = [merged[name].when for merged in self.merges.values() if merged[name].is_refused]
+        was_withdrawn = any(version[name] for version in self.versions)
+        if self.was_asked or was_withdrawn:
+            refusals.append(missing_since)
+        if refusals and self.firm.round > 1 and self.firm.applied_at:  # applying again repeats the refusal
+            refusals.append((self.firm.applied_at, 0))
+        return refusals
 
 
 def agreed_since(firm: Firm) -> dict[str, dt.date]:
@@ -39,34 +100,17 @@ def statements(firm: Firm) -> dict[str, Statement]:
 
     An answer dates from when the firm gave it, not from the merge that copied it.
     """
-    history = firm.history.exclude(state=Firm.State.MERGED).order_by("-history_id")
-    versions = list(history.values("history_date", "history_id", "state", *CONSENTS))
+    rows = firm.history.exclude(state=Firm.State.MERGED).order_by("-history_id")
+    versions = list(rows.values("history_date", "history_id", "state", *CONSENTS))
     acts = set(firm.reviews.values_list("act", flat=True))
-    was_asked = not acts & {FirmReview.Act.ADDED, FirmReview.Act.IMPORTED}
-    merges = merged_statements(firm, [version["history_id"] for version in versions])
-    found = {}
-    for name in CONSENTS:
-        is_given = versions[0][name] if firm.merged_into_id and versions else getattr(firm, name)
-        when = (firm.created_at, 0)
-        state = ""
-        for version in versions:
-            if version[name] != is_given:
-                break
-            when = (version["history_date"], version["history_id"])
-            state = version["state"]
-        source = merges.get(when[1], {}).get(name)
-        if source and (source.is_given if is_given else source.is_refused):
-            when = source.when
-        elif is_given and state == Firm.State.APPLIED and FirmReview.Act.IMPORTED in acts:
-            when = UNDATED
-        refusals = [one[name].when for one in merges.values() if one[name].is_refused]
-        if was_asked or any(version[name] for version in versions):
-            refusals.append(when)
-        if refusals and firm.round > 1 and firm.applied_at:  # applying again repeats the refusal
-            refusals.append((firm.applied_at, 0))
-        is_refused = not is_given and bool(refusals)
-        found[name] = Statement(is_given, is_refused, max(refusals) if is_refused else when)
-    return found
+    history = ConsentHistory(
+        firm=firm,
+        versions=versions,
+        merges=merged_statements(firm, [version["history_id"] for version in versions]),
+        was_asked=acts.isdisjoint({FirmReview.Act.ADDED, FirmReview.Act.IMPORTED}),
+        was_imported=FirmReview.Act.IMPORTED in acts,
+    )
+    return {name: history.get_statement(name) for name in CONSENTS}
 
 
 def merged_statements(firm: Firm, versions: list[int]) -> dict[int, dict[str, Statement]]:

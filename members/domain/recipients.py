@@ -88,21 +88,8 @@ def audience_of(
     distinct = list({firm.pk: firm for firm in firms}.values())
     for_all = not members_only or topic == Topic.MEMBERSHIP
     included = [firm for firm in distinct if for_all or firm.state == Firm.State.ACTIVE]
-    people: dict[int, list[Representative]] = defaultdict(list)
-    for row in Representative.objects.filter(firm__in=[firm.pk for firm in included]).select_related("user"):
-        people[row.firm_id].append(row)
-    recipients = {
-        firm.pk: _recipients(firm, people[firm.pk], topic, {_id(user) for user in (acted or {}).get(firm.pk, ())})
-        for firm in included
-    }
-    unverified = unverified_ids(firm for firm in included if not people[firm.pk])
-    recipients |= {pk: [] for pk in unverified if not _was_told(pk)}
-    return Audience(
-        recipients=recipients,
-        reached=[firm for firm in included if recipients[firm.pk]],
-        unreachable=[firm for firm in included if not recipients[firm.pk]],
-        excluded=[firm for firm in distinct if firm.pk not in recipients],
-    )
+    recipients = _find_recipients_by_firm(included, topic, acted or {})
+    return _build_audience(distinct, recipients)
 
 
 def recipients_of(
@@ -150,6 +137,35 @@ def is_still_with_firm(message: Message) -> bool:
 def recipient_for(user: User) -> Recipient:
     """One person with their usable addresses; ``address`` is empty if they have none."""
     return Recipient(user, user.full_name, _usable(user.email), _usable(user.mobile), user.language)
+
+
+def _find_recipients_by_firm(
+    firms: list[Firm], topic: Topic, acted: Mapping[int, Iterable[UserOrId]]
+) -> dict[int, list[Recipient]]:
+    people: dict[int, list[Representative]] = defaultdict(list)
+    for row in Representative.objects.filter(firm__in=[firm.pk for firm in firms]).select_related("user"):
+        people[row.firm_id].append(row)
+    recipients = {}
+    for firm in firms:
+        actor_ids = {_id(user) for user in acted.get(firm.pk, ())}
+        recipients[firm.pk] = _recipients(firm, people[firm.pk], topic, actor_ids)
+    unrepresented = [firm for firm in firms if not people[firm.pk]]
+    for firm_id in unverified_ids(unrepresented):
+        if not _was_told(firm_id):
+            recipients[firm_id] = []  # it applied without a code, so the address may be a stranger's
+    return recipients
+
+
+def _build_audience(firms: list[Firm], recipients: dict[int, list[Recipient]]) -> Audience:
+    audience = Audience(recipients=recipients, reached=[], unreachable=[], excluded=[])
+    for firm in firms:
+        if firm.pk not in recipients:
+            audience.excluded.append(firm)
+        elif recipients[firm.pk]:
+            audience.reached.append(firm)
+        else:
+            audience.unreachable.append(firm)
+    return audience
 
 
 def _was_told(firm_id: int) -> bool:

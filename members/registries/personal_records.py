@@ -66,20 +66,34 @@ def register(finder: Finder) -> None:
 
 
 def find(firm: Firm, by: User | None = None) -> list[PersonalRecord]:
+    producer = identify_producer(firm, by)
+    return [record for finder in _finders for record in finder(producer) if record.row != firm]
+
+
+def identify_producer(firm: Firm, by: User | None) -> Producer:
+    """Collect the records, names, addresses and accounts by which the finders recognise the producer."""
     records = list(Firm.objects.filter(pk__in=firm.records))
     records += [application for application, member in closed_applications() if member == firm]
-    fields = ("name", "name_en", "contact_email", "contact_phone")
-    versions = set(Firm.history.filter(id__in=[record.pk for record in records]).values_list(*fields))
-    versions |= {tuple(getattr(record, name) for name in fields) for record in records}
-    names = {match_key(name) for version in versions for name in version[:2]} - {""}
-    addresses = {one for *_names, email, phone in versions for one in (email.lower(), mobile_of(phone)) if one}
-    addresses |= set(RegistrationDraft.objects.filter(firm__in=records).values_list("contact", flat=True))
+    names, addresses = collect_names_and_addresses(records)
     people = User.objects.filter(representations__firm__in=records).distinct()
     accounts = [user for user in people if match_key(user.full_name) in names and not has_other_roles(user, records)]
     verified = {address for user in accounts for address in addresses_of(user)}
     addresses = {address for address in addresses | verified if not address.endswith(".invalid")}
-    producer = Producer(records, names, addresses, accounts, verified, by)
-    return [record for finder in _finders for record in finder(producer) if record.row != firm]
+    return Producer(records, names, addresses, accounts, verified, by)
+
+
+def collect_names_and_addresses(records: list[Firm]) -> tuple[set[str], set[str]]:
+    """Return every name, as a match key, and every email address and mobile number that the records ever had."""
+    fields = ("name", "name_en", "contact_email", "contact_phone")
+    versions = set(Firm.history.filter(id__in=[record.pk for record in records]).values_list(*fields))
+    versions |= {tuple(getattr(record, field) for field in fields) for record in records}
+    names: set[str] = set()
+    addresses: set[str] = set()
+    for name, name_en, email, phone in versions:
+        names |= {match_key(name), match_key(name_en)} - {""}
+        addresses |= {address for address in (email.lower(), mobile_of(phone)) if address}
+    addresses |= set(RegistrationDraft.objects.filter(firm__in=records).values_list("contact", flat=True))
+    return names, addresses
 
 
 def has_other_roles(user: User, records: list[Firm]) -> bool:

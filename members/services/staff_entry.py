@@ -74,30 +74,23 @@ def edit_member(*, firm: Firm, values: Mapping[str, Any], by: User, seen: int, c
     ValidationError.
     """
     firm = lock_firm(firm)
-    refuse_own(firm, by)
-    if firm.row_version != seen:
-        raise RowChanged(str(firm))
-    if firm.state in (State.MERGED, State.DRAFT):
-        raise ValidationError(_("This record can no longer be changed."), code="wrong_state")
+    _require_editable(firm, by=by, seen=seen)
     before = _values(firm)
     was_producer = firm.is_producer
     _assign(firm, {name: value for name, value in values.items() if name in before})
+    # Many-to-many lists are not written until the firm is saved.
     after = _values(firm) | {name: set(values[name]) for name in LISTS if name in values}
     changed = [name for name in before if before[name] != after[name]]
     if not changed:
         return []
-    if firm.is_producer and not was_producer and not allows_producers():
+    becomes_producer = firm.is_producer and not was_producer
+    if becomes_producer and not allows_producers():
         raise ValidationError(NO_PRODUCERS, code="no_producers")
-    if not channel and any(after[name] for name in changed if name in CONSENTS):
-        raise ValidationError({"channel": _("Specify how the member gave consent.")}, code="channel")
+    _require_channel_for_new_consent(changed, after, channel)
     firm.row_version += 1
     _save(firm, values)
     _revoke_invitations_to_former_contacts(firm, before)
-    steps = []
-    if details := [name for name in changed if name in DETAILS]:
-        steps.append(_log_edit(firm, details, before, after, by=by))
-    if set(changed) & set(CONSENTS):
-        steps.append(log_consent(firm, by=by, channel=channel))
+    steps = _log_changes(firm, changed, before, after, by=by, channel=channel)
     publish_firm(firm)
     return [told(step) for step in steps]
 
@@ -166,6 +159,20 @@ def invite_usable_contact(*, firm: Firm, by: User) -> RepresentativeInvitation:
     return invite_contact(firm=firm, by=by)
 
 
+def _require_editable(firm: Firm, *, by: User, seen: int) -> None:
+    refuse_own(firm, by)
+    if firm.row_version != seen:
+        raise RowChanged(str(firm))
+    if firm.state in (State.MERGED, State.DRAFT):
+        raise ValidationError(_("This record can no longer be changed."), code="wrong_state")
+
+
+def _require_channel_for_new_consent(changed: list[str], after: Mapping[str, Any], channel: str) -> None:
+    has_new_consent = any(after[name] for name in changed if name in CONSENTS)
+    if has_new_consent and not channel:
+        raise ValidationError({"channel": _("Specify how the member gave consent.")}, code="channel")
+
+
 def _values(firm: Firm) -> dict[str, Any]:
     names = (*DETAILS, *CONSENTS)
     return {name: set(getattr(firm, name).all()) if name in LISTS else getattr(firm, name) for name in names}
@@ -204,6 +211,18 @@ def _revoke_invitations_to_former_contacts(firm: Firm, before: Mapping[str, Any]
 
 def _labels(names: Iterable[str]) -> str:
     return _(", ").join(str(firm_field(name).verbose_name) for name in names)
+
+
+def _log_changes(
+    firm: Firm, changed: list[str], before: Mapping[str, Any], after: Mapping[str, Any], *, by: User, channel: str
+) -> list[FirmReview]:
+    """Write one history entry if details changed, and another if consents did."""
+    steps = []
+    if details := [name for name in changed if name in DETAILS]:
+        steps.append(_log_edit(firm, details, before, after, by=by))
+    if any(name in CONSENTS for name in changed):
+        steps.append(log_consent(firm, by=by, channel=channel))
+    return steps
 
 
 def _log_edit(firm: Firm, names: list[str], before: Mapping[str, Any], after: Mapping[str, Any], by: User) -> Any:

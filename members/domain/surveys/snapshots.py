@@ -18,6 +18,7 @@ from members.models import ReturnRound
 
 PEOPLE = [MEASURES.index(name) for name in ("firms", *GROWING)]  # positions in ``amounts``
 MONEY = [MEASURES.index(name) for name in ("exports", "local_sales")]
+FIRMS = 0  # the position of the number of firms in a table row
 NOTHING = (0,) * len(MEASURES)
 TOTAL = "total"
 Moves = dict[str, list[int]]
@@ -128,30 +129,53 @@ def with_rows_moved(
 ) -> Snapshot:
     """Bring up to date every row of the tables that can follow the totals safely."""
     rows = {name: amounts[: len(PEOPLE)] for name, amounts in (snapshot.rows or {}).items()}
-    moves = dict(snapshot.moves or {})
-    now = snapshot.number
-    places = {cell: row_names(cell, section_ids) for cell in {version.cell for version in versions}}
+    rows_by_cell = {cell: row_names(cell, section_ids) for cell in {version.cell for version in versions}}
     wanted = _rows_that_may_be_shown(snapshot.sums, section_ids)
+    outdated = [name for name in wanted if wanted[name] != rows.get(name)]
+    due = [name for name in outdated if _has_enough_changes(name, snapshot, versions, rows_by_cell)]
+    due.sort(key=lambda name: -wanted[name][FIRMS])
+    safe = _choose_safe_rows(due, snapshot, is_safe)
+    rows |= {name: wanted[name] for name in safe}
+    return replace(_record_moves(snapshot, safe), rows=_drop_outdated_zeros(rows, snapshot, rows_by_cell))
 
-    def has_enough_changes(name: str) -> bool:
-        inside = [version for version in versions if name in places[version.cell]]
-        return _five_changed(_answers(inside, moves[name][-1]), _answers(inside, now))
 
-    def plus(names: list[str]) -> Moves:
-        return moves | {name: [*moves.get(name, []), now] for name in names}
+def _has_enough_changes(
+    name: str, snapshot: Snapshot, versions: list[Version], rows_by_cell: dict[str, set[str]]
+) -> bool:
+    """Whether the table row is new, or each figure that changed since it was published did so for five firms."""
+    moves = snapshot.moves or {}
+    if name not in moves:
+        return True
+    last_published = moves[name][-1]
+    inside = [version for version in versions if name in rows_by_cell[version.cell]]
+    return _five_changed(_answers(inside, last_published), _answers(inside, snapshot.number))
 
-    due = [
-        name for name in wanted if wanted[name] != rows.get(name) and (name not in moves or has_enough_changes(name))
-    ]
-    due.sort(key=lambda name: -wanted[name][0])
-    all_are_safe = not due or is_safe(replace(snapshot, moves=plus(due)))
-    for name in due:
-        if all_are_safe or is_safe(replace(snapshot, moves=plus([name]))):
-            rows[name] = wanted[name]
-            moves = plus([name])
-    filled = {name for cell in snapshot.sums for name in places[cell]}
-    rows = {name: amounts for name, amounts in rows.items() if amounts[0] or name not in filled}  # no outdated zeros
-    return replace(snapshot, rows=rows, moves=moves)
+
+def _choose_safe_rows(names: list[str], snapshot: Snapshot, is_safe: IsSafe) -> list[str]:
+    """Return the table rows that can be published together. If not all can, the earlier ones have priority."""
+    if not names or is_safe(_record_moves(snapshot, names)):
+        return names
+    safe: list[str] = []
+    for name in names:
+        if is_safe(_record_moves(snapshot, [*safe, name])):
+            safe.append(name)
+    return safe
+
+
+def _record_moves(snapshot: Snapshot, names: list[str]) -> Snapshot:
+    """Return a copy of the snapshot whose ``moves`` say that it publishes these table rows."""
+    moves = dict(snapshot.moves or {})
+    for name in names:
+        moves[name] = [*moves.get(name, []), snapshot.number]
+    return replace(snapshot, moves=moves)
+
+
+def _drop_outdated_zeros(
+    rows: dict[str, list[int]], snapshot: Snapshot, rows_by_cell: dict[str, set[str]]
+) -> dict[str, list[int]]:
+    """Leave out the table rows that still show no firms although some have answered since."""
+    answered = {name for cell in snapshot.sums for name in rows_by_cell[cell]}
+    return {name: amounts for name, amounts in rows.items() if amounts[FIRMS] or name not in answered}
 
 
 def with_growth_moved(
