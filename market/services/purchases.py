@@ -1,5 +1,6 @@
 """Announce, correct and conclude tenders."""
 
+import datetime as dt
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -60,23 +61,16 @@ def correct_tender(*, need: Need, by: User, seen: int | None = None, capabilitie
     need = lock_need(need)
     if not need.is_correctable:
         raise ValidationError(ENDED, code="over")
-    deadline = facts["deadline"] if facts.get("deadline", need.deadline) != need.deadline else None
-    if not facts.get("text", need.text != need.title):
-        facts["text"] = facts.get("title", need.title)
-    changes = {name: [getattr(need, name), facts[name]] for name in CORRECTABLE if name in facts}
-    changes = {name: pair for name, pair in changes.items() if pair[0] != pair[1]}
+    deadline = _get_new_deadline(need, facts)
+    changes = _find_corrections(need, facts)
     is_retargeted = capabilities is not None and set(capabilities) != set(need.capabilities.all())
     if not (deadline or changes or is_retargeted):
         return need
-    if seen is not None and seen != need.row_version:
-        text = _("Someone changed this tender after you opened the form. Check its page, then save again.")
-        raise ValidationError(text, code="changed")
-    for name, (_old, new) in changes.items():
-        setattr(need, name, new)
-    require_new_number(need)
-    need.clean_fields(exclude=[field.name for field in Need._meta.fields if field.name not in changes])
+    _require_version(need, seen)
+    _apply_corrections(need, changes)
     if is_retargeted:
         need.capabilities.set(capabilities)
+    # The worker goes through the matching firms again, because some may match only now.
     need.told_up_to = 0
     need.told_at = None
     if changes.get("text") == changes.get("title"):  # a tender without a description repeats its title
@@ -88,6 +82,35 @@ def correct_tender(*, need: Need, by: User, seen: int | None = None, capabilitie
         need.save()
         record_change(need, by=by, old=need.state, new=CORRECTED, why=", ".join(row.key for row in capabilities))
     return need
+
+
+def _get_new_deadline(need: Need, facts: dict[str, Any]) -> dt.datetime | None:
+    deadline = facts.get("deadline")
+    return None if deadline == need.deadline else deadline
+
+
+def _find_corrections(need: Need, facts: dict[str, Any]) -> dict[str, list[Any]]:
+    """Return the old and the new value of each field that changes. Without a description, the title serves as one."""
+    old = {name: getattr(need, name) for name in CORRECTABLE}
+    new = old | facts
+    has_description = bool(facts["text"]) if "text" in facts else need.text != need.title
+    if not has_description:
+        new["text"] = new["title"]
+    return {name: [old[name], new[name]] for name in CORRECTABLE if old[name] != new[name]}
+
+
+def _require_version(need: Need, seen: int | None) -> None:
+    if seen is not None and seen != need.row_version:
+        text = _("Someone changed this tender after you opened the form. Check its page, then save again.")
+        raise ValidationError(text, code="changed")
+
+
+def _apply_corrections(need: Need, changes: dict[str, list[Any]]) -> None:
+    """Set and validate the new values, without saving. Raises ValidationError."""
+    for name, (_old, new) in changes.items():
+        setattr(need, name, new)
+    require_new_number(need)
+    need.clean_fields(exclude=[field.name for field in Need._meta.fields if field.name not in changes])
 
 
 @transaction.atomic
