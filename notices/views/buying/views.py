@@ -1,5 +1,6 @@
 """Views for joint purchases."""
 
+from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -7,6 +8,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.db.models import Sum
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -29,6 +31,7 @@ from notices.views.buying.forms import BoughtForm, CallForm
 from notices.views.desk.forms import CancelForm
 from notices.views.desk.reporting import report, report_new
 from notices.views.desk.views import send_once
+from post.outcome import Outcome
 
 
 @never_cache
@@ -74,29 +77,73 @@ def buying(request: HttpRequest, pk: int) -> HttpResponse:
     """Show only a count until the deadline; then the participants, the total and the outcome form."""
     rows = Notice.objects.visible_to(request.user).exclude(unit="")
     notice = get_object_or_404(rows.select_related("from_firm", "from_network", "to_network"), pk=pk)
-    is_open = not notice.bought_on and not notice.is_cancelled
-    is_paused = is_open and notice.is_asker_inactive
-    shows_names = is_over(notice) and (not is_paused or request.user.has_perm(SEND))
-    data = request.POST or None
-    bought = BoughtForm(data if "bought" in request.POST else None) if is_open and shows_names else None
-    cancel = CancelForm(data if "why" in request.POST else None) if is_open else None
-    for form, act, words in (
-        (bought, note_and_tell, _("The purchase was recorded.")),
-        (cancel, services.cancel_and_tell, _("This has been cancelled.")),
-    ):
-        if form and form.is_bound and form.is_valid():
-            with refusal_in(form, at_fields=True):
-                _notice, outcome = act(notice=notice, by=signed_in_user(request), **form.cleaned_data)
-                messages.success(request, words)
-                report(request, notice, outcome)
-                return redirect("notices:buying", pk)
-    if request.method == "POST" and not any(form and form.is_bound for form in (bought, cancel)):
+    bought, cancel = build_forms(request, notice)
+    if request.method != "POST":
+        return show_purchase(request, notice, bought, cancel)
+    if not any(form and form.is_bound for form in (bought, cancel)):
+        # The form is not on offer now: for example, the purchase was cancelled while this page was open.
         typed = CancelForm() if "why" in request.POST else BoughtForm()
         return closed_form(request, why_not_saved(notice), back=request.path, form=typed)
+    if bought and save_form(request, notice, bought, note_and_tell, _("The purchase was recorded.")):
+        return redirect("notices:buying", pk)
+    if cancel and save_form(request, notice, cancel, services.cancel_and_tell, _("This has been cancelled.")):
+        return redirect("notices:buying", pk)
+    return show_purchase(request, notice, bought, cancel)
+
+
+def is_open(notice: Notice) -> bool:
+    return not notice.bought_on and not notice.is_cancelled
+
+
+def is_paused(notice: Notice) -> bool:
+    return is_open(notice) and notice.is_asker_inactive
+
+
+def may_see_participants(request: HttpRequest, notice: Notice) -> bool:
+    if not is_over(notice):
+        return False
+    # If the organising firm has left or is suspended, only the secretariat sees who replied.
+    return not is_paused(notice) or request.user.has_perm(SEND)
+
+
+def build_forms(request: HttpRequest, notice: Notice) -> tuple[BoughtForm | None, BaseForm | None]:
+    """Return the forms to record and to cancel the purchase, each bound if it was submitted and None if not offered."""
+    if not is_open(notice):
+        return None, None
+    bought = None
+    if may_see_participants(request, notice):
+        bought = BoughtForm(request.POST if "bought" in request.POST else None)
+    cancel = CancelForm(request.POST if "why" in request.POST else None)
+    return bought, cancel
+
+
+def save_form(
+    request: HttpRequest, notice: Notice, form: BaseForm, service: Callable[..., tuple[Notice, Outcome]], success: str
+) -> bool:
+    """Pass a valid form to the service, and return whether it saved. A refusal is added to the form's errors."""
+    if form.is_valid():
+        with refusal_in(form, at_fields=True):
+            _notice, outcome = service(notice=notice, by=signed_in_user(request), **form.cleaned_data)
+            messages.success(request, success)
+            report(request, notice, outcome)
+            return True
+    return False
+
+
+def show_purchase(
+    request: HttpRequest, notice: Notice, bought: BoughtForm | None, cancel: BaseForm | None
+) -> HttpResponse:
     replies = services.coming(notice).select_related("firm")
-    context = {"room": "members", "notice": notice, "count": replies.count(), "bought": bought, "cancel": cancel}
-    context |= {"may_correct": is_current(notice), "paused": closed_because(notice) if is_paused else ""}
-    if shows_names:
+    context = {
+        "room": "members",
+        "notice": notice,
+        "count": replies.count(),
+        "bought": bought,
+        "cancel": cancel,
+        "may_correct": is_current(notice),
+        "paused": closed_because(notice) if is_paused(notice) else "",
+    }
+    if may_see_participants(request, notice):
         context |= {"replies": replies, "sum": replies.aggregate(sum=Sum("amount"))["sum"]}
     is_refused = any(form and form.errors for form in (bought, cancel))
     return render(request, "notices/buying/call.html", context, status=REFUSED if is_refused else 200)
