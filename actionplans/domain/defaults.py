@@ -91,18 +91,34 @@ def plan_weights(year: ProgramYear, proposing: Collection[int] = ()) -> dict[Act
     if not any(plan.is_weight_blank for plan in drafts):
         return current
     waiting = set(year.plans.awaiting_approval())
-    if sum_of(plan.weight for plan in plans if not plan.is_draft) < FULL:
-        locked = set(year.plans.under_ballot())
-    else:
-        locked = waiting  # their proposals have made room for exactly these weights
+    locked = find_locked_drafts(year, plans, waiting)
     free = [plan for plan in drafts if plan not in locked]
     fixed = [plan.weight for plan in plans if plan not in free]
-    weights = [typed_weight(plan) for plan in free]
-    unproposed = [plan for plan in free if plan not in waiting and plan.pk not in proposing]
-    if not unproposed or any(plan.is_weight_blank and plan.pk in proposing for plan in free):
-        return current | dict(zip(free, fitted(weights, fixed), strict=True))
-    shares = zip(free, filled([*weights, *fixed]), strict=False)
-    return current | {plan: share for plan, share in shares if proposing or plan not in waiting}
+    return current | weigh_free_drafts(free, fixed, waiting, proposing)
+
+
+def find_locked_drafts(year: ProgramYear, plans: list[ActionPlan], waiting: set[ActionPlan]) -> set[ActionPlan]:
+    """Return the drafts whose weights must stay as they are. ``waiting`` are those that await approval."""
+    approved_total = sum_of(plan.weight for plan in plans if not plan.is_draft)
+    if approved_total < FULL:
+        return set(year.plans.under_ballot())
+    return waiting  # their proposals have made room for exactly these weights
+
+
+def weigh_free_drafts(
+    free: list[ActionPlan], fixed: list[Decimal], waiting: set[ActionPlan], proposing: Collection[int]
+) -> dict[ActionPlan, Decimal]:
+    """Return new weights for the drafts that are not locked. ``fixed`` are the weights of the year's other plans."""
+    typed = [typed_weight(plan) for plan in free]
+    are_all_proposed = all(plan in waiting or plan.pk in proposing for plan in free)
+    is_proposing_blank = any(plan.is_weight_blank and plan.pk in proposing for plan in free)
+    if are_all_proposed or is_proposing_blank:
+        # Typed weights shrink to make room for a blank one only when that goes to the council.
+        return dict(zip(free, fitted(typed, fixed), strict=True))
+    shares = dict(zip(free, filled([*typed, *fixed]), strict=False))
+    if proposing:
+        return shares
+    return {plan: share for plan, share in shares.items() if plan not in waiting}
 
 
 def share_weights(year: ProgramYear, proposing: Collection[int] = ()) -> None:

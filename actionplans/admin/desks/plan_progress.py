@@ -23,7 +23,7 @@ from actionplans.admin.detail.selectors import progress_summary
 from actionplans.domain.progress.figures import default_day
 from actionplans.forms.desks.attachments import keep_files, kept_token
 from actionplans.forms.desks.forms import DayForm, RowForm
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, LeadReport
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
 from core.governance import gettext as _
@@ -35,6 +35,7 @@ URL = "admin:actionplans_actionplan_progress"
 MAY_READ = "actionplans.add_indicatorreading"
 ACTIVITY_FIELD = re.compile(r"a(\d+)-(?:percent|same|narrative|evidence|kept)")
 Spans = list[tuple[dt.date, dt.date]]
+RowForms = list[RowForm | ReadingRowForm]
 
 
 @dataclass
@@ -50,6 +51,12 @@ class Submission:
     @property
     def is_empty(self) -> bool:
         return not (self.activities or self.readings or self.answers)
+
+    def get_failed_rows(self) -> list[Line | ReadingRowForm]:
+        """Return the rows that could not be saved; none if saving was not attempted."""
+        if not self.is_checked:
+            return []
+        return [*(form.line for form in self.activities), *self.readings]
 
 
 def open_spans(plan: ActionPlan) -> Spans:
@@ -207,44 +214,80 @@ def reading_forms(plan: ActionPlan, sheet: Sheet, sent: Submission) -> list[Read
     return forms
 
 
+def attach_forms(lines: list[Line], sheet: Sheet, sent: Submission) -> None:
+    """Give each activity and each report from a lead institution its submitted form, or else a blank one."""
+    for line in lines:
+        line.form = line.form or RowForm(line=line)
+    answers = {form.report.pk: form for form in sent.answers}
+    for report in sheet.sent:
+        report.form = answers.get(report.pk) or AnswerForm(report=report)
+
+
+def prepare_row_forms(lines: list[Line], readings: list[ReadingRowForm], sent: Submission) -> RowForms:
+    """Return the forms of activities and indicators, each with the files that were already uploaded for it."""
+    forms: list[Any] = [*(line.form for line in lines), *readings]
+    for form in forms:
+        form.is_checked = sent.is_checked
+        form.attached = [(kept_token(file), file) for file in form.kept]
+    return forms
+
+
+def find_reports_without_row(dates: PlanDayForm, sheet: Sheet, rows: RowForms) -> list[LeadReport]:
+    """Return the lead institution's unanswered reports on the plan that have no open row on this date."""
+    reports = [report for report in sheet.sent if report.subject.plan_id == dates.plan.pk]
+    if not dates.spans:
+        return reports
+    in_rows = [report for form in rows for report in form.line.sent]
+    return [report for report in reports if report not in in_rows]
+
+
+def get_activities_context(lines: list[Line], sheet: Sheet) -> dict[str, Any]:
+    finished = [line for line in lines if line.is_finished and not line.is_tried]
+    unreported = [line for line in lines if line.needs_value]
+    return {
+        "open_lines": [line for line in lines if line not in finished],
+        "finished": finished,
+        "due": [] if sheet.is_closed else unreported,
+        "offers_unchanged": all(line.entry for line in unreported),
+    }
+
+
+def summarise_progress(plan: ActionPlan, sheet: Sheet) -> dict[str, Any] | None:
+    """Return the plan's headline and status, or None if it is not in force on the sheet's day."""
+    for block in sheet.blocks:
+        if block.plan == plan:
+            return progress_summary(block.progress)
+    return None
+
+
 def show(request: HttpRequest, dates: PlanDayForm, sheet: Sheet, sent: Submission) -> HttpResponse:
     plan = dates.plan
     lines = [line for line in sheet.lines() if line.plan == plan]
     readings = reading_forms(plan, sheet, sent) if request.user.has_perm(MAY_READ) else []
-    answers = {form.report.pk: form for form in sent.answers}
-    for line in lines:
-        line.form = line.form or RowForm(line=line)
-    for report in sheet.sent:
-        report.form = answers.get(report.pk) or AnswerForm(report=report)
-    rows: list[Any] = [*(line.form for line in lines), *readings]
-    for form in rows:
-        form.is_checked = sent.is_checked
-        form.attached = [(kept_token(file), file) for file in form.kept]
-    finished = [line for line in lines if line.is_finished and not line.is_tried]
-    block = next((block for block in sheet.blocks if block.plan == plan), None)
-    failed = [*(form.line for form in sent.activities), *sent.readings] if sent.is_checked else []
-    in_rows = [report for form in rows for report in form.line.sent] if dates.spans else []
-    others = [report for report in sheet.sent if report.subject.plan_id == plan.pk and report not in in_rows]
+    attach_forms(lines, sheet, sent)
+    rows = prepare_row_forms(lines, readings, sent)
+    has_open_rows = bool(rows and dates.spans)
+    has_unsaved_rows = bool(sent.activities or sent.readings)
+    date_form = dates if dates.errors else DayForm(initial={"as_of": sheet.as_of})
+    failed = sent.get_failed_rows()
     context = {
         "title": _("Record progress: %(plan)s") % {"plan": in_language(plan.title, plan.title_en)},
         "plan": plan,
         "sheet": sheet,
         "dates": dates,
-        "date_field": (dates if dates.errors else DayForm(initial={"as_of": sheet.as_of}))["as_of"],
-        "has_form": bool((rows and dates.spans) or sent.activities or sent.readings),
-        "other_reports": others,
+        "date_field": date_form["as_of"],
+        "has_form": has_open_rows or has_unsaved_rows,
+        "other_reports": find_reports_without_row(dates, sheet, rows),
         "dismissed": dismissed_for(plan),
         "is_unsent": not sent.is_empty,
-        "progress": block and progress_summary(block.progress),
-        "open_lines": [line for line in lines if line not in finished],
-        "finished": finished,
-        "due": [] if sheet.is_closed else [line for line in lines if line.needs_value],
-        "offers_unchanged": all(line.entry for line in lines if line.needs_value),
+        "progress": summarise_progress(plan, sheet),
+        **get_activities_context(lines, sheet),
         "readings": readings,
         "failed": failed,
         "key": uuid.uuid4().hex,
         "pager": neighbours(plan, sheet, keeps_date=dates.is_valid()),
         "following": next_to_report(plan, sheet),
     }
-    status = REFUSED if request.POST and (failed or dates.errors) else 200
+    has_errors = bool(failed or dates.errors)
+    status = REFUSED if request.POST and has_errors else 200
     return render(request, "actionplans/plan_progress.html", admin.site.each_context(request) | context, status=status)

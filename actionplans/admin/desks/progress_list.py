@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from accounts.admin.replaced_forms import lead_to
 from actionplans.admin.desks.progress import chosen_year
-from actionplans.admin.desks.progress_groups import GROUPS, plan_rows
+from actionplans.admin.desks.progress_groups import GROUPS, PlanRow, plan_rows
 from actionplans.admin.desks.sheet import Sheet, day_refusal, default_day, open_days
 from actionplans.forms.desks.forms import DayForm
 from actionplans.models import MonthLock, ProgressEntry
@@ -58,30 +58,52 @@ def progress_list(request: HttpRequest) -> HttpResponse:
     context = frame(request, title=_("Record progress"), year=year, other_years=others)
     if year is None or year.state not in STARTED or today() < year.start:
         return render(request, TEMPLATE, context)
+    return show_month(request, year, context)
+
+
+def show_month(request: HttpRequest, year: ProgramYear, context: dict[str, Any]) -> HttpResponse:
+    """List the plans for the requested month of a started year, or redirect to the one that ``?plan=`` names."""
     begun = months(year)
     spans = open_days(year, locked={one.number for one in begun if one.lock})
     day, refusal = asked_day(request, year, spans)
     sheet = Sheet(year, day, user=request.user)
     rows = plan_rows(sheet, spans)
     may_record = request.user.has_perm("actionplans.record_progress")
-    asked = next((row for row in rows if str(row.plan.number) == request.GET.get("plan")), None)
-    if asked and may_record:
-        return redirect(asked.url)
+    requested = find_requested_plan(request, rows)
+    if requested and may_record:
+        return redirect(requested.url)
     month = next(one for one in begun if one.number == to_jalali(day)[1])
-    to_record = [row for row in rows if row.needs_report] if may_record and not month.lock else []
+    may_record_month = may_record and not month.lock
     context |= {
         "sheet": sheet,
         **sample_context(row.plan for row in rows),
         "refusal": refusal,
         "groups": [(*GROUPS[key], list(found)) for key, found in groupby(rows, lambda row: row.group)],
-        "first": next(iter(to_record), None),
-        "reported": sum(row.group in ("waiting", "done") and not row.missing for row in rows),
-        "expected": sum(row.group != "idle" or row.missing > 0 for row in rows),
+        "first": find_first_to_report(rows) if may_record_month else None,
+        "reported": count_reported_plans(rows),
+        "expected": count_expected_plans(rows),
         "month": month,
         "months": begun,
         "may_reopen": month.lock and may_unlock(request.user),
     }
     return render(request, TEMPLATE, context)
+
+
+def find_requested_plan(request: HttpRequest, rows: list[PlanRow]) -> PlanRow | None:
+    return next((row for row in rows if str(row.plan.number) == request.GET.get("plan")), None)
+
+
+def find_first_to_report(rows: list[PlanRow]) -> PlanRow | None:
+    return next((row for row in rows if row.needs_report), None)
+
+
+def count_reported_plans(rows: list[PlanRow]) -> int:
+    return len([row for row in rows if row.group in ("waiting", "done") and not row.missing])
+
+
+def count_expected_plans(rows: list[PlanRow]) -> int:
+    # In a closed month, a plan that never reported is listed under “Nothing due”, but its report was expected.
+    return len([row for row in rows if row.group != "idle" or row.missing > 0])
 
 
 def asked_day(request: HttpRequest, year: ProgramYear, spans: list[tuple[dt.date, dt.date]]) -> tuple[dt.date, str]:

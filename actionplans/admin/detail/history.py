@@ -154,6 +154,17 @@ def budget_events(plan: ActionPlan) -> Iterator[Event]:
         last[record.id] = record.ended_on
 
 
+def format_adoption_note(decision: Decision, proposal: PlanProposal | None, baseline: Baseline | None) -> str:
+    notes = [_("Decision %(number)s") % {"number": reference(decision.number)}]
+    if baseline:
+        notes.append(_("Version %(number)s") % {"number": localised(baseline.version)})
+    if proposal and proposal.act == Act.STOP:
+        day = proposal.payload.get("stopped_on")
+        stops_on = dt.date.fromisoformat(day) if day else decision.adopted_on
+        notes.append(_("Stops on %(day)s") % {"day": format_day(stops_on)})
+    return " · ".join(notes)
+
+
 class CouncilHistory:
     """The proposals and decisions that name a plan or its budget."""
 
@@ -222,44 +233,50 @@ class CouncilHistory:
 
     def adoption(self, decision: Decision) -> Event | None:
         proposal = self.proposals.get(decision.pk)
-        raised = increases([proposal] if proposal else [])
-        lines = [row | {RAISED_FROM: raised.get(pk)} for pk, row in self.approved_lines[decision.pk].items()]
+        budget_lines = self.get_approved_budget(decision, proposal)
         baseline = next((row for row in self.baselines if row.decision_id == decision.pk), None)
-        if not (proposal or baseline or lines):
+        if not (proposal or baseline or budget_lines):
             return None  # the plan was taken off this decision before the vote
-        before = self.baseline_before(decision)
-        if proposal:
-            changes = self.changes_of(proposal, decision) + line_changes(proposal.payload | {BUDGET: []})
-        else:
-            changes = diff(before, self.snapshots[baseline.pk]) if before and baseline else []
-        notes = [_("Decision %(number)s") % {"number": reference(decision.number)}]
-        if baseline:
-            notes.append(_("Version %(number)s") % {"number": localised(baseline.version)})
-        if proposal and proposal.act == Act.STOP:
-            title = _("Stopped by the council")
-            day = proposal.payload.get("stopped_on")
-            stops_on = dt.date.fromisoformat(day) if day else decision.adopted_on
-            notes.append(_("Stops on %(day)s") % {"day": format_day(stops_on)})
-        elif baseline is None and not changes:
-            title = _("Budget approved by the council")
-        else:
-            is_approval = proposal.act == Act.APPROVE if proposal else before is None
-            title = _("Approved by the council") if is_approval else _("Amended by the council")
+        changes = self.get_adopted_changes(decision, proposal, baseline)
         decision.open_to(self.user)
         reason = "" if decision.is_closed or proposal is None else proposal.reason
         midnight = dt.datetime.combine(decision.decided_on, dt.time.min, timezone.get_default_timezone())
         return Event(
             decision.recorded_at or midnight,
-            title,
+            self.get_adoption_title(decision, proposal, changes_plan=bool(baseline or changes)),
             "flag",
             by=decision.recorded_by,
             why=reason or decision.shown_text,
-            note=" · ".join(notes),
+            note=format_adoption_note(decision, proposal, baseline),
             url=decision_url(decision, self.user),
             day=decision.adopted_on,
-            changes=changes + line_changes({BUDGET: lines}),
+            changes=changes + line_changes({BUDGET: budget_lines}),
             is_paper_correction=corrects_paper(decision),
         )
+
+    def get_approved_budget(self, decision: Decision, proposal: PlanProposal | None) -> list[Row]:
+        """Return the budget lines that the decision approved, an increase with the line's amount before it."""
+        raised = increases([proposal]) if proposal else {}
+        return [row | {RAISED_FROM: raised.get(pk)} for pk, row in self.approved_lines[decision.pk].items()]
+
+    def get_adopted_changes(
+        self, decision: Decision, proposal: PlanProposal | None, baseline: Baseline | None
+    ) -> list[Change]:
+        """Return what the decision changed, apart from the budget lines that it approved."""
+        if proposal:
+            return self.changes_of(proposal, decision) + line_changes(proposal.payload | {BUDGET: []})
+        before = self.baseline_before(decision)
+        if before and baseline:
+            return diff(before, self.snapshots[baseline.pk])
+        return []
+
+    def get_adoption_title(self, decision: Decision, proposal: PlanProposal | None, *, changes_plan: bool) -> str:
+        if proposal and proposal.act == Act.STOP:
+            return _("Stopped by the council")
+        if not changes_plan:
+            return _("Budget approved by the council")
+        is_approval = proposal.act == Act.APPROVE if proposal else self.baseline_before(decision) is None
+        return _("Approved by the council") if is_approval else _("Amended by the council")
 
     def proposal_events(self) -> Iterator[Event]:
         """Each version of each proposal. One from before proposals had a history is shown as it is now."""

@@ -41,6 +41,7 @@ from persian.jalali import today
 from persian.numbers import number
 
 State = ProgramYear.State
+STARTED = (State.RUNNING, State.CLOSED)
 MAY_EDIT = "actionplans.change_actionplan"
 NEXT_STEP: dict[str, str] = {State.PLANNING: "approve", State.APPROVED: "start", State.RUNNING: "close"}
 LAST_STEP: dict[str, str] = {State.APPROVED: "approve", State.RUNNING: "start", State.CLOSED: "close"}
@@ -157,17 +158,51 @@ def sources(year: ProgramYear, user: User) -> list[tuple[str, str, int]]:
     return found
 
 
+def get_totals_context(rows: list[PlanRow], drafts: list[PlanRow], approved: list[ActionPlan]) -> dict[str, Any]:
+    budgets = [row.budget for row in rows if row.budget is not None]
+    return {
+        "approved_total": sum_of([plan.weight for plan in approved]),
+        "budget": sum(budgets) if budgets else None,
+        "activities": sum(row.activities for row in rows),
+        "drafts": len(drafts),
+        "ready": len([row for row in drafts if not row.problems]),
+    }
+
+
+def get_plan_actions(weights: YearWeights, user: User, *, has_drafts: bool, has_approved: bool) -> dict[str, Any]:
+    """Return the context for the buttons that add, propose or amend plans."""
+    year = weights.year
+    is_open = year.state != State.CLOSED
+    may_add = is_open and user.has_perm("actionplans.add_actionplan")
+    may_amend = is_open and user.has_perm("actionplans.propose_plan")
+    return {
+        "may_add": may_add,
+        "may_amend": may_amend,
+        "may_correct_paper": may_amend and weights.is_from_paper and user.has_perm("council.add_paperminutes"),
+        "sources": sources(year, user) if may_add else [],
+        "may_reweigh": may_amend and has_approved,
+        "may_propose": may_amend and has_drafts and year.is_plannable and year.plans.proposable().exists(),
+    }
+
+
+def get_year_actions(year: ProgramYear, user: User, approved: list[ActionPlan], *, has_plans: bool) -> dict[str, Any]:
+    """Return the context for the buttons that act on the whole year."""
+    return {
+        "step": next_step(year, user, approved),
+        "may_take_back": may_take_back(year, user),
+        "may_record_earlier": has_plans and may_record_for(year, user),
+        "may_import_progress": year.state == State.RUNNING and user.has_perm("actionplans.record_progress"),
+        "may_see_outstanding": year.state in STARTED and user.has_perm("council.close_year"),
+    }
+
+
 def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> HttpResponse:
     year = weights.year
     user = signed_in_user(request)
-    has_started = year.state in (State.RUNNING, State.CLOSED)
-    progress = year_progress(year, user=user) if has_started else None
+    progress = year_progress(year, user=user) if year.state in STARTED else None
     rows = plan_rows(weights, progress)
     drafts = [row for row in rows if row.plan.is_draft]
     approved = [plan for plan in weights.plans if not plan.is_draft]
-    budgets = [row.budget for row in rows if row.budget is not None]
-    may_add = year.state != State.CLOSED and user.has_perm("actionplans.add_actionplan")
-    may_amend = year.state != State.CLOSED and user.has_perm("actionplans.propose_plan")
     context = frame(
         request,
         title=pgettext("menu", "Plans"),
@@ -181,22 +216,9 @@ def show(request: HttpRequest, weights: YearWeights, problems: list[str]) -> Htt
         problems=problems,
         total=weights.total,
         has_approved_plans=bool(approved),
-        approved_total=sum_of([plan.weight for plan in approved]),
-        budget=sum(budgets) if budgets else None,
-        activities=sum(row.activities for row in rows),
-        drafts=len(drafts),
-        ready=sum(not row.problems for row in drafts),
-        may_correct_paper=may_amend and weights.is_from_paper and user.has_perm("council.add_paperminutes"),
-        step=next_step(year, user, approved),
-        sources=sources(year, user) if may_add else [],
-        may_add=may_add,
-        may_amend=may_amend,
-        may_reweigh=may_amend and bool(approved),
-        may_propose=may_amend and bool(drafts) and year.is_plannable and year.plans.proposable().exists(),
-        may_take_back=may_take_back(year, user),
-        may_record_earlier=bool(rows) and may_record_for(year, user),
-        may_import_progress=year.state == State.RUNNING and user.has_perm("actionplans.record_progress"),
-        may_see_outstanding=has_started and user.has_perm("council.close_year"),
+        **get_totals_context(rows, drafts, approved),
+        **get_plan_actions(weights, user, has_drafts=bool(drafts), has_approved=bool(approved)),
+        **get_year_actions(year, user, approved, has_plans=bool(rows)),
         for_decision=decision_query(request),
         proposal=asked_proposal(request),
         **stages(year, rows),
