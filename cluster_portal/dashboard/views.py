@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.domain.current_user import signed_in_user
 from accounts.registries import waiting
-from accounts.registries.waiting import Kind
+from accounts.registries.waiting import Kind, WaitingItem
 from actionplans.models import ActionPlan
 from cluster_portal.dashboard.ending import pending_track
 from cluster_portal.dashboard.meetings import meeting_card
@@ -38,12 +38,9 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
     items = waiting.items_for(user, pin_data_version(request))
     years = year_summaries(user)
     start = Start(request)
-    pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
     shows_start = start.is_pending and not request.session.get(HIDDEN)
-    is_setup = shows_start and not years and not (start.facts and start.facts.has_started)
-    if is_setup:  # planning is the first step, and not overdue on day one
-        planning = reverse("admin:actionplans_planning")
-        pending[Kind.LATE] = [item for item in pending[Kind.LATE] if not item.url.startswith(planning)]
+    has_started = start.facts is not None and start.facts.has_started
+    is_setup = shows_start and not years and not has_started
     return {
         "menu": menu,
         "badges": menu.badges(items),
@@ -51,14 +48,31 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "has_hidden_start": start.is_pending and not shows_start,
         "is_setup": is_setup,
         "ending": None if is_setup else pending_track(start.cluster, user),
-        "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
-        "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
-        "own_pages": waiting.desks_for(user),
+        **_get_shortcuts_context(request),
         "years": years,
         "approved_plans": None if years else _approved_plans(),
         "budget": budget_of(years[0].year, user) if years else None,
         "meeting": meeting_card(user, items),
         "waiting": items,
+        **_group_pending_items(items, is_setup=is_setup),
+    }
+
+
+def _get_shortcuts_context(request: HttpRequest) -> dict[str, Any]:
+    return {
+        "add_member": ADD_MEMBER if ADD_MEMBER.is_open_to(request) else None,
+        "daily_work": next((page for page in DAILY_WORK if page.is_open_to(request)), None),
+        "own_pages": waiting.desks_for(request.user),
+    }
+
+
+def _group_pending_items(items: list[WaitingItem], *, is_setup: bool) -> dict[str, list[WaitingItem]]:
+    """Sort the queues that are not empty into the dashboard's lists, by their names in the template."""
+    pending = {kind: [item for item in items if item.count and item.kind == kind] for kind in Kind}
+    if is_setup:  # planning is the first step, and not overdue on day one
+        planning = reverse("admin:actionplans_planning")
+        pending[Kind.LATE] = [item for item in pending[Kind.LATE] if not item.url.startswith(planning)]
+    return {
         "warnings": pending[Kind.WARNING],
         "people": pending[Kind.PERSON],
         "late": pending[Kind.LATE],
