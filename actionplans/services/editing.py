@@ -202,13 +202,13 @@ def write_changes(plan: ActionPlan, changes: list[Change], by: User) -> None:
             getattr(row, name).set(values[name])
     for change in changes:
         is_whole_row = not change.field
-        # Apart from details and pledges, only a missing translation reaches an approved plan at once.
-        is_translation = not plan.is_draft and change.field not in AT_ONCE and change.kind != BUDGET
+        is_detail_or_pledge = change.field in AT_ONCE or change.kind == BUDGET
         if is_whole_row and change.after is None:
             remove_row(stored_row(plan, change.key), by)
         elif is_whole_row:
             add_row(plan, change.kind, change.after)
-        elif is_translation:
+        elif not plan.is_draft and not is_detail_or_pledge:
+            # The only other change that an approved plan takes at once is a missing translation.
             record_translation(stored_row(plan, change.key), change, by)
     if plan.is_draft:
         share_activities(plan)

@@ -21,8 +21,9 @@ def correct_namesakes(plan: ActionPlan, former: dict[str, str], *, reason: str, 
 def follow_title(activity: Any, name: str, former: str, value: str) -> None:
     """Every baseline that holds the former title reads as the new one from now on, also after a second change."""
     slips = activity.slips or {}
-    found = {was: value if now == former else now for was, now in slips.get(name, {}).items()}
-    found[former] = value
-    slips[name] = {was: now for was, now in found.items() if was != now}
+    # ``slips`` maps each title that a baseline stores to the one that pages show in its place.
+    titles = {stored: value if shown == former else shown for stored, shown in slips.get(name, {}).items()}
+    titles[former] = value
+    slips[name] = {stored: shown for stored, shown in titles.items() if stored != shown}
     activity.slips = slips
     activity.save(update_fields=["slips"])

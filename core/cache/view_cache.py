@@ -31,8 +31,6 @@ from core.proxies import demo_variant
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
 
-    from accounts.models import User
-
 CACHE_ALIAS = "views"
 MAX_RESPONSE_BYTES = 512 * 1024
 ROLE_FLAGS = ("is_authenticated", "is_anonymous", "is_active", "is_staff", "is_superuser")
@@ -178,7 +176,8 @@ def observed(request: HttpRequest, render: Callable[[], Any]) -> tuple[Any, bool
     was_accessed = session.accessed
     session.accessed = False
     if user.is_authenticated:
-        request.user = cast("User", Reader(user, identify))
+        reader: Any = Reader(user, identify)  # it passes for a user, whose model is in a higher layer
+        request.user = reader
     try:
         with connection.execute_wrapper(watch):
             response = render()

@@ -79,7 +79,7 @@ def audience_of(
     acted: Mapping[int, Iterable[UserOrId]] | None = None,
     members_only: bool = True,
 ) -> Audience:
-    """The recipients of each firm for one kind of message, in one query.
+    """The recipients of each firm for one kind of message: one query, and more for applicants without an account.
 
     ``acted`` maps a firm's id to the people who acted for it in the matter: they are notified whatever the firm chose,
     as long as they represent it. Firms that are not active members are ``excluded``, unless ``members_only`` is False

@@ -56,15 +56,15 @@ class AgendaForm(DeferredChangesForm):
         meetings = list(find_open_meetings(self.plan))
         upcoming = [build_meeting_choice(one) for one in meetings if one.held_on >= today()]
         past = [build_meeting_choice(one) for one in reversed(meetings) if one.held_on < today()]
-        new: list[Choice] = []
+        unscheduled: list[Choice] = []
         if may_add_meeting:
-            new.append((NEW_MEETING, _("A new meeting…")))
+            unscheduled.append((NEW_MEETING, _("A new meeting…")))
         if last < today():
             # It is too late to call a meeting, so the clerk is typing up one that has taken place.
-            return past + new
+            return past + unscheduled
         if first <= today() and MailRule.objects.in_force(today()):
-            new.append((BY_MAIL, _("A vote by correspondence")))
-        return upcoming + new + past
+            unscheduled.append((BY_MAIL, _("A vote by correspondence")))
+        return upcoming + unscheduled + past
 
     def can_join(self, decision: Decision) -> bool:
         return not Decision.objects.filter(STOPS_A_PLAN, pk=decision.pk).exists()

@@ -14,7 +14,7 @@ from actionplans.admin.editing.editor import Editor
 from actionplans.admin.editing.identity import IdentityForm
 from actionplans.admin.editing.redirects import PLAN_PAGE
 from actionplans.admin.editing.review import ReviewForm
-from actionplans.domain.amendments.change_lines import Describer
+from actionplans.domain.amendments.change_lines import Describer, Line
 from actionplans.domain.amendments.snapshots import Change
 from actionplans.domain.editing.workspace import (
     Mode,
@@ -61,7 +61,7 @@ def render_edit_page(
         problems=problems,
         once_key=request.POST.get(idempotency.FIELD) or idempotency.new_key(),
         is_adding_row="add" in request.POST,
-        conflicts=[(" · ".join(filter(None, [one.label, one.where])), one.old, one.new) for one in lines],
+        conflicts=[describe_conflict(line) for line in lines],
         pending_link=workspace.pending and agenda_link(workspace.pending.decision, signed_in_user(request)),
         carried=carried,
         button=_("Save") if editor.opened.mode == Mode.DRAFT else _("Review and save"),
@@ -73,6 +73,12 @@ def render_edit_page(
     if is_new and not has_rows:
         return render(request, "admin/actionplans/plan/add.html", context)
     return render(request, "admin/actionplans/plan/edit.html", context)
+
+
+def describe_conflict(line: Line) -> tuple[str, str, str]:
+    """Return the field's label with its row, the colleague's value and the user's."""
+    label = " · ".join(part for part in (line.label, line.where) if part)
+    return label, line.old, line.new
 
 
 def render_identity_page(request: HttpRequest, plan: ActionPlan, form: IdentityForm) -> HttpResponse:

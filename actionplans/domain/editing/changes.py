@@ -51,7 +51,7 @@ AT_ONCE = frozenset(
         "is_yearly",
     }
 )
-# The texts in which a typing mistake is a correction; any larger change goes to the council.
+# The texts in which a typing mistake is published as a correction, with no decision.
 CORRECTABLE = frozenset({"title", "title_en", "objective", "objective_en", "unit", "unit_en"})
 
 
@@ -94,7 +94,7 @@ class SortedChanges:
 
 
 def substitute_funder_name(change: Change) -> Any:
-    """The new value with the funder's name for its key: a funder that is typed in has another key in each request."""
+    """Return the new value with the funder's name in place of its id, which for a typed funder differs per request."""
     is_row = not change.field and change.after and "institution" in change.after
     if not is_row and change.field != "institution":
         return change.after

@@ -4,19 +4,19 @@ from actionplans.domain.amendments.snapshots import PLAN, REMOVED, Change, Row, 
 from actionplans.domain.editing.workspace import PROPOSE
 
 
-def merge_edits(seen: Snapshot, typed: Snapshot, now: Snapshot) -> tuple[Snapshot, list[Change]]:
-    """Apply what the user changed in ``seen`` to ``now``, so that a colleague's other changes stay.
+def merge_edits(opened: Snapshot, typed: Snapshot, latest: Snapshot) -> tuple[Snapshot, list[Change]]:
+    """Apply what the user changed in ``opened`` to ``latest``, so that a colleague's other changes stay.
 
     Also returns the values that both changed, with the colleague's as ``before`` and the user's as ``after``.
     """
-    merged = {key: dict(row) for key, row in now.items()}
+    merged = {key: dict(row) for key, row in latest.items()}
     conflicts = []
     for key, row in typed.items():
-        was = seen.get(key)
+        was = opened.get(key)
         if was is None:
             merged[key] = row
             continue
-        theirs = now.get(key)
+        theirs = latest.get(key)
         mine = {name: value for name, value in row.items() if value != was.get(name)}
         both_removed_it = theirs is None and row.get(REMOVED)
         if not mine or both_removed_it:

@@ -46,10 +46,11 @@ def test_new_amendment_needs_an_agenda(workspace, staff):
 def test_old_path_takes_routes(plan, workspace, staff):
     saving = import_module("actionplans.editing.saving")
 
-    saving.save_edit(workspace=workspace, routes=change_plan(workspace, contact="Mina"), by=staff)
+    saving.save_edit(workspace=workspace, routes=change_plan(workspace, contact="Mina", objective="New"), by=staff)
 
     plan.refresh_from_db()
     assert plan.contact == "Mina"
+    assert not plan.proposals.filter(act="amend").exists()
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
