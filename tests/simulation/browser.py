@@ -130,6 +130,10 @@ class Page:
         """This page, unless it reports a refusal."""
         if self.status >= 400 or self.errors:
             raise RefusedError("; ".join(self.errors) or f"{self.status} {self.text[:200]}")
+        # An error of the whole form appears only in the summary, and some admin pages send it with status 200.
+        summary = self.tree.xpath("//*[@id='errors']")
+        if summary and not self.was_redirected:
+            raise RefusedError(words_of(summary[0]))
         return self
 
 

@@ -23,3 +23,13 @@ def test_reported_year_is_entered_again(db):
             assert machine.perform(name, 2), name
         machine.check_all()
         assert "revoke" in machine.statistics.reached
+
+
+@pytest.mark.simulation
+def test_form_error_counts_as_refusal(db):
+    """Two plans are struck, and the last is retyped with a weight of 10."""
+    with closing(PaperYear()) as machine:
+        for name, number in [("add_or_strike", 77110), ("add_or_strike", 743702), ("retype", 829161)]:
+            assert machine.perform(name, number), name
+        [reason] = machine.statistics.refused["retype"]
+        assert "would total 10" in reason
