@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from persian.text import normalise
 from spreadsheets.importing.asked_column import answer_key
 from spreadsheets.importing.spec import Answers
-from spreadsheets.reading.columns import match_keys
+from spreadsheets.reading.columns import Column, match_keys
 from spreadsheets.reading.sheets import SKIP, Kind, heading_key, kind_key
 from spreadsheets.reading.skipped_rows import parse_ranges, skip_key
 
@@ -64,35 +64,79 @@ def take_columns(posted: QueryDict, answers: Answers, kinds: Sequence[Kind], she
     """A column counts as matched by hand if the user changed it, or if the sheet's new kind would read it otherwise."""
     fields = {column.name: column for kind in kinds for column in kind.columns}
     shown = {head["place"]: head["name"] for head in sheet["heads"]}
-    selected = {place: str(posted.get(f"column-{sheet['number']}-{place}", name)) for place, name in shown.items()}
-    changed = {place: name for place, name in selected.items() if name != shown[place] and name in ("", *fields)}
+    changed = read_changed_columns(posted, sheet["number"], shown, fields)
     if not changed:
         return
     is_same_row = row == sheet.get("head_row", "")
+    # With another heading row, the fields that the page showed belong to the wrong headings.
     chosen = shown | changed if is_same_row else changed
     names = list(filter(None, chosen.values()))
-    if any(names.count(name) > 1 and fields[name].join is None for name in changed.values()):
-        raise ValidationError(_("Two columns cannot be used for the same field. Choose “not needed” for one of them."))
-    texts = {head["place"]: head["head"] for head in sheet["heads"]}
-    if not is_same_row:
-        texts = dict(enumerate(dict(sheet["top"]).get(int(row), [])))
-    heads = [texts.get(place, "") for place in range(max([*shown, *texts]) + 1)]
+    refuse_repeated_fields(names, changed, fields)
+    heads = get_headings(sheet, row)
     kind = kind_for(set(names), kinds, sheet.get("kind", ""))
     keys = match_keys(heads)
     matched = answers.heads.setdefault(kind.name, {})
     matched |= {keys[place]: name for place, name in changed.items()}
     if kind.asked:
-        if any(shown[place] == kind.asked.name for place in changed):
-            answers.values.pop(answer_key(heads), None)
-        answers.values |= {answer_key(heads): str(place) for place, name in changed.items() if name == kind.asked.name}
+        update_asked_column(answers, kind.asked.name, heads, shown, changed)
     if row and is_same_row:
         answers.values |= {heading_key(sheet["title"]): row, kind_key(sheet["title"]): kind.name}
     if kind.name != sheet.get("kind", kind.name):
-        guessed = kind.arranged(heads, kind.matcher(matched)).names
-        matched |= {keys[place]: name for place, name in chosen.items() if name and name != guessed[place]}
-        # What was left out earlier stays out; a column that only the new kind knows is read.
-        earlier = answers.heads.get(sheet["kind"], {})
-        matched |= {keys[at]: "" for at, name in chosen.items() if not name and earlier.get(keys[at]) == ""}
+        carry_over_matches(answers, heads, chosen, old_kind_name=sheet["kind"], new_kind=kind)
+
+
+def read_changed_columns(
+    posted: QueryDict, sheet_number: int, shown: dict[int, str], fields: dict[str, Column]
+) -> dict[int, str]:
+    """Return the new field of each column that the user changed, by position. '' stands for “not needed”."""
+    changed = {}
+    for place, shown_name in shown.items():
+        name = str(posted.get(f"column-{sheet_number}-{place}", shown_name))
+        if name != shown_name and name in ("", *fields):
+            changed[place] = name
+    return changed
+
+
+def refuse_repeated_fields(names: list[str], changed: dict[int, str], fields: dict[str, Column]) -> None:
+    """Raise ValidationError if a change gives a second column to a field that cannot join several."""
+    if any(names.count(name) > 1 and fields[name].join is None for name in changed.values()):
+        raise ValidationError(_("Two columns cannot be used for the same field. Choose “not needed” for one of them."))
+
+
+def get_headings(sheet: dict[str, Any], row: str) -> list[str]:
+    """Return the texts of the chosen heading row, with '' for each column that has none."""
+    shown = {head["place"]: head["head"] for head in sheet["heads"]}
+    if row == sheet.get("head_row", ""):
+        texts = shown
+    else:
+        cells = dict(sheet["top"]).get(int(row), [])
+        texts = dict(enumerate(cells))
+    last_place = max([*shown, *texts])
+    return [texts.get(place, "") for place in range(last_place + 1)]
+
+
+def update_asked_column(
+    answers: Answers, field: str, heads: list[str], shown: dict[int, str], changed: dict[int, str]
+) -> None:
+    """Make the answer to “which column holds this field?” follow the changes on the matching page."""
+    if any(shown[place] == field for place in changed):
+        answers.values.pop(answer_key(heads), None)
+    for place, name in changed.items():
+        if name == field:
+            answers.values[answer_key(heads)] = str(place)
+
+
+def carry_over_matches(
+    answers: Answers, heads: list[str], chosen: dict[int, str], *, old_kind_name: str, new_kind: Kind
+) -> None:
+    """Store the chosen fields that a sheet's new kind would not guess, so that its columns keep their meaning."""
+    keys = match_keys(heads)
+    matched = answers.heads[new_kind.name]
+    guessed = new_kind.arranged(heads, new_kind.matcher(matched)).names
+    matched |= {keys[place]: name for place, name in chosen.items() if name and name != guessed[place]}
+    # What was left out earlier stays out; a column that only the new kind knows is read.
+    earlier = answers.heads.get(old_kind_name, {})
+    matched |= {keys[at]: "" for at, name in chosen.items() if not name and earlier.get(keys[at]) == ""}
 
 
 def kind_for(names: set[str], kinds: Sequence[Kind], current: str) -> Kind:

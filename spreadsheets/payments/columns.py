@@ -139,41 +139,76 @@ def refine_columns(table: Table, suggested: list[str | None]) -> list[str | None
     names = [by_content(table, at, name) for at, name in enumerate(suggested)]
     if (opposite := opposite_column(table, names)) is not None:
         names[opposite] = "debit"
-    amounts = [at for at, name in enumerate(names) if name == "amount"]
-    paid = [at for at in amounts if is_headed(PAID, table.heads[at])]
-    possible = [at for at, name in enumerate(names) if name is None and may_hold_payments(table, at)]
-    paid = paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
-    for at, name in enumerate(names):
-        if paid and name == "amount" and at not in paid:
+    amounts = find_columns(names, "amount")
+    paid = find_paid_columns(table, amounts)
+    guess_unknown_columns(table, names, has_only_fees=bool(amounts) and not paid)
+    for at in amounts:
+        if paid and at not in paid:
             names[at] = "owed"
-        elif name is None and "paid_on" not in names and is_headed(VALUE_DATE, table.heads[at]):
-            names[at] = "paid_on"
-        elif at in possible and (len(amounts + possible) > 1 or WAS_PAID.search(search_key(table.heads[at]))):
-            names[at] = "amount"
-        elif name is None and amounts and not paid:
-            names[at] = "amount" if holds_money(table.column(at)) else None
     for name in ("owed", "balance"):  # of an opening and a closing figure the last counts
-        for at in [at for at, other in enumerate(names) if other == name][:-1]:
+        for at in find_columns(names, name)[:-1]:
             names[at] = PASSED
     return names
 
 
+def find_columns(names: list[str | None], field: str | None) -> list[int]:
+    """Return the positions of a field's columns, or of the unknown columns if ``field`` is None."""
+    return [at for at, name in enumerate(names) if name == field]
+
+
+def find_paid_columns(table: Table, amounts: list[int]) -> list[int]:
+    """Return the amount columns that are headed as paid or, without any, those that are not headed as a fee."""
+    headed_as_paid = [at for at in amounts if is_headed(PAID, table.heads[at])]
+    return headed_as_paid or [at for at in amounts if not is_headed(FEE, table.heads[at])]
+
+
+def guess_unknown_columns(table: Table, names: list[str | None], *, has_only_fees: bool) -> None:
+    """Fill in ``names`` for the unknown columns that may hold the payment's date or amount."""
+    unknown = find_columns(names, None)
+    possible_amounts = [at for at in unknown if may_hold_payments(table, at)]
+    has_rivals = names.count("amount") + len(possible_amounts) > 1
+    for at in unknown:
+        head = table.heads[at]
+        is_candidate = at in possible_amounts and (has_rivals or WAS_PAID.search(search_key(head)))
+        if "paid_on" not in names and is_headed(VALUE_DATE, head):
+            names[at] = "paid_on"
+        elif is_candidate or (has_only_fees and holds_money(table.column(at))):
+            names[at] = "amount"
+
+
 def opposite_column(table: Table, names: list[str | None]) -> int | None:
     """A column of sums, under any heading, in just the rows that have no amount. It may be the other direction."""
-    amounts = [at for at, name in enumerate(names) if name == "amount"]
+    amounts = find_columns(names, "amount")
     if "debit" in names or not amounts:
         return None
+    if (expenses := find_expense_column(table, amounts)) is not None:
+        return expenses
+    unknown = [at for at in find_columns(names, None) if not may_hold_payments(table, at)]
+    return find_complementary_column(table, unknown, amounts)
+
+
+def find_expense_column(table: Table, amounts: list[int]) -> int | None:
+    """Return the “paid” column of a cash book, in which a row is either “received” or “paid”, but never both."""
     receiving = [at for at in amounts if RECEIVING.search(search_key(table.heads[at]))]
     paying = [at for at in amounts if at not in receiving and "پرداخت" in search_key(table.heads[at])]
-    if len(receiving) == len(paying) == 1 and not rows_with_sums(table, *receiving) & rows_with_sums(table, *paying):
-        return paying[0]
-    unknown = [at for at, name in enumerate(names) if name is None and not may_hold_payments(table, at)]
-    taken = {row for at in amounts for row in rows_with_sums(table, at)} if unknown else set()
-    return (
-        next((at for at in unknown if (rows := rows_with_sums(table, at)) and rows.isdisjoint(taken)), None)
-        if taken
-        else None
-    )
+    if len(receiving) != 1 or len(paying) != 1:
+        return None
+    shared_rows = rows_with_sums(table, receiving[0]) & rows_with_sums(table, paying[0])
+    return None if shared_rows else paying[0]
+
+
+def find_complementary_column(table: Table, candidates: list[int], amounts: list[int]) -> int | None:
+    """Return the first candidate that has sums only in rows where the amount columns have none."""
+    if not candidates:
+        return None
+    rows_with_amount = {row for at in amounts for row in rows_with_sums(table, at)}
+    if not rows_with_amount:
+        return None
+    for at in candidates:
+        rows = rows_with_sums(table, at)
+        if rows and rows.isdisjoint(rows_with_amount):
+            return at
+    return None
 
 
 def rows_with_sums(table: Table, place: int) -> set[int]:

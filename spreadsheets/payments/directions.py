@@ -51,20 +51,47 @@ class Direction:
 def sides_of(sheet: Sheet, lines: list[Line]) -> list[Side]:
     """By two columns, by the sign or by a word. Empty for a sheet with one direction."""
     if lines and "debit" in sheet.table.names:
-        return [
-            Side(lines[0].head(name), [line for line in lines if (figure_of(line.cell(name)) or 0) != 0], name)
-            for name in ("amount", "debit")
-        ]
-    keys = {line: search_key(line.text("direction")) for line in lines if line.has("direction")}
-    incoming = [line for line, key in keys.items() if words.INCOMING.search(key) and not words.OUTGOING.search(key)]
-    outgoing = [line for line, key in keys.items() if words.OUTGOING.search(key) and not words.INCOMING.search(key)]
-    figures = {line: figure_of(line.cell("amount")) or 0 for line in lines}
-    if (negative := [line for line in lines if figures[line] < 0]) and all(figures[line] <= 0 for line in outgoing):
-        positive = [line for line in lines if figures[line] > 0]
+        return split_by_column(lines)
+    directions = {line: search_key(line.text("direction")) for line in lines if line.has("direction")}
+    incoming, outgoing = split_by_word(directions)
+    positive, negative = split_by_sign(lines)
+    # If a withdrawal has a positive amount, the sign cannot be what tells the directions apart.
+    if negative and set(outgoing).isdisjoint(positive):
         return [Side(_("Positive amounts"), positive), Side(_("Negative amounts"), negative)]
-    if not (outgoing or any(map(words.CREDIT.fullmatch, keys.values()))):
-        return []
-    return [Side(label_of(own), own) for own in (incoming, outgoing)]
+    # Even a sheet of nothing but credits is asked about: in an accountant's books they are money paid out.
+    if outgoing or any(map(words.CREDIT.fullmatch, directions.values())):
+        return [Side(label_of(incoming), incoming), Side(label_of(outgoing), outgoing)]
+    return []
+
+
+def split_by_column(lines: list[Line]) -> list[Side]:
+    sides = []
+    for column in ("amount", "debit"):
+        filled = [line for line in lines if figure_of(line.cell(column))]
+        sides.append(Side(lines[0].head(column), filled, column))
+    return sides
+
+
+def split_by_word(directions: dict[Line, str]) -> tuple[list[Line], list[Line]]:
+    """Return the incoming and the outgoing rows. A row whose text names both directions is in neither list."""
+    incoming = []
+    outgoing = []
+    for line, text in directions.items():
+        says_incoming = words.INCOMING.search(text)
+        says_outgoing = words.OUTGOING.search(text)
+        if says_incoming and not says_outgoing:
+            incoming.append(line)
+        elif says_outgoing and not says_incoming:
+            outgoing.append(line)
+    return incoming, outgoing
+
+
+def split_by_sign(lines: list[Line]) -> tuple[list[Line], list[Line]]:
+    """Return the rows with a positive amount, and those with a negative one."""
+    figures = {line: figure_of(line.cell("amount")) or 0 for line in lines}
+    positive = [line for line in lines if figures[line] > 0]
+    negative = [line for line in lines if figures[line] < 0]
+    return positive, negative
 
 
 def label_of(lines: list[Line]) -> str:
@@ -81,18 +108,32 @@ def confirm_direction(sheet: Sheet, checked: Checked, answers: Answers) -> Direc
     answer = answers.values.get(key, "")
     if answer not in sides:
         if answer != NEITHER:
-            title = ": ".join(filter(None, [place_of(sheet.name), _("Which rows are money received?")]))
-            choices = (*((name, side.label) for name, side in sides.items()), (NEITHER, _("None of these rows")))
-            checked.ask(
-                Missing(key, title, choices, "\n".join(text for one in sides.values() for text in one.examples()))
-            )
-        return Direction(set(), {line.row for line in lines})
+            checked.ask(build_direction_question(key, sheet, sides))
+        return Direction(incoming=set(), outgoing={line.row for line in lines})
     chosen = sides[answer]
     checked.note(_("Rows under “%(name)s” are read as money received, as you chose.") % {"name": chosen.label})
-    if chosen.column == "debit":
+    if chosen.column == "debit":  # an accountant's bank book has the money received under “debit”
         swapped: dict[str | None, str] = {"amount": "debit", "debit": "amount"}
         sheet.table.names = [swapped.get(name, name) for name in sheet.table.names]
-    figures = {line.row: figure_of(line.cell(chosen.column)) or 0 for line in chosen.lines}
-    is_negative = answer == SECOND and all(figure < 0 for figure in figures.values())
-    incoming = {row for row, figure in figures.items() if figure >= 0 or is_negative}  # the others are corrections
-    return Direction(incoming, {line.row for side in sides.values() for line in side.lines} - incoming)
+    incoming = find_incoming_rows(chosen, may_be_negative=answer == SECOND)
+    all_rows = {line.row for side in sides.values() for line in side.lines}
+    return Direction(incoming=incoming, outgoing=all_rows - incoming)
+
+
+def build_direction_question(key: str, sheet: Sheet, sides: dict[str, Side]) -> Missing:
+    title = ": ".join(filter(None, [place_of(sheet.name), _("Which rows are money received?")]))
+    choices = [(answer, side.label) for answer, side in sides.items()]
+    choices.append((NEITHER, _("None of these rows")))
+    examples = [text for side in sides.values() for text in side.examples()]
+    return Missing(key, title, tuple(choices), hint="\n".join(examples))
+
+
+def find_incoming_rows(side: Side, *, may_be_negative: bool) -> set[int]:
+    """Return a side's row numbers without its corrections, which are the negative amounts.
+
+    If the side ``may_be_negative`` and all its amounts are, the minus only marks the direction, and every row counts.
+    """
+    figures = {line.row: figure_of(line.cell(side.column)) or 0 for line in side.lines}
+    if may_be_negative and all(figure < 0 for figure in figures.values()):
+        return set(figures)
+    return {row for row, figure in figures.items() if figure >= 0}

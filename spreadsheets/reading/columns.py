@@ -32,6 +32,7 @@ VAGUE = {
 }  # fmt: skip
 LETTERED = re.compile(r"\[[A-Z]{1,2}\]")  # stands for a missing heading
 FIRST = ""  # as ``Column.join``: the first column that has a value counts, row by row
+MATCHED_RANK = 3  # a column that the user matched outranks every guess
 FILE_ANSWER = "file_"  # the prefix of answers about the file's layout
 
 
@@ -111,6 +112,21 @@ class Placement:
     rivals: dict[str, tuple[str, list[int]]] = field(default_factory=dict)
     outranked: dict[int, int] = field(default_factory=dict)
 
+    def choose_column(
+        self, name: str, places: list[int], best: list[int], heads: list[str], answers: Mapping[str, str]
+    ) -> None:
+        """Give a field to the best of its columns. If several are ``best``, none gets it until the user answers."""
+        key = question_key(name, *(heads[place] for place in best))
+        by_answer = {str(index): place for index, place in enumerate(best)}
+        winner = best[0] if len(best) == 1 else by_answer.get(answers.get(key, ""))
+        losers = [place for place in places if place != winner]
+        for place in losers:
+            self.names[place] = None
+        if winner is None:
+            self.rivals[key] = (name, best)
+        else:
+            self.outranked |= dict.fromkeys(losers, winner)
+
 
 class Columns:
     """The columns of one list. ``matched`` maps heading keys to the columns that the user chose."""
@@ -179,8 +195,10 @@ class Columns:
         """How well a heading fits its field. A day that is given in both calendars is read in the Jalali one."""
         key = head_key(head)
         if key in self.matched:
-            return 3
-        return 0 if key in VAGUE or GREGORIAN.search(head) else 2 if key in self.own else 1
+            return MATCHED_RANK
+        if key in VAGUE or GREGORIAN.search(head):
+            return 0
+        return 2 if key in self.own else 1
 
     def placed(self, heads: list[str]) -> list[str | None]:
         """The column of each head; None too for those of which a person has to choose."""
@@ -205,22 +223,32 @@ class Columns:
         """Settle the fields that several columns fit. An ``empty`` column loses to one with values."""
         placement = Placement(list(names))
         by_hand = self.by_hand(heads)
-        ranks = [3 if place in by_hand else self.rank(head) for place, head in enumerate(heads)]
-        for name in dict.fromkeys(name for name in names if name and name in self.columns):
-            places = [place for place, found in enumerate(names) if found == name]
+        ranks = [MATCHED_RANK if place in by_hand else self.rank(head) for place, head in enumerate(heads)]
+        for name, places in self.find_repeated_fields(names).items():
             places.sort(key=lambda place: -ranks[place])
-            if len(places) > 1 and self.columns[name].join is not None:
+            if self.columns[name].join is not None:
                 placement.joined[name] = places
-            elif len(places) > 1 and sum(head_key(heads[place]) in self.own for place in places) < 2:
-                filled = [place for place in places if place not in empty] or places[:1]
-                best = [place for place in filled if ranks[place] == ranks[filled[0]]]
-                key = question_key(name, *(heads[place] for place in best))
-                chosen = {str(index): place for index, place in enumerate(best)}.get((answers or {}).get(key, ""))
-                winner = best[0] if len(best) == 1 else chosen
-                for place in places:
-                    placement.names[place] = name if place == winner else None
-                if winner is None:
-                    placement.rivals[key] = (name, best)
-                else:
-                    placement.outranked |= {place: winner for place in places if place != winner}
+                continue
+            with_own_heading = [place for place in places if head_key(heads[place]) in self.own]
+            if len(with_own_heading) > 1:
+                continue  # they all keep the field, and the file is refused later: “This column appears twice.”
+            best = find_best_columns(places, ranks, empty)
+            placement.choose_column(name, places, best, heads, answers or {})
         return placement
+
+    def find_repeated_fields(self, names: list[str | None]) -> dict[str, list[int]]:
+        """Return each field that several columns fit, with the positions of those columns."""
+        by_field: dict[str, list[int]] = {}
+        for place, name in enumerate(names):
+            if name and name in self.columns:
+                by_field.setdefault(name, []).append(place)
+        return {name: places for name, places in by_field.items() if len(places) > 1}
+
+
+def find_best_columns(places: list[int], ranks: list[int], empty: Collection[int]) -> list[int]:
+    """Return the highest-ranking columns among those with values, or the first column if all are empty."""
+    filled = [place for place in places if place not in empty]
+    if not filled:
+        return places[:1]
+    best_rank = max(ranks[place] for place in filled)
+    return [place for place in filled if ranks[place] == best_rank]

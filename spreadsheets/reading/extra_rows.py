@@ -45,6 +45,11 @@ def is_nothing(cell: Any) -> bool:
     return is_blank(cell) or is_merged(cell)
 
 
+def find_words(cells: list[Any]) -> list[str]:
+    """Return the cells that contain a letter."""
+    return [cell for cell in cells if isinstance(cell, str) and LETTER.search(cell)]
+
+
 class RowSorter:
     """Classifies the rows below the headings, from top to bottom."""
 
@@ -64,25 +69,45 @@ class RowSorter:
         """The kind of the row, and the text of a band or remark, or the reason why it is skipped."""
         places = [at for at, cell in enumerate(cells) if not is_nothing(cell)]
         filled = [cells[at] for at in places]
-        words = [cell for cell in filled if isinstance(cell, str) and LETTER.search(cell)]
+        words = find_words(filled)
         if not words and self.numbering.issuperset(places):
             return self.EMPTY, ""
-        labels = [search_key(word) for word in words if HINT.search(word)]
-        if labels and self.is_total(cells, filled, words):
+        may_have_label = any(map(HINT.search, words))
+        if may_have_label and self.is_total(cells, filled, words):
             return self.TOTAL, _("This row is a total or subtotal.")
-        is_labelled = bool(labels) and bool(SIGNATURE.fullmatch(search_key(words[0])))
-        is_below_labels = self.signed.issuperset(places) and not NOT_A_NAME.search(" ".join(words))
-        self.signed = set(places) if is_labelled else set()
-        if (is_labelled or is_below_labels) and len(words) == len(filled):
+        if self.track_signatures(places, words, may_have_label=may_have_label):
             return self.OTHER, _("Signatures.")
-        if (len(filled) > 1 and filled == self.head_cells) or is_heads(cells, self.heads):
+        if self.is_repeated_heading(cells, filled):
             return self.HEADINGS, _("Repeated headings.")
         if len(filled) == len(words) == 1:
-            is_remark = REMARK.fullmatch(search_key(words[0]))
-            if is_remark or places[0] in self.numbering or self.spans_columns(cells, places[0]):
-                return self.REMARK if is_remark else self.BAND, normalise(words[0], one_line=True)[:LONGEST_TITLE]
+            kind = self.classify_lone_text(cells, places[0])
+            if kind != self.RECORD:
+                return kind, normalise(words[0], one_line=True)[:LONGEST_TITLE]
         self.above = cells
         return self.RECORD, ""
+
+    def track_signatures(self, places: list[int], words: list[str], *, may_have_label: bool) -> bool:
+        """Return whether a row holds labels such as “Prepared by”, or the names right below such labels.
+
+        The labels' positions are remembered for the next row.
+        """
+        is_labelled = may_have_label and bool(SIGNATURE.fullmatch(search_key(words[0])))
+        is_below_labels = self.signed.issuperset(places) and not NOT_A_NAME.search(" ".join(words))
+        has_only_words = len(words) == len(places)
+        self.signed = set(places) if is_labelled else set()
+        return has_only_words and (is_labelled or is_below_labels)
+
+    def is_repeated_heading(self, cells: tuple[Any, ...], filled: list[Any]) -> bool:
+        is_exact_copy = len(filled) > 1 and filled == self.head_cells
+        return is_exact_copy or is_heads(cells, self.heads)
+
+    def classify_lone_text(self, cells: tuple[Any, ...], place: int) -> int:
+        """Return the kind of a row with one text and nothing else. A band is a title for the rows below it."""
+        if REMARK.fullmatch(search_key(cells[place])):
+            return self.REMARK
+        if place in self.numbering or self.spans_columns(cells, place):
+            return self.BAND
+        return self.RECORD
 
     def is_total(self, cells: tuple[Any, ...], filled: list[Any], words: list[str]) -> bool:
         """«جمع …» beside numbers. Other words make it a record, unless a subtotal repeats those of the row above."""

@@ -132,14 +132,17 @@ class Found:
     head_row: int | None = None  # if the user chose it
 
     @property
+    def has_required_columns(self) -> bool:
+        return bool(self.names) and self.kind.required <= self.names
+
+    @property
     def worth(self) -> tuple[bool, int, int]:
         """Whether all required columns are there, how many are known, and how many had to be.
 
         Among kinds that do not fit, the one with most fields comes first.
         """
-        required = self.kind.required
-        fits = bool(self.names) and required <= self.names
-        return fits, len(self.names), len(required if fits else self.kind.columns)
+        fits = self.has_required_columns
+        return fits, len(self.names), len(self.kind.required if fits else self.kind.columns)
 
     @property
     def is_named(self) -> bool:
@@ -156,13 +159,18 @@ class Found:
         return not (self.is_named and len(self.names) > 1) and by_name.isdisjoint(self.kind.required)
 
     def may_replace(self, other: "Found") -> bool:
-        return bool(self.kind.only_if and self.worth[0] and self.kind.only_if(self.names, other.kind))
+        return bool(self.kind.only_if and self.has_required_columns and self.kind.only_if(self.names, other.kind))
 
     def means_the_same(self, other: "Found") -> bool:
         """The same fields, give or take a few optional ones."""
         shared = len(self.names & other.names)
         is_close = shared >= 3 and shared * 3 >= len(self.names | other.names) * 2
         return self.kind is other.kind and (self.names == other.names or is_close)
+
+    def is_twin_of(self, main: "Found") -> bool:
+        """Whether this sheet holds more of the main sheet's list, as in a file with a sheet for each month."""
+        fits_equally = self.has_required_columns == main.has_required_columns
+        return fits_equally and bool(self.names) and self.means_the_same(main)
 
     def competes_with(self, main: "Found") -> bool:
         """Whether it may hold the list, although the main sheet has more fields."""
@@ -204,31 +212,52 @@ def find_sheets(source: Source, kinds: Sequence[Kind], matched: Matched, answers
     tops = {name: source.top(name) for name in source.names}
     skipped = [name for name in tops if answers.get(heading_key(name)) == SKIP]
     found = [best_kind(name, top, known, answers) for name, top in tops.items() if name not in skipped]
-    if source.book and source.book.oversized and not any(one.worth[0] and len(one.names) > 1 for one in found):
-        require_fitting_sheet(source.book.oversized.values())
+    refuse_oversized_list(source, found)
     unread = source.unread + [(name, _("You chose to skip it.")) for name in skipped]
+    sheets, left_out = read_chosen_sheets(source, found, answers)
+    read_names = {sheet.name for sheet in sheets}
+    sheets[0].unread = unread + left_out
+    sheets[0].spare = {name: first_rows(top.rows) for name, top in tops.items() if name not in read_names}
+    return sheets
+
+
+def refuse_oversized_list(source: Source, found: list[Found]) -> None:
+    """Raise ValidationError for a sheet that is too large to read, unless another sheet clearly holds the list."""
+    if not (source.book and source.book.oversized):
+        return
+    has_readable_list = any(one.has_required_columns and len(one.names) > 1 for one in found)
+    if not has_readable_list:
+        require_fitting_sheet(source.book.oversized.values())
+
+
+def read_chosen_sheets(
+    source: Source, found: list[Found], answers: Mapping[str, str]
+) -> tuple[list[Sheet], list[tuple[str, str]]]:
+    """Return the sheets that hold a list, and each other sheet's name with the reason why it was left out.
+
+    Raises ValidationError if all the chosen sheets are empty.
+    """
+    # A sheet whose heading row the user chose is read without a further question.
     taken = chosen(found) | {one.name: False for one in found if one.head_row is not None}
     sheets = []
+    left_out = []
     refusal = nothing()
     for one in found:
         if one.name not in taken:
-            unread.append((one.name, _("Its headings do not match this import.")))
+            left_out.append((one.name, _("Its headings do not match this import.")))
             continue
         try:
             table = table_of(source.grid(one.name), one.columns, one.head_row)
             table.to_skip = rows_to_skip(table, answers.get(skip_key(one.name), ""))
-            sheets.append(Sheet(one.kind.name, one.name, table, taken[one.name]))
-            del tops[one.name]
+            sheets.append(Sheet(one.kind.name, one.name, table, is_doubtful=taken[one.name]))
         except ValidationError as error:
             if error.code != "empty":
                 raise
             refusal = error  # such as a sheet of the blank file that nobody filled
-            unread.append((one.name, error.messages[0]))
+            left_out.append((one.name, error.messages[0]))
     if not sheets:
         raise refusal
-    sheets[0].unread = unread
-    sheets[0].spare = {name: first_rows(top.rows) for name, top in tops.items()}
-    return sheets
+    return sheets, left_out
 
 
 def best_kind(name: str, top: Grid, known: list[tuple[Kind, Columns]], answers: Mapping[str, str]) -> Found:
@@ -250,16 +279,38 @@ def chosen(found: list[Found]) -> dict[str, bool]:
     """By name, the sheets to read and whether each is doubtful: the best of each subject, and those like it."""
     if not found:
         raise nothing()
-    ranked = sorted(found, key=lambda one: (one.worth, len(one.heads)), reverse=True)
-    best = {one.kind.about: one for one in reversed(ranked) if one.worth[0]} or {ranked[0].kind.about: ranked[0]}
-    taken = {}
+    main_sheets = find_main_sheets(found)
+    is_doubtful = {}
     for one in found:
-        main = best.get(one.kind.about)
-        if main and (one is main or (one.worth[0] == main.worth[0] and one.names and one.means_the_same(main))):
-            taken[one.name] = False
-        elif main and one.worth[0] and one.competes_with(main):
-            taken[one.name] = True
-    read = [one for one in found if one.name in taken]
-    # One shared field does not make two sheets alike: their headings must agree too.
-    shapes = {(one.kind.name, *(one.heads if len(one.names) == 1 else ())) for one in read if one.worth[0]}
-    return taken | {one.name: True for one in read if len(shapes) > 1 and one.is_vague}
+        main = main_sheets.get(one.kind.about)
+        if main is None:
+            continue
+        if one is main or one.is_twin_of(main):
+            is_doubtful[one.name] = False
+        elif one.has_required_columns and one.competes_with(main):
+            is_doubtful[one.name] = True
+    to_read = [one for one in found if one.name in is_doubtful]
+    return is_doubtful | dict.fromkeys(find_vague_sheets(to_read), True)
+
+
+def find_main_sheets(found: list[Found]) -> dict[str, Found]:
+    """Return the best sheet of each subject. If no sheet has its required columns, return only the closest one."""
+    ranked = sorted(found, key=lambda one: (one.worth, len(one.heads)), reverse=True)
+    by_subject: dict[str, Found] = {}
+    for one in ranked:
+        if one.has_required_columns:
+            by_subject.setdefault(one.kind.about, one)
+    return by_subject or {ranked[0].kind.about: ranked[0]}
+
+
+def find_vague_sheets(sheets: list[Found]) -> list[str]:
+    """Return the names of the sheets that could list something else. None is suspected if all have the same shape."""
+    shapes = set()
+    for one in sheets:
+        if one.has_required_columns:
+            # One shared field does not make two sheets alike: their headings must agree too.
+            heads = one.heads if len(one.names) == 1 else []
+            shapes.add((one.kind.name, *heads))
+    if len(shapes) < 2:
+        return []
+    return [one.name for one in sheets if one.is_vague]
