@@ -39,6 +39,10 @@ def year_of(account: Account) -> int:
     return int(account.subject.schedule.year)
 
 
+def filter_by_years(accounts: list[Account], years: list[int]) -> list[Account]:
+    return [account for account in accounts if year_of(account) in years]
+
+
 def listed(years: list[int]) -> str:
     return _(", ").join(map(localised, years))
 
@@ -115,32 +119,49 @@ class Debts:
     def total(self, accounts: list[Account]) -> int:
         return sum(self.left[account.subject] for account in accounts)
 
+    def filter_unpaid(self, accounts: list[Account]) -> list[Account]:
+        return [account for account in accounts if self.left[account.subject]]
+
     def other_purpose(self, transfer: Transfer, statement: Statement) -> list[Account] | None:
         """None for dues. If it could be something else, the course fees that the user chose; empty to skip it."""
-        line = transfer.line
         amount = transfer.entry.amount
-        text = statement.description(line)
-        key = search_key(text)
-        own_name = match_key(transfer.payer.name)
-        is_dues = DUES.search(key) or line.has("year") or DUES.search(search_key(statement.head))
-        above = "" if DUES.search(key) else search_key(" ".join([statement.head, *statement.texts_above(line)]))
-        names_other = any(match_key(word) not in own_name for word in NAMES_COURSE.findall(f"{key} {above}"))
-        unpaid = [account for account in self.courses[transfer.payer] if self.left[account.subject]]
-        fees = [self.left[account.subject] for account in unpaid]
-        equals_fees = amount == sum(fees) or any(amount % fee == 0 and amount <= fee * fees.count(fee) for fee in fees)
-        fits_only_fees = self.total(self.dues[transfer.payer]) < amount <= sum(fees)
-        if not names_other and (is_dues or not (equals_fees or fits_only_fees)):
+        description = statement.description(transfer.line)
+        key = search_key(description)
+        if is_described_as_course(transfer, statement, key):
+            return self.ask_purpose(transfer, description)
+        is_described_as_dues = DUES.search(key) or transfer.line.has("year") or DUES.search(search_key(statement.head))
+        if is_described_as_dues:
             return None
-        offered = self.course_choices(unpaid or self.courses[transfer.payer], amount) if self.sees_courses else {}
-        choices = {IMPORT: _("Dues"), **{pk: one[0] for pk, one in offered.items()}, SKIP: _("Not dues: skip it")}
-        hint = _("This could be a course fee or another payment. What is it for?")
-        day = transfer.entry.paid_on
-        are_old = all(day - (account.subject.course.starts_on or day) > LONG_AGO for account in unpaid)
-        proposed = IMPORT if are_old and not (names_other or fits_only_fees) else ""
-        answer = line.decide("purpose", str(transfer), choices, f"{hint} {text[:200]}".strip(), proposed=proposed)
+        unpaid_courses = self.filter_unpaid(self.courses[transfer.payer])
+        fees = [self.left[account.subject] for account in unpaid_courses]
+        fits_only_fees = self.total(self.dues[transfer.payer]) < amount <= sum(fees)
+        if fits_only_fees:
+            return self.ask_purpose(transfer, description)
+        if is_sum_of_fees(amount, fees):
+            are_old = all(is_old_course(account, transfer.entry.paid_on) for account in unpaid_courses)
+            return self.ask_purpose(transfer, description, proposed=IMPORT if are_old else "")
+        return None
+
+    def ask_purpose(self, transfer: Transfer, description: str, *, proposed: str = "") -> list[Account] | None:
+        """Return the course fees that the user chose, None for dues, or an empty list if skipped or unanswered."""
+        line = transfer.line
+        offered = {}
+        if self.sees_courses:
+            courses = self.courses[transfer.payer]
+            offered = self.course_choices(self.filter_unpaid(courses) or courses, transfer.entry.amount)
+        labels = {key: label for key, (label, _accounts) in offered.items()}
+        choices = {IMPORT: _("Dues"), **labels, SKIP: _("Not dues: skip it")}
+        question = _("This could be a course fee or another payment. What is it for?")
+        hint = f"{question} {description[:200]}".strip()
+        answer = line.decide("purpose", str(transfer), choices, hint, proposed=proposed)
+        if answer == IMPORT:
+            return None
+        if answer in offered:
+            _label, accounts = offered[answer]
+            return accounts
         if answer == SKIP:
             line.skip(_("You chose to skip it."))
-        return None if answer == IMPORT else offered[answer][1] if answer in offered else []
+        return []
 
     def course_choices(self, unpaid: list[Account], amount: int) -> dict[str, tuple[str, list[Account]]]:
         text = _("Course fee: %(learner)s, %(course)s")
@@ -154,25 +175,48 @@ class Debts:
 
     def dues_for(self, transfer: Transfer, statement: Statement) -> list[Account]:
         """The accounts in the order in which they are paid."""
-        entry = transfer.entry
-        accounts = self.dues[transfer.payer]
-        if transfer.years and not set(transfer.years) & set(map(year_of, accounts)):
+        amount = transfer.entry.amount
+        if transfer.years and not filter_by_years(self.dues[transfer.payer], transfer.years):
             raise ValidationError(
                 {"year": _("This member has no dues for %(year)s.") % {"year": listed(transfer.years)}}
             )
-        unpaid = [account for account in accounts if self.left[account.subject]]
-        begun = [one for one in unpaid if earliest_payment_day(one.subject) <= entry.paid_on]
-        unpaid = begun if begun and not transfer.years else unpaid
-        if entry.amount > self.total(unpaid):
-            named = [account for account in accounts if year_of(account) in transfer.years]
-            current = [one for one in accounts if one.subject.schedule.starts_on <= entry.paid_on]
-            return named or unpaid or (current or accounts)[-1:]
+        unpaid = self.find_payable_dues(transfer)
+        if amount > self.total(unpaid):
+            return self.choose_overpaid_dues(transfer, unpaid)
         years = transfer.years or self.years_of_receipt(transfer) or years_of_title(statement, unpaid)
-        named = [account for account in unpaid if not years or year_of(account) in years]
-        if entry.amount > self.total(named) and not self.may_overflow(transfer, years, self.total(named)):
+        preferred = filter_by_years(unpaid, years) if years else unpaid
+        balance = self.total(preferred)
+        if amount > balance and not self.may_overflow(transfer, years, balance):
             return []
-        equal = [account for account in named if self.left[account.subject] == entry.amount]
-        return equal if len(equal) == 1 else named + [account for account in unpaid if account not in named]
+        return self.order_dues(amount, preferred, unpaid)
+
+    def find_payable_dues(self, transfer: Transfer) -> list[Account]:
+        """Return the payer's unpaid dues, without the years that were too far ahead to be paid on the transfer's day.
+
+        Those years stay if the transfer names any year, or if nothing else is unpaid.
+        """
+        unpaid = self.filter_unpaid(self.dues[transfer.payer])
+        if transfer.years:
+            return unpaid
+        payable = [account for account in unpaid if earliest_payment_day(account.subject) <= transfer.entry.paid_on]
+        return payable or unpaid
+
+    def choose_overpaid_dues(self, transfer: Transfer, unpaid: list[Account]) -> list[Account]:
+        """Return the accounts for a transfer above the debt: the named years, else the unpaid ones, else the latest."""
+        accounts = self.dues[transfer.payer]
+        if named := filter_by_years(accounts, transfer.years):
+            return named
+        if unpaid:
+            return unpaid
+        begun = [account for account in accounts if account.subject.schedule.starts_on <= transfer.entry.paid_on]
+        return (begun or accounts)[-1:]
+
+    def order_dues(self, amount: int, preferred: list[Account], unpaid: list[Account]) -> list[Account]:
+        """Put the preferred debts before the other unpaid ones. If just one of them equals the amount, pay only it."""
+        equal = [account for account in preferred if self.left[account.subject] == amount]
+        if len(equal) == 1:
+            return equal
+        return preferred + [account for account in unpaid if account not in preferred]
 
     def years_of_receipt(self, transfer: Transfer) -> list[int]:
         """The member may have said which year it is for, in a receipt that awaits confirmation."""
@@ -189,6 +233,29 @@ class Debts:
             keep=_("Use the rest for other years, oldest first"),
             for_all=_("All payments above their year’s balance that you leave unanswered"),
         )
+
+
+def is_described_as_course(transfer: Transfer, statement: Statement, description_key: str) -> bool:
+    """Whether a row's description mentions a course. The headings above count too, unless the row mentions dues."""
+    headings = ""
+    if not DUES.search(description_key):
+        headings = search_key(" ".join([statement.head, *statement.texts_above(transfer.line)]))
+    course_words = NAMES_COURSE.findall(f"{description_key} {headings}")
+    # A bank's description repeats the payer's name, which may itself contain such a word.
+    payer_name = match_key(transfer.payer.name)
+    return any(match_key(word) not in payer_name for word in course_words)
+
+
+def is_sum_of_fees(amount: int, fees: list[int]) -> bool:
+    """Whether the amount pays exactly all the fees, one of them, or several equal ones."""
+    if amount == sum(fees):
+        return True
+    return any(amount % fee == 0 and amount <= fee * fees.count(fee) for fee in fees)
+
+
+def is_old_course(account: Account, paid_on: dt.date) -> bool:
+    starts_on = account.subject.course.starts_on
+    return starts_on is not None and paid_on - starts_on > LONG_AGO
 
 
 def years_of_title(statement: Statement, unpaid: list[Account]) -> list[int]:

@@ -2,6 +2,7 @@
 
 import re
 from collections import defaultdict
+from collections.abc import Collection
 from dataclasses import dataclass
 from difflib import get_close_matches
 
@@ -46,6 +47,35 @@ def name_key(text: str) -> str:
 def telling_part(text: str) -> str:
     """A key without numbers and the words that any transfer has."""
     return "".join(word for word in words_of(text) if word.isalpha() and word not in BANK_WORDS)
+
+
+def find_payer_name(payer_cell: str, row_text: str) -> str:
+    """Return the payer's cell if it holds a name or number, else the name after a label such as “from”, else ''."""
+    is_number = plain(payer_cell).lstrip("0").isdecimal()
+    if is_number or telling_part(payer_cell):
+        return payer_cell
+    # In «به حساب … به نام …», the name is the recipient's.
+    labelled = NAMED.search(RECIPIENT.sub(" ", row_text))
+    if labelled and telling_part(labelled["name"]):
+        return labelled["name"].strip()
+    return ""
+
+
+def drop_words_with_digits(text: str) -> str:
+    return " ".join(word for word in text.split() if not re.search(r"\d", word))
+
+
+def append_mentions(text: str, mentions: Collection[str]) -> str:
+    """Add the names and identifiers that a text lacks, so that rows of different members do not share a question."""
+    key = match_key(text)
+    missing = [mention for mention in mentions if match_key(mention) not in key]
+    return " · ".join(filter(None, [text, *missing]))
+
+
+def has_partial_match(payer_name: str, mentions: Collection[str]) -> bool:
+    """Whether a known name is only a part of the payer's name, so that the payer may be somebody else."""
+    whole = telling_part(payer_name)
+    return any(part and part != whole and part in whole for part in map(telling_part, mentions))
 
 
 @dataclass(frozen=True)
@@ -121,23 +151,14 @@ class Payers:
 
     def clue(self, said: str, description: str) -> Clue:
         text = BANK_NAME.sub(" ", f"{said} · {description}")
-        found = self.mentioned(text)
-        labelled = NAMED.search(RECIPIENT.sub(" ", text))
-        firms = {firm for named in found.values() for firm in named}
-        name = said if telling_part(said) or plain(said).lstrip("0").isdecimal() else ""
-        if not name and labelled and telling_part(labelled["name"]):
-            name = labelled["name"].strip()
-        if not name:
-            codes = [code for code in found if code.isdecimal()]
-            rest = " ".join(word for word in description.split() if not re.search(r"\d", word))
-            lost = [one for one in found if match_key(one) not in match_key(rest)]
-            name = " · ".join(filter(None, [rest, *lost])) if found else ""
-            return Clue(name, telling_part(text) + "".join(codes), firms, is_strong=True)
-        own = telling_part(name)
-        key = match_key(name)
-        is_part_of_name = any((part := telling_part(one)) and part != own and part in own for one in found)
-        name = " · ".join([name, *(one for one in found if match_key(one) not in key)])
-        return Clue(name, match_key(name), firms, is_strong=not is_part_of_name)
+        mentions = self.mentioned(text)
+        firms = {firm for named in mentions.values() for firm in named}
+        if payer_name := find_payer_name(said, text):
+            name = append_mentions(payer_name, mentions)
+            return Clue(name, match_key(name), firms, is_strong=not has_partial_match(payer_name, mentions))
+        name = append_mentions(drop_words_with_digits(description), mentions) if mentions else ""
+        codes = [mention for mention in mentions if mention.isdecimal()]
+        return Clue(name, telling_part(text) + "".join(codes), firms, is_strong=True)
 
     def mentioned(self, text: str) -> dict[str, set[Firm]]:
         """The names of members and their people, and the identifiers, in a text. The longest name wins."""
