@@ -96,27 +96,47 @@ class Commitments:
     def of(
         self, line: Line, day: dt.date | None, named_year: int | None = None, *, is_from_bank: bool = False
     ) -> Funding | None:
-        said, number, payer = (line.text(name) for name in ("funding", "plan_number", "institution"))
-        title = line.text("plan_title") or line.group
+        reference = line.text("funding")
+        plan_number = line.text("plan_number")
+        payer = line.text("institution")
+        plan_title = line.text("plan_title") or line.group
         year = year_said(line) or named_year
-        if not (said or number or title):
+        if not (reference or plan_number or plan_title):
             if is_from_bank:
                 return self.suggested(line, year)
             line.refuse("funding", _("Identify the budget line being paid by giving its plan and institution."))
             return None
-        fitting = (self.by_natural_key.get(plain(said)) if FUNDING_KEY.fullmatch(plain(said)) else None) or []
-        fitting = fitting or self.by_title.get(head_key(said), [])
-        if not fitting:
-            names_plan = not (number or plain(said).isdecimal())  # the number of a commitment is not that of its plan
-            plans = self.plans.find(number, title or (said if names_plan else ""), year, day)
-            fitting = [funding for plan in plans for funding in self.by_plan[plan.pk]]
-        if payer:
-            key = self.institutions.words_for(payer).get(head_key(payer))
-            fitting = [funding for funding in fitting if funding.institution.key == key]
+        fitting = self.find_by_reference(reference) or self.find_by_plan(reference, plan_number, plan_title, year, day)
+        fitting = self.filter_by_payer(fitting, payer)
         if len(fitting) == 1:
             return fitting[0]
-        text = reference_text(said, number, title, payer, year=localised(year or (year_of(day) if day else "")))
+        if day and not year:
+            year = year_of(day)
+        text = reference_text(reference, plan_number, plan_title, payer, year=localised(year or ""))
         return self.ask(line, text, fitting)
+
+    def find_by_reference(self, reference: str) -> list[Funding]:
+        """Find commitments by their key in the portal's exports, or by their title in its blank file."""
+        key = plain(reference)
+        if FUNDING_KEY.fullmatch(key) and key in self.by_natural_key:
+            return self.by_natural_key[key]
+        return self.by_title.get(head_key(reference), [])
+
+    def find_by_plan(
+        self, reference: str, plan_number: str, plan_title: str, year: int | None, day: dt.date | None
+    ) -> list[Funding]:
+        """Find the commitments of a row's plan. Without a plan number or title, ``reference`` may name the plan."""
+        is_bare_number = plain(reference).isdecimal()  # the number of a commitment is not that of its plan
+        if not (plan_number or plan_title or is_bare_number):
+            plan_title = reference
+        plans = self.plans.find(plan_number, plan_title, year, day)
+        return [funding for plan in plans for funding in self.by_plan[plan.pk]]
+
+    def filter_by_payer(self, fundings: list[Funding], payer: str) -> list[Funding]:
+        if not payer:
+            return fundings
+        key = self.institutions.words_for(payer).get(head_key(payer))
+        return [funding for funding in fundings if funding.institution.key == key]
 
     def suggested(self, line: Line, year: int | None) -> Funding | None:
         """A bank's row has no column for the plan, but may mention the plan or the institution."""

@@ -89,22 +89,38 @@ class Indicators:
                 self.by_name[head_key(name)].add(row)
 
     def of(self, line: Line, day: dt.date | None) -> Indicator | None:
-        said, number, title = (line.text(name) for name in ("indicator", "plan_number", "plan_title"))
-        if not said:
+        reference = line.text("indicator")
+        plan_number = line.text("plan_number")
+        plan_title = line.text("plan_title")
+        if not reference:
             line.refuse("indicator", _("Specify which indicator this figure belongs to."))
             return None
-        year = year_said(line) or (year_of(day) if day else None)
-        title = title or (line.group if self.plans.find("", line.group, None, None) else "")
-        fitting = self.by_natural_key.get(plain(said)) or self.by_name.get(head_key(said), set())
-        if number or title:
-            plans = self.plans.find(number, title, year_said(line), None)
-            fitting = {row for row in fitting or self.by_number.get(plain(said), set()) if row.plan in plans}
-        fitting = {row for row in fitting if row.plan.year.year == year} or fitting  # else its day is refused
+        year = year_said(line)
+        if day and not year:
+            year = year_of(day)
+        if not plan_title and self.plans.find("", line.group, None, None):
+            plan_title = line.group
+        candidates = self.find_candidates(line, reference, plan_number, plan_title)
+        # An indicator of another year still matches, and the reading is then refused for its date.
+        fitting = {row for row in candidates if row.plan.year.year == year} or candidates
         if len(fitting) == 1:
             return next(iter(fitting))
+        text = reference_text(plan_number, plan_title, reference, year=localised(year or ""))
+        return self.ask_for_indicator(line, text, fitting)
+
+    def find_candidates(self, line: Line, reference: str, plan_number: str, plan_title: str) -> set[Indicator]:
+        """Find indicators by key or name. If the row names a plan, look only there, and by number too."""
+        candidates = self.by_natural_key.get(plain(reference)) or self.by_name.get(head_key(reference), set())
+        if not (plan_number or plan_title):
+            return candidates
+        plans = self.plans.find(plan_number, plan_title, year_said(line), None)
+        candidates = candidates or self.by_number.get(plain(reference), set())
+        return {row for row in candidates if row.plan in plans}
+
+    def ask_for_indicator(self, line: Line, text: str, fitting: set[Indicator]) -> Indicator | None:
+        """Offer every indicator, the fitting ones first. Return None until the user chooses one."""
         first = [key for key, row in self.by_key.items() if row in fitting]
         choices = {key: self.titles[key] for key in (*first, *self.by_key)}
-        text = reference_text(number, title, said, year=localised(year or ""))
         return self.by_key.get(line.known("indicator", text, {}, choices.items(), _("skip these rows")))
 
 

@@ -94,22 +94,42 @@ def is_total(line: Line) -> bool:
 def plan_row(line: Line, outline: Outline, above: PlanRow | None, original: PlanRow | None = None) -> PlanRow | None:
     """None, with a refusal or question, for a row that belongs to no plan. A year holds until another is named."""
     earlier = original or above
-    year = year_said(line) or (earlier.year if earlier else None)
+    year = year_said(line)
+    if earlier and not year:
+        year = earlier.year
+    return read_stated_plan(line, outline, year) or inherit_plan(line, above, original, year)
+
+
+def read_stated_plan(line: Line, outline: Outline, year: int | None) -> PlanRow | None:
+    """Read a row that is a plan or names its plan. Return None for any other row."""
     activity = line.text("activity")
     number, title = named(line.text("plan_number"), line.text("plan_title"))
-    label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
     if line.sheet.kind == "outline" and not line.has("activity_number"):
         return PlanRow(line, number, activity, year, is_plan=True)
+    # A sheet without a column of plans may have «برنامه ۳: بازار مشترک» among its activities.
+    label = None if "plan_title" in line.cells else LABEL.fullmatch(activity)
     if label or line.row in outline.plans:
         own_number, title = named("", label["name"] if label else activity)
         return PlanRow(line, own_number or outline.plans.get(line.row), title, year, is_plan=True)
     if number is not None or title:
         return PlanRow(line, number, title, year, is_plan=not activity and line.has("plan_title"))
-    if line.group and not (above and above.line.group == line.group):
+    return None
+
+
+def inherit_plan(line: Line, above: PlanRow | None, original: PlanRow | None, year: int | None) -> PlanRow | None:
+    """Give a row the plan of the group that it starts, or else that of the row above.
+
+    ``original`` is how the same row reads if the user skips no rows.
+    """
+    continues_group = above is not None and above.line.group == line.group
+    if line.group and not continues_group:
         return PlanRow(line, *named("", line.group), year)
+    earlier = original or above
+    if earlier is None:
+        return row_without_plan(line, year)
     if above and original and above.plan != original.plan:
         earlier = asked_plan(line, original, above)
-    return PlanRow(line, *earlier.plan, year) if earlier else row_without_plan(line, year)
+    return PlanRow(line, *earlier.plan, year)
 
 
 def asked_plan(line: Line, original: PlanRow, above: PlanRow) -> PlanRow:

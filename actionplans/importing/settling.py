@@ -11,47 +11,71 @@ from actionplans.domain.defaults import fill_blanks
 from actionplans.domain.shares import FULL, filled, of_whole, rounded, sum_of
 from actionplans.importing.columns import MONTH_COLUMNS
 from actionplans.importing.plans import ReadPlan
+from actionplans.models import Activity
 from council.models import ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, years_later
+from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Checked
 
 
 # Weights ----------------------------------------------------------------------
 def settle_weights(plans: list[ReadPlan], checked: Checked, bare: Collection[str]) -> None:
     """``bare``: the columns whose numbers may be parts of one, because no cell says that it is a percent."""
-    rows: list[Any] = [activity for plan in plans for _line, activity in plan.activities]
-    sums = [sum_of([activity.weight for _line, activity in plan.activities]) for plan in plans]
-    if "weight" in bare and are_fractions([activity.weight for activity in rows], [*sums, sum_of(sums)], checked):
-        for activity in rows:
-            activity.weight = activity.weight and activity.weight * 100
-    own = [plan.weight for plan in plans]
-    if "plan_weight" in bare and are_fractions(own, [sum_of(own)], checked):
-        for plan in plans:
-            plan.weight = plan.weight and plan.weight * 100
+    if "weight" in bare:
+        convert_activity_fractions(plans, checked)
+    if "plan_weight" in bare:
+        convert_plan_fractions(plans, checked)
     settle_plans(plans, checked)
-    alike = 0
+    unweighted = [plan for plan in plans if has_only_unweighted_activities(plan)]
     for plan in plans:
-        activities = [activity for _line, activity in plan.activities]
-        weights = [activity.weight for activity in activities]
-        is_unsaid = bool(activities) and not any(weights)
-        alike += is_unsaid
-        for line, activity in () if is_unsaid else plan.activities:
-            if activity.weight is None:
-                line.warn(_("The activity has no weight, so it gets an equal share of what is left."))
-        typed: Sequence[Decimal | None] = (
-            [None] * len(weights) if is_unsaid else with_blanks(weights, of_a_plan(weights, plan))
-        )
-        for activity, weight, share in zip(activities, typed, filled(typed), strict=True):
-            activity.weight = share
-            activity.is_weight_blank = weight is None
-    if alike:
+        fill_activity_weights(plan)
+    if unweighted:
         text = ngettext(
             "%(count)s plan has no activity weights, so its activities are weighted equally.",
             "%(count)s plans have no activity weights, so their activities are weighted equally.",
-            alike,
+            len(unweighted),
         )
-        checked.notes.append(text % {"count": localised(alike)})
+        checked.notes.append(text % {"count": localised(len(unweighted))})
+
+
+def convert_activity_fractions(plans: list[ReadPlan], checked: Checked) -> None:
+    """Turn 0.25 into 25 if the activity weights add up to one, within a plan or over the whole file."""
+    activities = [activity for plan in plans for _line, activity in plan.activities]
+    sums = [sum_of([activity.weight for _line, activity in plan.activities]) for plan in plans]
+    if are_fractions([activity.weight for activity in activities], [*sums, sum_of(sums)], checked):
+        for activity in activities:
+            if activity.weight:
+                activity.weight *= 100
+
+
+def convert_plan_fractions(plans: list[ReadPlan], checked: Checked) -> None:
+    """Turn 0.25 into 25 if the plan weights add up to one."""
+    weights = [plan.weight for plan in plans]
+    if are_fractions(weights, [sum_of(weights)], checked):
+        for plan in plans:
+            if plan.weight:
+                plan.weight *= 100
+
+
+def has_only_unweighted_activities(plan: ReadPlan) -> bool:
+    return bool(plan.activities) and not any(activity.weight for _line, activity in plan.activities)
+
+
+def fill_activity_weights(plan: ReadPlan) -> None:
+    """Give each activity its share of the plan. Those without a weight share equally what the others leave."""
+    weights = [activity.weight for _line, activity in plan.activities]
+    typed: Sequence[Decimal | None]
+    if has_only_unweighted_activities(plan):
+        typed = [None] * len(weights)  # zeros count as blanks here
+    else:
+        for line, activity in plan.activities:
+            if activity.weight is None:
+                line.warn(_("The activity has no weight, so it gets an equal share of what is left."))
+        typed = with_blanks(weights, of_a_plan(weights, plan))
+    for (_line, activity), weight, share in zip(plan.activities, typed, filled(typed), strict=True):
+        activity.weight = share
+        activity.is_weight_blank = weight is None
 
 
 def are_fractions(weights: list[Decimal | None], sums: list[Decimal], checked: Checked) -> bool:
@@ -118,32 +142,53 @@ def settle_days(plans: list[ReadPlan], year: ProgramYear, checked: Checked, from
         checked.notes.append(
             _("The dates in the file are in %(old)s. They are moved to the same dates in %(new)s.") % years
         )
-    undated = [line for line, one in activities if not one.start and not one.finish]
-    for line in (line for line in undated if line.cells.keys() & MONTH_COLUMNS.keys()):
-        line.warn(_("No month is marked. Cell colours are not read: type a mark, such as *, under each month of work."))
+    undated = [line for line, activity in activities if not activity.start and not activity.finish]
+    for line in undated:
+        warn_of_unmarked_months(line)
     for line, activity in activities:
-        start, finish = (day and years_later(day, year.year - from_year) for day in (activity.start, activity.finish))
-        if activity.profile == activity.Profile.MILESTONE and finish and not start:
-            start = finish
-        if start and not finish:
-            line.warn(_("The activity has no finish date, so it will run until the end of the year."))
-        elif finish and not start:
-            line.warn(_("The activity has no start date, so it will start when the plan is approved."))
-        activity.start, activity.finish = start, finish
-        fill_blanks(activity, year)
+        shift_dates(activity, years=year.year - from_year)
+        fill_missing_dates(line, activity, year)
         if cut(activity, year):
-            text = _("“%(activity)s” extends beyond the year, so it is shortened to run from %(start)s to %(finish)s.")
-            days = {"start": format_day(activity.start), "finish": format_day(activity.finish)}
-            line.warn(text % {"activity": activity.title, **days})
-            if line.has("amount"):
-                line.warn(_("The budget is imported in full, although part of the work is in another year."))
-    if unsaid := len(undated):
+            warn_of_shortening(line, activity)
+    if undated:
         text = ngettext(
             "%(count)s activity has no dates, so it will run from its approval to the end of the year.",
             "%(count)s activities have no dates, so they will run from their approval to the end of the year.",
-            unsaid,
+            len(undated),
         )
-        checked.notes.append(text % {"count": localised(unsaid)})
+        checked.notes.append(text % {"count": localised(len(undated))})
+
+
+def warn_of_unmarked_months(line: Line) -> None:
+    """Warn if an undated row is part of a Gantt chart, whose months may be coloured instead of marked."""
+    if line.cells.keys() & MONTH_COLUMNS.keys():
+        line.warn(_("No month is marked. Cell colours are not read: type a mark, such as *, under each month of work."))
+
+
+def shift_dates(activity: Activity, *, years: int) -> None:
+    if activity.start:
+        activity.start = years_later(activity.start, years)
+    if activity.finish:
+        activity.finish = years_later(activity.finish, years)
+
+
+def fill_missing_dates(line: Line, activity: Activity, year: ProgramYear) -> None:
+    if activity.start and not activity.finish:
+        line.warn(_("The activity has no finish date, so it will run until the end of the year."))
+    elif activity.finish and not activity.start:
+        if activity.profile == activity.Profile.MILESTONE:
+            activity.start = activity.finish
+        else:
+            line.warn(_("The activity has no start date, so it will start when the plan is approved."))
+    fill_blanks(activity, year)
+
+
+def warn_of_shortening(line: Line, activity: Activity) -> None:
+    text = _("“%(activity)s” extends beyond the year, so it is shortened to run from %(start)s to %(finish)s.")
+    days = {"start": format_day(activity.start), "finish": format_day(activity.finish)}
+    line.warn(text % {"activity": activity.title, **days})
+    if line.has("amount"):
+        line.warn(_("The budget is imported in full, although part of the work is in another year."))
 
 
 def cut(activity: Any, year: ProgramYear) -> bool:
