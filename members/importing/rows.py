@@ -119,31 +119,52 @@ def read_row(
 ) -> Row:
     """Each cell as its column reads it. A sheet of names without any mobile number lists firms, not producers."""
     row = Row(number, sheet=sheet)
-    for name, cell in cells.items():
-        if name in GIVEN_ONLY or name == PAGE.name or (name in CONTACTS and not says_nothing(cell)):
-            continue
-        try:
-            value = None if says_nothing(cell) else columns.kinds[name].read(cell)
-        except ValidationError as refusal:
-            row.bad.add(name)
-            refuse(row, name, refusal)
-            continue
-        row.left_out += [] if value is None else columns.kinds[name].left_out(cell)
-        if value in (None, "", []):
-            row.blank.add(name)
-        else:
-            row.values[name] = value
+    read_values(row, cells, columns, refuse)
     lists_people = "contact_phone" in cells and (has_mobiles or "name" not in cells)
     row.may_be_producer = lists_people and not row.describes_firm and columns.allows_producers
     read_contacts(row, cells, columns)
     row.is_number = isinstance(cells.get("licence_number"), float)
-    code, page = (cell if isinstance(cell, str) else "" for cell in map(cells.get, ("tracking_code", PAGE.name)))
-    row.code = code.strip().upper()
-    row.page = page.strip("/ ").rpartition("/")[2]
-    if row.legal_kind == Kind.PRODUCER and not (row.name or row.code or row.page) and "contact_person" in row.values:
+    read_export_identifiers(row, cells)
+    is_unnamed = not (row.name or row.code or row.page)
+    if row.legal_kind == Kind.PRODUCER and is_unnamed and "contact_person" in row.values:
+        # A producer is a person, so a list of producers may have no name but the person's.
         row.values["name"] = row.values.pop("contact_person")
         row.blank.discard("name")
     return row
+
+
+def read_values(row: Row, cells: dict[str, Any], columns: FirmColumns, refuse: Refuse) -> None:
+    """Sort a row's cells into its ``values``, ``blank`` and ``bad``."""
+    for name, cell in cells.items():
+        if name in GIVEN_ONLY or name == PAGE.name:
+            continue
+        if says_nothing(cell):
+            row.blank.add(name)
+            continue
+        if name in CONTACTS:
+            continue  # read later, when the other cells have shown whether the row is a producer
+        try:
+            value = columns.kinds[name].read(cell)
+        except ValidationError as refusal:
+            row.bad.add(name)
+            refuse(row, name, refusal)
+            continue
+        if value is not None:
+            row.left_out += columns.kinds[name].left_out(cell)
+        if value in (None, "", []):
+            row.blank.add(name)
+        else:
+            row.values[name] = value
+
+
+def read_export_identifiers(row: Row, cells: dict[str, Any]) -> None:
+    """Read the tracking code and the slug of the firm's page, by which the portal's own exports identify a firm."""
+    code = cells.get("tracking_code")
+    if isinstance(code, str):
+        row.code = code.strip().upper()
+    page_url = cells.get(PAGE.name)
+    if isinstance(page_url, str):
+        row.page = page_url.strip("/ ").rpartition("/")[2]
 
 
 def read_contacts(row: Row, cells: dict[str, Any], columns: FirmColumns) -> None:

@@ -175,23 +175,30 @@ def look_alike(rows: list[Row]) -> list[tuple[Row, Firm]]:
     """Pairs of a row and the firm that it looks like, by licence without its zeros, name or mobile. One query."""
     if not rows:
         return []
+    firms = fetch_candidate_firms(rows)
+    by_licence = {bare(firm.licence_number): firm for firm in firms if firm.licence_number}
+    by_name = {key: firm for firm in firms for key in name_keys(firm)}
+    by_mobile = {firm.contact_mobile: firm for firm in firms if firm.contact_mobile}
+    pairs = []
+    for row in rows:
+        same_licence = by_licence.get(bare(row.values.get("licence_number")))
+        same_names = [by_name.get(key) for key in names_of(row)]
+        same_mobile = by_mobile.get(row.mobile)
+        if matches := list(filter(None, [same_licence, *same_names, same_mobile])):
+            pairs.append((row, matches[0]))
+    return pairs
+
+
+def fetch_candidate_firms(rows: list[Row]) -> list[Firm]:
+    """Return the firms that share a licence number, a name or a mobile number with any row, newest first."""
     licences = {bare(row.values.get("licence_number")) for row in rows} - {""}
+    # A spreadsheet drops the leading zeros of a licence that was typed as a number.
     padded = {"0" * zeros + licence for licence in licences for zeros in range(MOST_ZEROS + 1)}
     names = {key for row in rows for key in names_of(row)}
     mobiles = {one for row in rows if row.mobile for one in spellings(row.mobile)}
     same = Q(match_key__in=names) | Q(match_key_en__in=names) | Q(licence_number__in=padded)
     found = Firm.objects.exclude(state__in=GONE).filter(same | Q(contact_phone__in=mobiles))
-    firms = [firm for firm in full(found.order_by("-pk")) if not is_undone(firm)]
-    by_licence = {bare(firm.licence_number): firm for firm in firms if firm.licence_number}
-    by_name = {key: firm for firm in firms for key in name_keys(firm)}
-    by_mobile = {firm.contact_mobile: firm for firm in firms if firm.contact_mobile}
-
-    def most_alike(row: Row) -> Firm | None:
-        named = [by_name.get(key) for key in names_of(row)]
-        candidates = [by_licence.get(bare(row.values.get("licence_number"))), *named, by_mobile.get(row.mobile)]
-        return next(filter(None, candidates), None)
-
-    return [(row, firm) for row in rows if (firm := most_alike(row))]
+    return [firm for firm in full(found.order_by("-pk")) if not is_undone(firm)]
 
 
 def names_of(row: Row) -> list[str]:
