@@ -174,7 +174,7 @@ def open_next_year(clerk):
     add_plan(clerk, "Online shop")
     assert clerk.text.count("If adopted: 25") == 4
     clerk.press("Propose to the council")
-    clerk.press("Propose", new_meeting())
+    clerk.press("Propose", new_meeting(), may_warn=True)
     assert "“2. Defects” still starts at 12, although 15 was reported" in clerk.text
     assert "Orders" not in clerk.text
     clerk.press("Propose them anyway")

@@ -126,13 +126,13 @@ class Page:
         assert form, f"{self.url} ({self.status}) has no form with {field or action or button}: {self.text[:300]}"
         return form
 
-    def accepted(self):
-        """This page, unless it reports a refusal."""
+    def accepted(self, *, may_warn=False):
+        """This page, unless it reports a refusal. ``may_warn``: the step expects a warning that it then overrides."""
         if self.status >= 400 or self.errors:
             raise RefusedError("; ".join(self.errors) or f"{self.status} {self.text[:200]}")
         # An error of the whole form appears only in the summary, and some admin pages send it with status 200.
         summary = self.tree.xpath("//*[@id='errors']")
-        if summary and not self.was_redirected:
+        if summary and not self.was_redirected and not may_warn:
             raise RefusedError(words_of(summary[0]))
         return self
 

@@ -35,7 +35,7 @@ class Person(Browser):
         return Person(User.objects.get(email=email))
 
 
-def press(page, label, values=None):
+def press(page, label, values=None, *, may_warn=False):
     """Fill in a form and press its button; a refusal fails the test. Labels and field names may have wildcards."""
     found = page.tree.xpath("//button[not(@disabled or @type='button')] | //input[@type='submit']")
     buttons = {words_of(one) or one.get("value", ""): one for one in reversed(found)}
@@ -48,7 +48,7 @@ def press(page, label, values=None):
     for pattern, value in (values or {}).items():
         assert fnmatch.filter(form.names, pattern), f"{page.url} has no {pattern}, only {sorted(form.names)}"
         typed |= dict.fromkeys(fnmatch.filter(form.names, pattern), value)
-    return form.submit(typed).accepted()
+    return form.submit(typed).accepted(may_warn=may_warn)
 
 
 class Clerk:
@@ -69,5 +69,5 @@ class Clerk:
             assert href, f"{self.page.url} has no link “{label}”, only {[words_of(link) for link in found]}"
             self.page = self.page.browser.open(urljoin(self.page.url, href))
 
-    def press(self, label, values=None):
-        self.page = press(self.page, label, values)
+    def press(self, label, values=None, *, may_warn=False):
+        self.page = press(self.page, label, values, may_warn=may_warn)
