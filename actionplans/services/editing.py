@@ -84,7 +84,7 @@ def save_edit(
     plan = lock_unchanged_plan(workspace, by)
 
     if approval:
-        # The draft is already on an agenda, and the drafted motion quotes its title and budget.
+        # The draft is already on an agenda, and the drafted motion may quote its title.
         with redrafting(approval):
             write_at_once(plan, changes, by)
         if changes.adds_pledges:

@@ -142,7 +142,7 @@ def with_rows_moved(
 def _has_enough_changes(
     name: str, snapshot: Snapshot, versions: list[Version], rows_by_cell: dict[str, set[str]]
 ) -> bool:
-    """Whether the table row is new, or each figure that changed since it was published did so for five firms."""
+    """Whether the table row is new, or each figure that changed since publication did so for at least five firms."""
     moves = snapshot.moves or {}
     if name not in moves:
         return True
