@@ -16,10 +16,7 @@ from actionplans.admin.editing.redirects import PLAN_PAGE
 from actionplans.admin.editing.review import ReviewForm
 from actionplans.domain.amendments.change_lines import Describer, Line
 from actionplans.domain.amendments.snapshots import Change
-from actionplans.domain.editing.workspace import (
-    Mode,
-    Workspace,
-)
+from actionplans.domain.editing.workspace import Mode, Workspace
 from actionplans.models import ActionPlan
 from core.admin.pages import framed
 from council.forms.institution_field import hide_unsaved_institutions

@@ -20,9 +20,7 @@ from actionplans.domain.amendments.change_lines import Describer, Line
 from actionplans.domain.amendments.proposal_changes import amendment_lines
 from actionplans.domain.amendments.snapshots import REPLACED
 from actionplans.domain.editing.changes import SortedChanges
-from actionplans.domain.editing.workspace import (
-    Workspace,
-)
+from actionplans.domain.editing.workspace import Workspace
 from actionplans.services.editing import save_edit, save_paper_edit
 from core.forms.errors import refusal_in
 from core.governance import ngettext
