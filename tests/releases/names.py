@@ -43,12 +43,15 @@ def arguments_of(value):
     if not is_dataclass and not inspect.isfunction(inspect.unwrap(value) if inspect.isroutine(value) else value):
         return None
     arguments = []
-    for name, parameter in inspect.signature(value).parameters.items():
+    parameters = inspect.signature(value).parameters
+    for name, parameter in parameters.items():
         if parameter.kind is Parameter.KEYWORD_ONLY and not any(one.startswith("*") for one in arguments):
             arguments.append("*")
         arguments.append(
             PREFIXES.get(parameter.kind, "") + name + ("" if parameter.default is Parameter.empty else "=")
         )
+    if unnamed := sum(one.kind is Parameter.POSITIONAL_ONLY for one in parameters.values()):
+        arguments.insert(unnamed, "/")
     return arguments
 
 
@@ -72,6 +75,8 @@ def missing(name, parts):
 def broken_calls(function, released):
     """Why the shortest or the longest call of the ``released`` arguments, by name or by position, fails today."""
     signature = inspect.signature(function)
+    unnamed = released[: released.index("/")] if "/" in released else []
+    released = [one for one in released if one != "/"]
     first_star = next((place for place, one in enumerate(released) if one.startswith("*")), len(released))
     positional = [one.rstrip("=") for one in released[:first_star]]
     named = [one.rstrip("=") for one in released if not one.startswith("*")]
@@ -79,9 +84,10 @@ def broken_calls(function, released):
     if inspect.isclass(function):  # releases have inserted optional fields, so only their names are stable
         positional = [name for name in positional if name in required]
     faults = set()
-    for args, kwargs in (([], required), ([], named), (positional, named[len(positional) :])):
+    required_unnamed = [name for name in unnamed if name in required]
+    for args, names in ((required_unnamed, required), (unnamed, named), (positional, named)):
         try:
-            signature.bind(*args, **dict.fromkeys(kwargs))
+            signature.bind(*args, **dict.fromkeys(names[len(args) :]))
         except TypeError as error:
             faults.add(str(error))
     today = [name for name, one in signature.parameters.items() if one.kind in POSITIONAL]

@@ -3,6 +3,7 @@
 On PostgreSQL the same database says whether its pages are compiled: nobody has counted its rows, as after any loading.
 """
 
+import datetime as dt
 import hashlib
 
 import pytest
@@ -20,6 +21,8 @@ from council.models import Decision, Seat
 from council.services import adopt_decision, move_meeting
 from council.services.decisions import VOTES
 from filing.models import StateChange
+from members.models import Firm
+from notices.models import Notice
 from tests.releases import stored
 from tests.reports.shown import section
 from tests.support import build
@@ -37,6 +40,7 @@ COMMITS = [
     "e7e6b684",
     "c4d5b7cb",
     "f92ed8ed",
+    "9b8d6ee2",
 ]
 WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb"}  # they added no table or column, and changed no row
 if connection.vendor == "postgresql":
@@ -63,6 +67,8 @@ UNPAID_SHA256 = {
     "report.xlsx": "e498f9b12ef6cafd2b60958e9b34ab2b9b67a675608abd2112a1ecd6f67431fd",
     "report.csv": "ee2c050a35b8f377f21c32100a745f729966cbcc60980c4ba0ef4d926b070d1f",
 }
+# A default office that was set up late in its third year, and entered that year afterwards.
+LATE_OFFICE = "9b8d6ee2", "used"
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -190,6 +196,8 @@ def test_it_opens_whole(release):
         check_running_office(visitor)
     elif (release.commit, STORED[connection.vendor]) == PLANNING_OFFICE:
         check_planning_office(visitor)
+    elif (release.commit, STORED[connection.vendor]) == LATE_OFFICE:
+        check_late_office(visitor)
     else:
         check_sample(visitor)
 
@@ -264,6 +272,23 @@ def check_open_motion(clerk):
     adopt_decision(decision=motion, by=clerk, votes=dict.fromkeys(VOTES) | {"by_consensus": True})
 
     assert sorted(ActionPlan.objects.filter(approved_by=motion).values_list("number", flat=True)) == [6, 8, 9]
+
+
+def check_late_office(visitor):
+    assert len(visitor.met) > 90
+    assert {"/council/meetings/1405-01/minutes.pdf", "/trainings/course-1405-04/"} <= set(visitor.met)
+    check_desks(User.objects.get(email="clerk@cluster.example"), DESKS["admin"])
+    plans = [f"/progress/1405/plans/{number}/" for number in range(1, 10)]
+    assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    drafts = ActionPlan.objects.filter(year__year=1406, state="draft")
+    assert sorted(drafts.values_list("number", flat=True)) == [2, 3, 4, 5, 6]
+    assert "68.9%" in Client().get("/en/progress/1405/?as_of=1405-10-12").text
+    assert "56.7%" in Client().get("/en/progress/1405/plans/4/?as_of=1405-10-12").text
+    assert "majority" in section(Client().get("/en/council/meetings/1405-01/"), "agenda").text
+    assert Firm.objects.filter(state="active").count() == 25
+    assert Firm.objects.get(state="left").left_on == dt.date(2026, 8, 6)
+    assert Notice.objects.get(is_retrospective=True).held_on == dt.date(2026, 11, 11)
+    assert "آرش آموزنده" in Client().get("/certificates/D6AA-F6PP-7PYT-DMKC-CRJB/").text
 
 
 def check_files(address, digests):

@@ -61,6 +61,14 @@ def test_every_call_that_a_release_accepted_must_still_bind(today, faults):
     assert all(words in fault for words, fault in zip(faults, found, strict=True)), found
 
 
+def test_positional_only_arguments_are_passed_by_position():
+    arguments = arguments_of(lambda request, /, title="": 0)
+
+    assert arguments == ["request", "/", "title="]
+    assert broken_calls(lambda page, /, title="": 0, arguments) == []
+    assert broken_calls(lambda request, title="", /: 0, arguments) != []
+
+
 def test_arguments_are_recorded_for_dataclasses_and_cached_functions():
     @dataclass
     class Row:
