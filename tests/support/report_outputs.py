@@ -4,6 +4,7 @@ import datetime as dt
 import gzip
 import json
 import re
+from collections.abc import Sequence
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -12,7 +13,6 @@ from django.template.loader import render_to_string
 from django.utils import translation
 from django.utils.html import strip_tags
 from openpyxl import load_workbook
-from pypdf import PdfReader
 
 from editions.documents.closing.content import Content
 from editions.documents.outputs.listing import listing
@@ -22,11 +22,12 @@ from editions.documents.outputs.word import report_word
 from editions.documents.outputs.workbook import workbook
 from editions.views.public.content import content
 from reports.domain.wording.words import Words
-from tests.support.word_text import Word
+from tests.support.released_files import pdf_text, word_text
 
 Document = dict[str, Any]
 SHA256 = "0" * 64
 ISSUED_ON = dt.date(2025, 4, 5)
+SCHEMA_11_REPORTS = ["office", "office-overdue", "office-closed", "mixed", "mixed-closed", "sample"]
 
 
 def stored_report(commit: str, name: str) -> Any:
@@ -35,9 +36,13 @@ def stored_report(commit: str, name: str) -> Any:
     return json.loads(gzip.decompress(file.read_bytes()))[name]
 
 
-def page(document: Document, _language: str) -> Any:
+def page_markup(document: Document) -> str:
     context = {"frozen": content(document, Words()), "head": {"year": document["year"]["year"]}}
-    markup = render_to_string("editions/content.html", context)
+    return render_to_string("editions/content.html", context)
+
+
+def page(document: Document, _language: str) -> Any:
+    markup = page_markup(document)
     return {"words": strip_tags(markup).split(), "bars": re.findall(r'<svg class="meter.*?</svg>', markup)}
 
 
@@ -47,12 +52,11 @@ def blocks(document: Document, language: str) -> Any:
 
 
 def pdf(document: Document, language: str) -> Any:
-    pages = PdfReader(BytesIO(report_pdf(document, SHA256, "", language))).pages
-    return [re.sub(r"\s", "", one.extract_text()) for one in pages]
+    return pdf_text(report_pdf(document, SHA256, "", language))
 
 
 def word(document: Document, language: str) -> Any:
-    return Word(report_word(document, SHA256, language)).text().splitlines()
+    return word_text(report_word(document, SHA256, language))
 
 
 def xlsx(document: Document, language: str) -> Any:
@@ -72,10 +76,10 @@ def annual_output(name: str, document: Document, language: str) -> Any:
         return _as_json(OUTPUTS[name](document, language))
 
 
-def closing_output(document: Document, closing: Document, language: str) -> Any:
-    """The blocks that both its PDF and its Word file are set from."""
+def closing_output(document: Document, closing: Document, language: str, earlier: Sequence[Document] = ()) -> Any:
+    """The blocks that both its PDF and its Word file are set from. ``earlier``: the annual reports of earlier years."""
     with translation.override(language):
-        return _as_json(Content([document], closing, ISSUED_ON).blocks())
+        return _as_json(Content([*earlier, document], closing, ISSUED_ON).blocks())
 
 
 def _as_json(value: Any) -> Any:

@@ -1,0 +1,50 @@
+"""Minutes of format 3 print what release 0.11.0 printed.
+
+“office” has an amendment by an uncounted majority, and the address of localhost. “board” has an opening line, a renamed
+governing body, an alternate and a confidential decision. The others are the sample's.
+"""
+
+import datetime as dt
+
+import pytest
+
+from council.models import Meeting, Minutes
+from tests.reports.shown import section
+from tests.support import build
+from tests.support.released_files import LAYOUTS, PREFIXES, TEXTS, stored_layout, stored_paper
+
+COMMIT = "9b8d6ee2"
+NAMES = ["office", "board", "1403-02", "1403-03", "1403-04", "1403-05"]
+pytestmark = [
+    pytest.mark.django_db,
+    pytest.mark.parametrize("language", ["fa", "en"]),
+    pytest.mark.parametrize("name", NAMES),
+]
+
+
+@pytest.fixture
+def stored(settings, time_machine, name):
+    minutes = stored_paper(COMMIT, "minutes", name)
+    settings.SITE_URL = minutes["site_url"]
+    time_machine.move_to(dt.datetime(2027, 1, 12, 8, tzinfo=dt.UTC))  # a decision is confidential until some day
+    return minutes
+
+
+@pytest.fixture
+def address(stored, language):
+    build.cluster(**stored["cluster"])
+    meeting = build.meeting(year=build.year(stored["year"]), state=Meeting.State.PUBLISHED, **stored["meeting"])
+    Minutes.objects.create(meeting=meeting, **stored["minutes"])
+    return f"{PREFIXES[language]}/council/meetings/{meeting.key}/"
+
+
+def test_agenda_on_the_page_is_unchanged(client, stored, address, language):
+    assert section(client.get(address), "agenda").text.split() == stored[language]["page"]
+
+
+@pytest.mark.parametrize("kind", ["pdf", "docx"])
+def test_file_is_unchanged(client, stored, address, name, language, kind):
+    content = client.get(f"{address}minutes.{kind}").content
+
+    assert TEXTS[kind](content) == stored[language][kind]
+    assert LAYOUTS[kind](content) == stored_layout(COMMIT, "minutes", name, kind, language)

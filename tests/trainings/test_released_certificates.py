@@ -1,0 +1,39 @@
+"""Certificates of format 2 print what release 0.11.0 printed.
+
+“office” has the address of localhost. “signed” has a signatory, a named kind of course and a public address.
+"""
+
+import pytest
+from django.utils import translation
+
+from tests.support.released_files import pdf_layout, pdf_text, stored_layout, stored_paper
+from trainings.documents.pdf import certificate_pdf
+from trainings.services.certifying.checking import certificate_words, fact_rows
+
+COMMIT = "9b8d6ee2"
+pytestmark = [
+    pytest.mark.django_db,
+    pytest.mark.parametrize("language", ["fa", "en"]),
+    pytest.mark.parametrize("name", ["office", "sample", "signed"]),
+]
+
+
+@pytest.fixture
+def stored(settings, name, language):
+    certificate = stored_paper(COMMIT, "certificates", name)
+    settings.SITE_URL = certificate["site_url"]
+    with translation.override(language):
+        yield certificate
+
+
+def test_facts_on_the_page_are_unchanged(stored, language):
+    rows = fact_rows(certificate_words(stored["payload"]))
+
+    assert [list(row) for row in rows] == stored[language]["page"]
+
+
+def test_pdf_is_unchanged(stored, name, language):
+    content = certificate_pdf(stored["payload"], stored["sha256"])
+
+    assert pdf_text(content) == stored[language]["pdf"]
+    assert pdf_layout(content) == stored_layout(COMMIT, "certificate", name, "pdf", language)
