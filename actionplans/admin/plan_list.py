@@ -13,6 +13,7 @@ from actionplans.admin.detail.selectors import STATUSES, Badge, progress_bar
 from actionplans.admin.detail.views import copy_target, state_badge
 from actionplans.domain.progress.arithmetic import PlanFigures
 from actionplans.domain.progress.figures import progress_of_years
+from actionplans.domain.progress.headline import headline_of
 from actionplans.domain.shares import sum_of
 from actionplans.models import ActionPlan
 from actionplans.models.plan_state import state_on
@@ -63,7 +64,7 @@ class PlanList(DeclaredList):
         for plan in plans:
             found = figures.get(plan.pk)
             plan.bar = progress_bar(found) if found else None
-            plan.badge = badge_of(plan, found)
+            plan.badges = get_badges(plan, found)
             about = [None if self.year else localised(plan.year.year), plan.lead, plan.coming_stop]
             plan.about = " · ".join(str(part) for part in about if part)
         if self.year:
@@ -74,7 +75,7 @@ class PlanList(DeclaredList):
             self.copy_to = copy_target(self.year, signed_in_user(request)) if plans else None
 
 
-def badge_of(plan: ActionPlan, figures: PlanFigures | None) -> Badge:
+def get_badges(plan: ActionPlan, figures: PlanFigures | None) -> list[Badge]:
     if figures is None:
-        return state_badge(plan)
-    return Badge(*STATUSES[figures.display_status])
+        return [state_badge(plan)]
+    return [Badge(look.admin_tone, look.label) for look in headline_of(figures).marks]

@@ -6,7 +6,7 @@ from django.db import transaction
 from django.db.models import Value
 from django.db.models.functions import Coalesce, NullIf
 from django.urls import path, reverse
-from django.utils.html import format_html
+from django.utils.html import format_html, format_html_join
 from django.utils.translation import get_language
 
 from accounts.admin.replaced_forms import lead_to
@@ -147,14 +147,16 @@ class ActionPlanAdmin(ListedAdmin):
     shown_number = column(_("No."), "number", localised)
     shown_weight = column(_("weight"), "weight", share)
 
-    @admin.display(description=_("Verified progress"))
+    @admin.display(description=_("Progress"))
     def verified_progress(self, plan):
         if plan.bar is None:
             return DASH
-        bar = meter(plan.bar["fill"], plan.bar["tick"])
-        cell = format_html('<div class="progress">{}<span>{}</span></div>', bar, plan.bar["verified"])
+        bar = meter(plan.bar["fill"], plan.bar["tick"], plan.bar["pending"])
+        cell = format_html('<div class="progress">{}<span>{}</span></div>', bar, plan.bar["figure"])
         return format_html("{}<small>{}</small>", cell, plan.bar["note"]) if plan.bar["note"] else cell
 
     @admin.display(description=_("status"))
     def status(self, plan):
-        return format_html('<span class="status {}">{}</span>', plan.badge.tone, plan.badge.label)
+        return format_html_join(
+            " ", '<span class="status {}">{}</span>', ((one.tone, one.label) for one in plan.badges)
+        )

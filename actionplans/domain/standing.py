@@ -3,7 +3,7 @@
 import datetime as dt
 
 from actionplans.domain.progress.arithmetic import PlanFigures
-from actionplans.domain.progress.headline import LOOKS
+from actionplans.domain.progress.looks import LOOKS
 from actionplans.models import ActionPlan
 
 

@@ -3,8 +3,9 @@
 from typing import Any
 
 from accounts.models import User
+from actionplans.domain.progress.facts import DisplayStatus, Status
 from cluster_portal.dashboard.recent import recent_actions
-from cluster_portal.dashboard.years import YearSummary, budget_of, year_summaries
+from cluster_portal.dashboard.years import PlanLine, YearSummary, budget_of, year_summaries
 from council.registries.panels import member_panels, member_record_panels
 from council.views.desk.reading import is_member_only
 from reports.views.pages.plan.plan_list import FIRST
@@ -31,14 +32,19 @@ def own_actions(_subject: None, user: User) -> dict[str, Any] | None:
 
 def _card(summary: YearSummary, user: User) -> dict[str, Any]:
     approved: list[Any] = [line for line in summary.plans if line.figures]
-    lagging = [line for line in approved if line.figures.display_status in FIRST or line.headline.last_known]
-    lagging.sort(key=lambda line: (line.look != "late", line.figures.gap))
+    lagging = [line for line in approved if _status(line) in FIRST or line.headline.last_known]
+    lagging.sort(key=lambda line: (_status(line) != Status.BEHIND, line.figures.measured.gap))
     return {
         "summary": summary,
         "budget": budget_of(summary.year, user),
         "approved": len(approved),
-        "on_track": sum(line.look in {"ok", "done"} for line in approved),
+        "on_track": sum(line.headline.status in (Status.ON_TRACK, Status.DONE) for line in approved),
         "lagging": lagging[:LAGGING_SHOWN],
         "more": len(lagging[LAGGING_SHOWN:]),
         "is_sample": any(line.plan.is_sample for line in approved),
     }
+
+
+def _status(line: PlanLine) -> DisplayStatus:
+    status: DisplayStatus = line.figures.measured.display_status
+    return status

@@ -5,7 +5,6 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
 from accounts.models import User
-from actionplans.admin.detail.selectors import STATUSES
 from actionplans.domain.budget.money import Sums, year_money
 from actionplans.domain.progress.figures import PlanProgress, YearProgress, default_day, progress_of_years
 from actionplans.domain.progress.headline import Headline, headline_of
@@ -17,12 +16,10 @@ from persian.pairs import in_language
 
 @dataclass(frozen=True)
 class PlanLine:
-    """``figures`` is None for a plan that the council has not approved; ``look`` is the class of its status."""
+    """``figures`` is None for a plan that the council has not approved."""
 
     plan: Any
     figures: Any
-    look: str
-    status: str
     headline: Headline | None = None
 
     @property
@@ -79,12 +76,9 @@ def _in_unit_of(amount: int, total: int) -> str:
 
 
 def _summary(progress: YearProgress) -> YearSummary:
-    figures = progress.figures
-    return YearSummary(progress.year, figures, headline_of(figures), [_line(row) for row in progress.plans])
+    headline = headline_of(progress.figures)
+    return YearSummary(progress.year, progress.figures, headline, [_line(row, headline) for row in progress.plans])
 
 
-def _line(row: PlanProgress) -> PlanLine:
-    if row.figures is None:
-        return PlanLine(row.plan, None, "draft", row.plan.get_state_display())
-    look, status = STATUSES[row.figures.display_status]
-    return PlanLine(row.plan, row.figures, look, str(status), headline_of(row.figures))
+def _line(row: PlanProgress, above: Headline) -> PlanLine:
+    return PlanLine(row.plan, row.figures, headline_of(row.figures).under(above) if row.figures else None)

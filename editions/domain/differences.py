@@ -49,6 +49,7 @@ DERIVED = {
     "has_schedule", "shortfall", "fell_short", "missed_deadline", "unverified_reports", "latest", "is_waiting",
     "is_current",
 }  # fmt: skip
+MEASURED = {"expected", "activities_left_out"}
 TEXTS = {"narrative", "fall_reason", "obstacle", "corrective_action", "note", "reason", "progress_word"}
 NULLABLE_IN_5 = {("money", "total"), ("trainings", "sums"), ("trainings", "grades")}
 ENVELOPE = ("as_of", "is_sample")  # what is a figure of the edition itself
@@ -91,6 +92,8 @@ def differences(old, new):
         found = [change for change in found if not is_from_schema_6(change)]
     if "purchases" in new and "purchases" not in old:
         found = [change for change in found if CHANGED_IN_7.isdisjoint(change.path)]
+    if measures_reports(new) and not measures_reports(old):
+        found = [change for change in found if not is_remeasured(change, new)]
     return [change for change in map(without_withheld, filter(is_listed, found)) if change]
 
 
@@ -116,6 +119,20 @@ def is_from_schema_6(change):
     """Older reports lack the facts behind a status, and repeat the last figure in months without a report."""
     is_blank_month = "series" in change.path and change.field in ("reported", "verified") and change.new is None
     return is_blank_month or change.field in STATUS_FIELDS
+
+
+def measures_reports(document):
+    """Whether it has the headlines of schema 12."""
+    return any("is_late" in plan.get("headline", ()) for plan in document.get("plans", ()))
+
+
+def is_remeasured(change, new):
+    """Since schema 12, a plan or year without verification is compared with its schedule by its reports."""
+    if change.field not in MEASURED or change.section not in ("plans", "progress") or "series" in change.path:
+        return False
+    plans = {plan["key"]: plan for plan in new["plans"]}
+    subject = new["progress"] if change.section == "progress" else plans[change.path[1]]
+    return subject["verified"] is None
 
 
 def without_withheld(change):

@@ -24,6 +24,8 @@ def plan_with_blanks(plan: Row) -> Row:
     shown = plan | {"activities": activities}
     if not headline.allows_status(plan["status"]):
         shown |= {"status": "", "variance": None}
+    if headline.is_unverified and "is_late" in plan["headline"]:  # even if stopped: it subtracts from a verified 0
+        shown["variance"] = None
     if not headline.allows_planned(has_schedule=plan["has_schedule"]):
         shown |= unplanned | {"variance": None}
     return shown

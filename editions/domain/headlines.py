@@ -9,7 +9,10 @@ from django.utils.translation import ngettext, pgettext
 
 from actionplans.domain.indicators.indicator_results import Result
 from actionplans.domain.progress.facts import DisplayStatus, Status, Unrated
-from actionplans.domain.progress.headline import LOOKS, Headline, Percent, count_text, status_counts
+from actionplans.domain.progress.headline import Headline
+from actionplans.domain.progress.headline_lists import count_plans, newest_unverified
+from actionplans.domain.progress.looks import LOOKS, Look
+from actionplans.domain.progress.phrases import Percent, no_verified_final_report
 from actionplans.models import Indicator
 from actionplans.registries.measures import response_text
 from persian.numbers import number
@@ -21,16 +24,38 @@ SHARES = ("done", "expected", "reported", "first_approved", "latest")
 
 
 class StoredHeadline(Headline):
-    """A report names every amendment, and draws no bar unless work is verified."""
+    """A report names every amendment."""
 
     @property
     def names_amendment(self) -> bool:
         return self.is_amended
 
+
+class EarlierHeadline(StoredHeadline):
+    """Before schema 12, unverified work has one status, no bar, and is not compared with its schedule."""
+
+    def under(self, headline: Headline | None) -> Headline:
+        return self
+
+    @property
+    def marks(self) -> list[Look]:
+        return [self.look]
+
+    @property
+    def row_figures(self) -> str:
+        return self.reported_text if self.is_reported_only else self.figures
+
+    @property
+    def row_omissions(self) -> list[str]:
+        return self.caveats
+
     @property
     def waiting_caveat(self) -> str:
         """Before schema 10, the second figure was the reported one."""
         return super().waiting_caveat or ("" if self.done is None else self.reported_text)
+
+    def final_reports_text(self, count: int) -> str:
+        return no_verified_final_report(count)
 
     @property
     def bar(self) -> str:
@@ -63,8 +88,18 @@ def has_headlines(document: Row) -> bool:
     return "headline" in document["progress"]
 
 
+def are_unverified(plans: list[Row]) -> bool:
+    """Whether these plans have reports, and none of them a verification."""
+    return any(plan["reported"] is not None for plan in plans) and all(plan["verified"] is None for plan in plans)
+
+
 def plan_headline(plan: Row) -> Headline:
     return _headline(plan["headline"])
+
+
+def row_headline(plan: Row, document: Row) -> Headline:
+    """A plan's headline without what the year's says once for all plans."""
+    return plan_headline(plan).under(year_headline(document))
 
 
 def year_headline(document: Row) -> Headline | None:
@@ -82,17 +117,21 @@ def _headline(stored: Row, **more: bool) -> Headline:
         "day": stored["day"] and dt.date.fromisoformat(stored["day"]),
         "covers": stored["covers"] and tuple(stored["covers"]),
     }
-    return StoredHeadline(**(stored | values), with_year=True)
+    kind = StoredHeadline if "is_late" in stored else EarlierHeadline
+    return kind(**(stored | values), with_year=True)
 
 
 def full_text(headline: Headline) -> str:
     """The verdict, the figures, the date and what they leave out."""
-    return " ".join([*(f"{text}." for text in (headline.sentence, headline.date_line) if text), headline.note]).strip()
+    return " ".join(
+        [*(f"{text}." for text in (headline.sentence, headline.row_date_line) if text), headline.note]
+    ).strip()
 
 
 def row_note(headline: Headline) -> str:
-    """For a table that has columns for verified figures only."""
-    reported = f"{headline.reported_text}." if headline.done is None and headline.reported_text else ""
+    """Before schema 12, a table has columns for verified figures only, and the note gives the reported one."""
+    is_in_note = headline.is_unverified and isinstance(headline, EarlierHeadline)
+    reported = f"{headline.reported_text}." if is_in_note else ""
     return f"{reported} {headline.row_note}".strip()
 
 
@@ -102,10 +141,14 @@ def figure_with_unverified(headline: Headline) -> Percent | None:
 
 
 def plans_sentence(plans: list[Row]) -> str:
-    """“9 action plans: 7 on track, 2 at risk.”"""
-    counts = status_counts(plan_headline(plan).status for plan in plans)
-    listed = pgettext("between the items of a list", ", ").join(count_text(*pair) for pair in counts)
+    """“9 action plans: 7 on track, 2 at risk.” The text before it gives the caveat, if nothing is verified."""
+    headlines = [plan_headline(plan) for plan in plans]
+    newest = newest_unverified(headlines)
+    counts = count_plans(headline.under(newest) for headline in headlines)
+    listed = pgettext("between the items of a list", ", ").join(row.text for row in counts)
     text = ngettext("%(count)s action plan: %(list)s.", "%(count)s action plans: %(list)s.", len(plans))
+    if not listed:
+        text = ngettext("%(count)s action plan", "%(count)s action plans", len(plans)) + "."
     return text % {"count": number(len(plans)), "list": listed} if plans else ""
 
 

@@ -80,7 +80,11 @@ def rows_of_year(progress):
 
 def status_facts(figures):
     facts = {name: getattr(figures, name) for name in ("verified_up_to", "update_overdue", "is_final", "has_schedule")}
-    return facts | {"expected": figures.expected if figures.has_schedule else None}
+    is_measured_as_reported = figures.has_schedule and figures.measured is not figures
+    return facts | {
+        "expected": figures.expected if figures.has_schedule else None,
+        "expected_as_reported": figures.measured.expected if is_measured_as_reported else None,
+    }
 
 
 def progress_of(year, row):
@@ -129,7 +133,9 @@ PROGRESS = Table(
         SAMPLE,
         page_link("/progress/1403/plans/3/"),
         share("expected",
-            gettext_noop("Progress planned by the date of the verified reports, as a percentage. Status rests on it."),
+            gettext_noop(
+                "Progress planned by the date of the verified reports, as a percentage. Status rests on it. Compare it "
+                "with “verified”, never with “reported”."),
             "42.10", optional=True, rule="baseline"),
         *day("verified_up_to", gettext_noop("The date of the newest verified report."), "2024-08-21", optional=True),
         flag("update_overdue",
@@ -141,6 +147,11 @@ PROGRESS = Table(
         flag("has_schedule", gettext_noop(
             "False if activities without dates hold over a quarter of the weight. Expected progress is then null, and "
             "pages say “In progress” instead of “On track”.")),
+        share("expected_as_reported",
+            gettext_noop(
+                "Progress planned by the date of the reports, as a percentage, to compare with “reported”. Null "
+                "without a report or a schedule, and once anything of the plan or year is verified."),
+            "47.30", optional=True, rule="baseline"),
     ),
     filters=(
         Filter("year", YEAR, OF_YEAR, 1403),

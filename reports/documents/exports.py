@@ -55,7 +55,7 @@ def plan_lines(row, words):
     """The plan's own line and its activities, without a status or planned figure that the page withholds."""
     figures, number = row.figures, row.plan.number
     day, headline = iso_day(row.day, words), headline_of(figures)
-    planned, expected = planned_and_expected(figures, headline)
+    planned, expected = planned_and_expected(figures.measured, headline)
     yield [
         number,
         "",
@@ -69,13 +69,13 @@ def plan_lines(row, words):
         expected,
         iso_day(figures.verified_up_to, words),
         yes_or_no(headline.is_stale or headline.status == Unrated.UPDATE_OVERDUE),
-        figures.left_out,
+        figures.measured.left_out,
         headline.sentence,
     ]
     for activity in figures.activities:
         facts = activity.facts
         title = words.plain(facts.title, facts.title_en)
-        planned, expected = planned_and_expected(activity, activity_headline(activity))
+        planned, expected = planned_and_expected(activity.measured, activity_headline(activity))
         shares = [planned, plain(activity.reported), plain(activity.verified)]
         verified_on = iso_day(activity.verified_entry and activity.verified_entry.as_of, words)
         yield [number, facts.number, title, facts.weight, *shares, "", day, expected, verified_on, "", "", ""]

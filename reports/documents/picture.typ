@@ -47,7 +47,7 @@
     if headline.done != none {
       block(width: 100%, height: 14pt, {
         place(start + horizon, rect(width: 100%, height: 14pt, radius: 3pt, fill: slate))
-        place(start + horizon, rect(width: float(headline.done) * 1%, height: 14pt, radius: 3pt, fill: colour))
+        place(start + horizon, rect(width: float(headline.done) * 1%, height: 14pt, radius: 3pt, fill: rgb(headline.fill)))
         if headline.expected != none {
           let mark = align(end, rect(width: 3pt, height: 22pt, fill: ink))
           place(start + horizon, block(width: float(headline.expected) * 1%, height: 22pt, mark))

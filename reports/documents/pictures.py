@@ -18,7 +18,7 @@ from django.utils.translation import gettext as _
 
 from council.models import Cluster
 from documents.typesetting import FONTS
-from reports.domain.wording.badge import colour
+from reports.domain.wording.badge import bar_colour, colour
 from reports.domain.wording.words import geometry
 
 TEMPLATE = Path(__file__).with_name("picture.typ")
@@ -56,9 +56,9 @@ def picture_data(glance):
 
 def headline_data(headline):
     texts = {name: getattr(headline, name) for name in ("title", "figures", "date_line", "note")}
-    shares = {"done": headline.done, "expected": headline.expected}
+    shares = {"done": headline.leading, "expected": headline.expected}
     bar = {name: None if value is None else geometry(value) for name, value in shares.items()}
-    return texts | bar | {"colour": colour(headline)}
+    return texts | bar | {"colour": colour(headline), "fill": bar_colour(headline)}
 
 
 def version_of(data):

@@ -12,7 +12,8 @@ from actionplans.domain.budget.money import Sums, funding_lines
 from actionplans.domain.progress.arithmetic import Point
 from actionplans.domain.progress.facts import DisplayStatus
 from actionplans.domain.progress.figures import progress_of_years
-from actionplans.domain.progress.headline import Headline, headline_of, status_counts
+from actionplans.domain.progress.headline import Headline, headline_of
+from actionplans.domain.progress.looks import status_counts
 from actionplans.models import Funding
 from council.models import Decision, ProgramYear
 from persian.jalali import today

@@ -29,8 +29,12 @@ def register_count(name, expression):
 
 
 def with_registered_counts(years):
-    """Add what rooms above count, for the list of years."""
-    return years.annotate(**{name: expression() for name, expression in _more.items()})
+    """Add ``has_plans`` and what rooms above count, for the list of years."""
+    return years.annotate(has_plans=has_approved_plans(), **{name: expression() for name, expression in _more.items()})
+
+
+def has_approved_plans():
+    return Exists(ActionPlan.objects.approved().filter(year=OuterRef("pk")))
 
 
 @cache
@@ -42,7 +46,7 @@ def summarised_years():
     samples_first = measured_indicators().order_by("-plan__is_sample").values("plan__is_sample")
     return with_registered_counts(ProgramYear.objects.all()).annotate(
         counted_is_sample=Subquery(samples_first[:1]),
-        has_plans=Exists(ActionPlan.objects.approved().filter(year=OuterRef("pk"))),
+        has_plans=has_approved_plans(),
         has_decisions=Exists(Decision.objects.adopted().filter(agenda_item__meeting__year=OuterRef("pk"))),
         gaps=how_many(gaps_addressed_in(OuterRef(OuterRef("pk"))), different="pk"),
         gaps_closed=how_many(gaps_closed_in(OuterRef("pk")), different="pk"),

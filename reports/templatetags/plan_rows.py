@@ -10,7 +10,7 @@ from actionplans.domain.progress.figures import progress_of_years
 from actionplans.models import ActionPlan
 from reports.domain.wording.addresses import Addresses
 from reports.domain.wording.words import Words
-from reports.views.pages.plan.plan_list import columns, plan_row
+from reports.views.pages.plan.plan_list import columns, plan_row, share_caveat
 
 register = template.Library()
 register.filter(columns)
@@ -26,4 +26,5 @@ def plan_rows(plans: Sequence[ActionPlan], user: AnyUser) -> list[dict[str, Any]
     words = Words()
     progress = {row.plan.pk: row for year in progress_of_years(years, user=user) for row in year.plans}
     addresses = {year: Addresses(year, None) for year in years}
-    return [plan_row(progress[plan.pk], addresses[plan.year], words) | {"plan": plan} for plan in plans]
+    rows = [plan_row(progress[plan.pk], addresses[plan.year], words) | {"plan": plan} for plan in plans]
+    return share_caveat(rows)

@@ -9,9 +9,10 @@ import pytest
 from django.utils import translation
 
 from actionplans.domain.progress.arithmetic import year_figures
-from actionplans.domain.progress.facts import BaselineFacts, PlanFacts, Timing, YearFacts
+from actionplans.domain.progress.facts import BaselineFacts, PlanFacts, YearFacts
 from actionplans.domain.progress.headline import activity_headline, headline_of
 from actionplans.domain.progress.status_rules import fell_short, shortfall
+from actionplans.domain.progress.timing import Timing
 from tests.support.plan_facts import END, START, activity, day, on, plan_of, random_plan, report, waiting
 
 pytestmark = pytest.mark.usefixtures("english")

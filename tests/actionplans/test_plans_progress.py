@@ -35,7 +35,7 @@ def test_progress_and_status_are_the_public_ones(supervisor):
     page = opened(supervisor)
     public = opened(None, f"/en/progress/1403/plans/{verified.plan.number}/").text
 
-    assert cells(page, "measure") == ["12.0%", "40.0% reported, not verified"]
+    assert cells(page, "measure") == ["12.0%", "40.0%"]
     assert cells(page, "readiness")[0] == "Behind schedule"
     assert cells(page, "readiness")[1].startswith("Not verified")
     assert "Behind schedule" in public

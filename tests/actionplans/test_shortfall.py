@@ -6,9 +6,10 @@ from decimal import Decimal
 import pytest
 
 from actionplans.domain.progress.arithmetic import next_due, year_figures
-from actionplans.domain.progress.facts import Status, Timing, Unrated, YearFacts
+from actionplans.domain.progress.facts import Status, Unrated, YearFacts
 from actionplans.domain.progress.headline import headline_of
 from actionplans.domain.progress.status_rules import fell_short, shortfall
+from actionplans.domain.progress.timing import Timing
 from tests.support.plan_facts import END, START, activity, day, on, plan_of, report, waiting
 
 pytestmark = pytest.mark.usefixtures("english")

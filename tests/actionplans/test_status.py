@@ -9,8 +9,9 @@ from fractions import Fraction
 import pytest
 
 from actionplans.domain.progress.arithmetic import series, year_figures
-from actionplans.domain.progress.facts import BaselineFacts, PlanFacts, Timing, YearFacts
+from actionplans.domain.progress.facts import BaselineFacts, PlanFacts, YearFacts
 from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.timing import Timing
 from persian import jalali
 from tests.support.plan_facts import (
     END,
@@ -173,7 +174,13 @@ def test_curve_has_only_months_with_reports():
         ([report(20, 100)], 300, "Completed: 100% done", "done", False),
         ([], 98, "No report yet: No progress has been reported", "not_started", False),
         ([], 99, "Update overdue: No progress has been reported", "not_started", True),
-        ([waiting(103, 60)], 200, "60.0% reported by the secretariat, not verified", "not_started", False),
+        (
+            [waiting(103, 60)],
+            200,
+            "60.0% reported by the secretariat, not verified; 51.5% expected",
+            "not_started",
+            False,
+        ),
         ([waiting(102, 60)], 200, "60.0% reported by the secretariat, not verified", "not_started", True),
         ([waiting(102, 100)], 200, "100% reported by the secretariat, not verified", "not_started", False),
         ([report(60, 5), waiting(103, 60)], 200, "Awaiting verification: 5.0% done", "behind", True),
@@ -216,7 +223,7 @@ def test_closed_plan(entries, shown, api):
         ([report(60, 30)], "Last verified 18 May 2024."),
         ([report(60, 15)], "Last verified 18 May 2024. Last known status: At risk."),
         ([report(60, 30), waiting(190, 80)], "Last verified 18 May 2024. 80.0% including unverified reports."),
-        ([waiting(60, 30)], "Last report 18 May 2024. Update overdue."),
+        ([waiting(60, 30)], "Last report 18 May 2024."),
         ([report(180, 90), waiting(190, 95)], ""),
     ],
 )
@@ -292,7 +299,7 @@ def test_year_may_be_on_track_when_all_is_due():
 
 def test_year_counts_plans_without_reports(english):
     headline = year_headline([(20, [waiting(30, 50)]), (40, []), (40, [])], 40)
-    assert headline.sentence == "10.0% reported by the secretariat, not verified"
+    assert headline.sentence == "10.0% reported by the secretariat, not verified; 3.0% expected"
     assert headline.note == "Covers 1 of 3 plans."
 
 

@@ -124,6 +124,6 @@ def test_council_starts_with_the_programme(staff_client):
 
 def test_past_year_is_not_in_planning(client):
     build.year(1401, state="planning")
-    assert "Ended, no progress published" in client.get("/en/progress/1401/").text
+    assert "Not recorded in this portal" in client.get("/en/progress/1401/").text
     for url in ("/en/", "/en/progress/", "/en/progress/1401/", "/en/progress/compare/"):
         assert "in planning" not in client.get(url).text.lower()

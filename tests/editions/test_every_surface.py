@@ -14,7 +14,7 @@ from django.urls import reverse
 from lxml import html
 
 from actionplans.domain.progress.figures import default_day
-from actionplans.domain.progress.status_legend import legend
+from actionplans.domain.progress.status_legend import legend, reported_terms
 from actionplans.models import ActionPlan
 from council.models import Meeting, ProgramYear
 from editions.documents.interim.reading import state_document
@@ -33,7 +33,7 @@ HALF, END = dt.date(2024, 9, 18), dt.date(2025, 3, 20)
 CASES = {
     "at risk": (HALF, 35, ["At risk", "35.0% done", "50.0% expected", "18 September"], None, "at_risk"),
     "undated": (HALF, 35, ["35.0%", "of the work done", "18 September"], ["In progress", "35.0% done"], "on_track"),
-    "unverified": (HALF, None, ["87.0%", "not verified", "18 September"], None, "not_started"),
+    "unverified": (HALF, None, ["87.0%", "not verified", "50.0% expected", "18 September"], None, "not_started"),
     "closed": (END, 85, ["85.0%", "of the work done", "20 March"], ["Mostly done", "85.0% done"], "at_risk"),
     "open, newer report": (HALF, 45, ["On track", "45.0% done", "50.0% expected", "18 September"], None, "on_track"),
     "closed, newer report": (
@@ -160,7 +160,8 @@ def build_state(name, stage):
 def without_method(text):
     """The method names every verdict."""
     squeezed = re.sub(r"\s", "", str(text))
-    for term, meaning in legend(2, is_final=False) + legend(2, is_final=True):
+    terms = [*legend(2, is_final=False), *legend(2, is_final=True), *reported_terms(2, is_final=False)]
+    for term, meaning in terms:
         squeezed = squeezed.replace(re.sub(r"\s", "", f"{term}:{meaning}"), "")
     return squeezed.rpartition("Howthesefiguresarecalculated")[0] or squeezed
 

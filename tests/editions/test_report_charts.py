@@ -19,7 +19,9 @@ def document(as_of):
 
 
 def curve(language):
-    reader = SimpleNamespace(document=document("2024-09-21"), words=Words(language), has_headlines=False)
+    reader = SimpleNamespace(
+        document=document("2024-09-21"), words=Words(language), has_headlines=False, is_unverified=False
+    )
     with override(language):
         return drawing.curve(reader)
 

@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "b7674aa32e1271462ffb406ccb78c7130f785fd3c8b34b100484f3a2380d711e"
+PINNED = "6c5d0629d65fa214670901dbf76e8c1c94ff7f9455ce7000db6f281f8c00ee83"
 
 
 def full_year(*, backwards=False):

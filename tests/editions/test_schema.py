@@ -25,6 +25,7 @@ from editions.domain.document import (
     SCHEMA_9,
     SCHEMA_10,
     SCHEMA_11,
+    SCHEMA_12,
 )
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
@@ -40,7 +41,8 @@ def validator(number):
     return Draft202012Validator(json.loads(schema_text(number)))
 
 
-VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, LATEST = map(validator, range(1, 12))
+VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH = map(validator, range(1, 11))
+LATEST = validator(12)
 
 
 def objects(part):
@@ -68,7 +70,8 @@ def objects(part):
         (EIGHTH, SCHEMA_8),
         (NINTH, SCHEMA_9),
         (TENTH, SCHEMA_10),
-        (LATEST, SCHEMA_11),
+        (validator(11), SCHEMA_11),
+        (LATEST, SCHEMA_12),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -130,7 +133,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-11.json" in page
+    assert "/progress/editions/schema-12.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -144,7 +147,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-11.json" in page
+    assert "/progress/editions/schema-12.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

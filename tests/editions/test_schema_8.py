@@ -19,7 +19,7 @@ from editions.documents.outputs.word import report_word
 from editions.documents.outputs.workbook import workbook
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_7
-from editions.domain.document.schemas import schema_11, schema_text
+from editions.domain.document.schemas import schema_12, schema_text
 from editions.domain.headlines import is_undated, year_headline
 from editions.domain.todo import missing_of, tasks_of
 from editions.domain.told import late_plans
@@ -38,7 +38,15 @@ from tests.support.word_text import Word
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
 AUTUMN, WINTER, HASH = dt.date(2024, 10, 21), dt.date(2025, 3, 10), "0" * 64
-NEW_FIELDS = {"has_schedule", "shortfall", "fell_short", "missed_deadline", "withdrawn", "unverified_reports"}
+NEW_FIELDS = {
+    "is_late",
+    "has_schedule",
+    "shortfall",
+    "fell_short",
+    "missed_deadline",
+    "withdrawn",
+    "unverified_reports",
+}
 NEW_FIELDS |= {"latest", "is_waiting", "is_current"}  # of schema 10
 PAGE = "/en/progress/1403/editions/1/"
 
@@ -74,7 +82,7 @@ def finalise(edition):
     for task in tasks_of(edition):
         explain(edition, task.kind, task.subject)
     document = json.loads(publish(freeze_edition(edition=edition, by=None)).document)
-    validate(document, schema_11())
+    validate(document, schema_12())
     return document
 
 

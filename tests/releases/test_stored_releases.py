@@ -282,8 +282,15 @@ def check_late_office(visitor):
     assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
     drafts = ActionPlan.objects.filter(year__year=1406, state="draft")
     assert sorted(drafts.values_list("number", flat=True)) == [2, 3, 4, 5, 6]
-    assert "68.9%" in Client().get("/en/progress/1405/?as_of=1405-10-12").text
-    assert "56.7%" in Client().get("/en/progress/1405/plans/4/?as_of=1405-10-12").text
+    year = section(Client().get("/en/progress/1405/?as_of=1405-10-12"), "figures").text
+    assert "68.9% reported by the secretariat, not verified; 77.5% expected" in year
+    assert "10 of 20 activities finished, as reported" in year
+    plan = section(Client().get("/en/progress/1405/plans/4/?as_of=1405-10-12"), "figures").text
+    assert "56.7% reported by the secretariat, not verified; 77.9% expected 21.2 points behind" in plan
+    assert (
+        ",56.67,,,2027-01-02,77.93,"
+        in Client().get("/en/progress/1405/report.csv?as_of=1405-10-12").getvalue().decode()
+    )
     assert "majority" in section(Client().get("/en/council/meetings/1405-01/"), "agenda").text
     assert Firm.objects.filter(state="active").count() == 25
     assert Firm.objects.get(state="left").left_on == dt.date(2026, 8, 6)

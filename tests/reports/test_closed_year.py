@@ -246,10 +246,8 @@ def test_unknown_is_not_zero(client):
     response = client.get(PAGE)
 
     assert key_figures(response) == [
-        (
-            "40.0% reported by the secretariat, not verified Last report 21 September 2024 "
-            "1 plan has no verified final report."
-        ),
+        ("40.0% reported by the secretariat, not verified Last report 21 September 2024 1 plan has no final report."),
+        "0 of 1 activity finished, as reported 1 more was begun",
     ]
     assert "Last verified" not in section(response, "figures").text
 

@@ -140,8 +140,9 @@ def test_unverified_year_has_no_verdict(client, english):
     approved(reported=90)
     (row,) = client.get(YEAR).context["plans"]
     assert row["headline"].label == "Not verified"
-    assert row["headline"].sentence == "90.0% reported by the secretariat, not verified"
-    assert "activity finished" not in text(client, YEAR)
+    assert row["headline"].marks == []
+    assert "90.0% reported by the secretariat, not verified" in text(client, YEAR)
+    assert "activity finished, as reported" in text(client, YEAR)
     assert "far short" not in text(client, "/en/progress/compare/")
     assert "90.0% reported by the secretariat, not verified" in sentences(Reader(state_document(year, year.end), "en"))
 

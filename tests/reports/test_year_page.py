@@ -205,8 +205,9 @@ def test_a_year_known_from_a_source_alone_says_that_the_titles_are_not_in_it(cli
     assert sections(response) == ["decisions"]
 
 
-def test_a_year_without_anything_says_what_will_appear(client):
+def test_a_year_without_anything_says_what_will_appear(client, time_machine):
     build.year(1402, state=ProgramYear.State.PLANNING)
+    time_machine.move_to("2023-04-10T09:00Z")
 
     response = client.get("/en/progress/1402/")
 

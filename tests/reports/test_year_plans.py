@@ -107,7 +107,7 @@ def test_the_calendar_shows_span_share_and_milestones(client):
 
     assert [row.all("svg")[0].attributes["aria-label"] for row in rows] == [
         "از ۱ خرداد تا ۱۰ خرداد؛ ۱۵٫۰ درصد تأییدشده",
-        "از ۱ مهر تا ۱۰ مهر؛ هنوز پیشرفتی تأیید نشده است",
+        "از ۱ مهر تا ۱۰ مهر؛ هنوز گزارشی ثبت نشده است",
     ]
     assert [node.attributes["class"] for node in rows[0].all("path")] == ["g-mile g-mile--late"]
     assert rows[0].one("rect", class_="g-span").attributes["width"] == "2.7%"  # 10 of 366 days
@@ -149,7 +149,10 @@ def test_an_obstacle_of_a_returned_report_or_of_a_later_day_is_not_told(client):
     build.verification(made.waiting, "returned", reason="نادرست")
     build.entry(made.works, 85, day(7, 5), obstacle="پس از تاریخ صفحه")
 
-    assert section(client.get(PLANS), "slipped").rows()[1][2:] == ["—", "—"]
+    slipped = section(client.get(PLANS), "slipped")
+
+    assert slipped.rows()[1][2:] == []
+    assert "No reason was recorded." in section(client.get(f"/en{PLANS}"), "slipped").text
 
 
 def test_the_ruler_leads_to_the_month_ends_that_have_come(client, monkeypatch):

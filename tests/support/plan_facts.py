@@ -7,7 +7,8 @@ from decimal import Decimal
 from itertools import pairwise
 
 from actionplans.domain.progress.arithmetic import plan_figures
-from actionplans.domain.progress.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing
+from actionplans.domain.progress.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, YearFacts
+from actionplans.domain.progress.timing import Timing
 from persian import jalali
 
 START, END = jalali.year_bounds(1403)
@@ -77,3 +78,34 @@ def every_day(plan, interval):
     for number in range(1, 500):
         known = replace(plan, entries=tuple(entry for entry in plan.entries if entry.verdict_on <= day(number)))
         yield day(number), on(known, min(number, 366), interval=interval, today=day(number))
+
+
+def random_year(seed, *, verified_share=0.0):
+    """Return a year of one to six plans and a day of it. Plans are slow, silent, undated, amended or stopped."""
+    rng = random.Random(seed)  # noqa: S311  (test data)
+    count = rng.randint(1, 6)
+    plans = [uneven_plan(rng, number, Decimal(60 // count), verified_share) for number in range(count)]
+    first = plans[0].baselines
+    plans[0] = replace(plans[0], baselines=tuple(replace(one, weight=one.weight + 40) for one in first))
+    today = day(rng.randint(1, 480))
+    timing = Timing(end=END, today=today, is_closed=today > END and rng.random() < 0.5)
+    return YearFacts(START, END, START, tuple(plans), timing=timing), min(today, END)
+
+
+def uneven_plan(rng, number, weight, verified_share):
+    spans = [(1, 366) if rng.random() < 0.2 else sorted(rng.sample(range(1, 367), 2)) for _name in "ab"]
+    rows = [activity(name, 50, *span) for name, span in zip("ab", spans, strict=True)]
+    baselines = [BaselineFacts(1, START, weight, tuple(rows))]
+    if rng.random() < 0.2:
+        baselines.append(BaselineFacts(2, day(rng.randint(30, 300)), weight, (replace(rows[0], weight=Decimal(100)),)))
+    pace = Decimal(rng.choice(["0.4", "0.85", "1", "1.3"]))
+    last_report = rng.choice([0, 120, 240, 366, 366])
+    entries = []
+    for row in rows:
+        for date in map(day, rng.sample(range(1, last_report + 1), min(8, last_report))):
+            percent = min(round(due(row, date) * pace, 2), Decimal(100))
+            verdict = "verified" if rng.random() < verified_share else rng.choice([None] * 9 + ["returned"])
+            verified = percent if verdict == "verified" else None
+            entries.append(EntryFacts(len(entries), row.activity, date, percent, verdict, verified))
+    stopped_on = day(rng.randint(60, 360)) if rng.random() < 0.1 else None
+    return PlanFacts(number, tuple(baselines), tuple(entries), stopped_on)

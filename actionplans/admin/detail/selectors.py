@@ -17,7 +17,9 @@ from actionplans.domain.progress.arithmetic import PlanFigures, plan_cutoff
 from actionplans.domain.progress.facts import DisplayStatus
 from actionplans.domain.progress.facts_read import year_timing
 from actionplans.domain.progress.figures import PlanProgress, default_day
-from actionplans.domain.progress.headline import LOOKS, activity_headline, headline_of, shown_percent
+from actionplans.domain.progress.headline import activity_headline, headline_of
+from actionplans.domain.progress.looks import LOOKS
+from actionplans.domain.progress.phrases import shown_percent
 from actionplans.models import ActionPlan, Activity, Funding, ProgressEntry, Verification
 from council.models import ProgramYear
 from persian.jalali import today
@@ -42,8 +44,13 @@ def length(value: Any) -> str:
 
 def progress_bar(figures: PlanFigures) -> dict[str, Any]:
     headline = headline_of(figures)
-    figure = headline.done_percent or headline.reported_text or "—"
-    return {"fill": headline.done, "tick": headline.expected, "verified": figure, "note": headline.latest_note}
+    return {
+        "fill": headline.done,
+        "tick": headline.expected,
+        "pending": headline.reported,
+        "figure": headline.leading_percent or "—",
+        "note": headline.latest_note,
+    }
 
 
 def progress_summary(progress: PlanProgress) -> dict[str, Any] | None:
@@ -85,23 +92,21 @@ def activity_rows(progress: PlanProgress) -> list[dict[str, Any]]:
         rows = plan.activities.all() if plan.is_draft else plan.activities.in_newest_baseline()
         return [activity_row(plan, row, row, row.profile == Activity.Profile.MILESTONE, 0) for row in rows]
     stored = {row.number: row for row in plan.activities.all()}
+    above = headline_of(progress.figures)
     found = []
     for row in progress.figures.activities:
-        verified = row.verified or 0
-        headline = activity_headline(row)
+        done = row.measured.verified
         figures = {
-            "expected": headline.expected_percent,
-            "note": headline.latest_note,
-            "verified": share(row.verified) if row.verified is not None else "",
-            "status": Badge(*STATUSES[row.display_status]),
+            "headline": activity_headline(row).under(above),
+            "done": "" if done is None else share(done),
         }
         found.append(
-            activity_row(plan, stored[row.facts.number], row.facts, row.facts.is_milestone, verified) | figures
+            activity_row(plan, stored[row.facts.number], row.facts, row.facts.is_milestone, done or 0) | figures
         )
     return found
 
 
-def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone: bool, verified: Any) -> dict[str, Any]:
+def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone: bool, done: Any) -> dict[str, Any]:
     start, end = position(plan.year, facts.start), position(plan.year, facts.finish + dt.timedelta(days=1))
     return {
         "pk": activity.pk,
@@ -115,7 +120,7 @@ def activity_row(plan: ActionPlan, activity: Activity, facts: Any, is_milestone:
         "weight": share(facts.weight),
         "x": length(end if is_milestone else start),
         "width": length(end - start),
-        "fill": length((end - start) * float(verified) / 100),
+        "fill": length((end - start) * float(done) / 100),
     }
 
 

@@ -57,6 +57,7 @@ def plan_rows(weights: YearWeights, progress: YearProgress | None = None) -> lis
     proposals = PlanProposal.objects.filter(plan__in=plans).order_by().values_list("plan")
     undecided_counts = dict(proposals.annotate(count=Count("pk", filter=undecided())))
     figures = {row.plan.pk: row.figures for row in progress.plans if row.figures} if progress else {}
+    year_headline = headline_of(progress.figures) if progress else None
     adopted = weights.adopted()
     rows = []
     for plan in plans:
@@ -64,7 +65,7 @@ def plan_rows(weights: YearWeights, progress: YearProgress | None = None) -> lis
             plan,
             form=weights.forms.get(plan.pk),
             adopted_weight=adopted.get(plan),
-            headline=headline_of(figures[plan.pk]) if plan.pk in figures else None,
+            headline=headline_of(figures[plan.pk]).under(year_headline) if plan.pk in figures else None,
             budget=Decimal(budgets[plan.pk]) / MILLION if plan.pk in budgets else None,
             activities=activities.get(plan.pk, {}).get("count", 0),
             is_locked=plan.pk in weights.locked,

@@ -5,7 +5,7 @@ is rounded here. Every weight, date and title comes from the baseline in force o
 Gregorian dates; the caller says where the Jalali months end.
 """
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left
 from dataclasses import replace
 from fractions import Fraction
 from functools import wraps
@@ -13,7 +13,6 @@ from operator import attrgetter
 
 from actionplans.domain.progress import status_rules
 from actionplans.domain.progress.facts import (
-    DEFAULT_TIMING,
     RETURNED,
     VERIFIED,
     ActivityFacts,
@@ -29,6 +28,17 @@ from actionplans.domain.progress.facts import (
     YearFacts,
     YearFigures,
 )
+from actionplans.domain.progress.percentages import (
+    FULL,
+    last_day_that_counts,
+    newest,
+    planned_percent,
+    planned_share,
+    reported_percent,
+    roll_up,
+    verified_percent,
+)
+from actionplans.domain.progress.timing import DEFAULT_TIMING
 from core.db.periods import has_ended
 from persian.jalali import to_jalali
 
@@ -38,7 +48,6 @@ __all__ = [
     "later_known", "next_due", "plan_figures", "plan_series", "planned_share", "series", "status_of", "year_figures",
 ]  # fmt: skip
 
-FULL = 100
 CLEARLY_LOWER = 5  # points
 
 
@@ -55,16 +64,6 @@ def once(function):
     return answer
 
 
-def newest(lines, activity, day):
-    """The activity's entry with the greatest (as_of, id) up to the day, or None."""
-    line = lines.get(activity)
-    if line is None:
-        return None
-    days, entries = line
-    position = bisect_right(days, day)
-    return entries[position - 1] if position else None
-
-
 def baseline_in_force(baselines, day, approved_on):
     """The newest of a plan's baselines with ``in_force_on`` up to the day, or None.
 
@@ -78,45 +77,6 @@ def baseline_in_force(baselines, day, approved_on):
     if first is not None and approved_on is not None and first.in_force_on <= approved_on:
         return first
     return None
-
-
-def planned_share(activity, day):
-    """The share that is planned by the end of the day, 0 to 1: whole days, both ends included; a milestone jumps."""
-    if day >= activity.finish:
-        return 1
-    if activity.is_milestone or day < activity.start:
-        return 0
-    return Fraction((day - activity.start).days + 1, (activity.finish - activity.start).days + 1)
-
-
-def last_day_that_counts(plan, day):
-    """The reported and verified values of a stopped plan stay at the last entry up to the day it stopped."""
-    return day if plan.stopped_on is None else min(day, plan.stopped_on)
-
-
-def planned_percent(baseline, day):
-    return Fraction(sum(row.hundredths * planned_share(row, day) for row in baseline.activities), FULL)
-
-
-def reported_percent(plan, baseline, day):
-    return weighted_percent(baseline, plan.reported, last_day_that_counts(plan, day), lambda entry: entry.percent)
-
-
-def verified_percent(plan, baseline, day):
-    """From the verification's own percent, which may differ from the reported one."""
-    return weighted_percent(
-        baseline, plan.verified, last_day_that_counts(plan, day), lambda entry: entry.verified_percent
-    )
-
-
-def weighted_percent(baseline, lines, day, percent_of):
-    """Σ activity weight × percent; an activity without an entry counts as 0."""
-    total = 0
-    for row in baseline.activities:
-        entry = newest(lines, row.activity, day)
-        if entry is not None:
-            total += row.hundredths * int(percent_of(entry) * 100)
-    return Fraction(total, FULL**3)
 
 
 def status_of(*, stopped_on, day, planned, verified):
@@ -247,6 +207,9 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
     then = expected_percent(plan, baseline, day, latest - timing.allowance) if latest and is_silent else work.expected
     first, is_waiting = plan.versions[0], any(row.reported_entry != row.verified_entry for row in rows)
     is_unconfirmed = is_waiting and status_rules.is_delay_unsettled(work)
+    as_reported = plan_figures(plan.as_reported, day, approved_on, timing) if is_unconfirmed else None
+    if as_reported and latest is None:
+        rows = tuple(replace(row, as_reported=twin) for row, twin in zip(rows, as_reported.activities, strict=True))
     return PlanFigures(
         number=plan.number,
         baseline=baseline,
@@ -264,7 +227,7 @@ def plan_figures(plan, day, approved_on, timing=DEFAULT_TIMING):
         first_approved=by_first_version(plan, baseline, day, verified),
         has_schedule=work.has_schedule,
         has_current_report=work.has_current_report,
-        as_reported=plan_figures(plan.as_reported, day, approved_on, timing) if is_unconfirmed else None,
+        as_reported=as_reported,
         latest=work.latest,
         cutoff=cutoff,
     )
@@ -279,11 +242,6 @@ def by_first_version(plan, baseline, day, verified):
     return figure if verified - figure >= CLEARLY_LOWER else None
 
 
-def roll_up(weighted):
-    """Σ plan weight × percent over pairs of (plan weight, percent)."""
-    return sum((Fraction(int(weight * 100)) * percent for weight, percent in weighted), Fraction(0)) / FULL**2
-
-
 @once
 def year_figures(facts, day):
     """The year at the end of the day: each plan in force, and their roll-up once the year is approved."""
@@ -291,6 +249,13 @@ def year_figures(facts, day):
     plans = tuple(plan for plan in plans if plan is not None)
     if facts.approved_on is None:
         return YearFigures(day=day, planned=None, reported=None, verified=None, plans=plans)
+    year = rolled_up_year(facts, day, plans)
+    if year.has_verification or not year.has_report:
+        return year
+    return replace(year, as_reported=rolled_up_year(facts, day, tuple(plan.measured for plan in plans)))
+
+
+def rolled_up_year(facts, day, plans):
     year = YearFigures(
         day=day,
         planned=roll_up((plan.weight, plan.planned) for plan in plans),

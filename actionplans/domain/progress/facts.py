@@ -13,11 +13,11 @@ from fractions import Fraction
 from functools import cached_property
 from typing import NamedTuple
 
+from actionplans.domain.progress.timing import DEFAULT_TIMING, Timing
 from persian.jalali import to_jalali, year_bounds, year_of
 
 VERIFIED = "verified"
 RETURNED = "returned"
-LONGEST_MONTH, DAYS_TO_VERIFY = 31, 35
 
 
 class Status(StrEnum):
@@ -52,30 +52,6 @@ class Outcome(StrEnum):
 
 
 DisplayStatus = Status | Unrated | Outcome
-
-
-@dataclass(frozen=True)
-class Timing:
-    """What status needs to know of a year. ``interval`` is in months; ``today`` matters only after ``end``."""
-
-    interval: int = 2
-    end: dt.date = dt.date.max
-    is_closed: bool = False
-    today: dt.date = dt.date.min
-
-    @property
-    def allowance(self) -> dt.timedelta:
-        return dt.timedelta(days=self.interval * LONGEST_MONTH + DAYS_TO_VERIFY)
-
-    def is_final(self, day: dt.date) -> bool:
-        return self.is_closed and day >= self.end
-
-    def cutoff(self, day: dt.date) -> dt.date:
-        """The oldest date of a report that is still current. On a year's last day it moves on with today."""
-        return min((max(day, self.today) if day >= self.end else day) - self.allowance, self.end)
-
-
-DEFAULT_TIMING = Timing()
 
 
 @dataclass(frozen=True)
@@ -232,6 +208,12 @@ class ActivityFigures:
     is_overdue: bool = False  # unfinished work was expected, and it has no current verified report
     has_schedule: bool = True  # False for undated work
     latest: Fraction = Fraction(0)  # the newest report, at the supervisor's figure once it is verified
+    as_reported: "ActivityFigures | None" = None  # while nothing of its plan is verified: as if its reports were
+
+    @property
+    def measured(self) -> "ActivityFigures":
+        """See ``PlanFigures.measured``."""
+        return self.as_reported or self
 
     @property
     def is_complete(self) -> bool:
@@ -241,7 +223,7 @@ class ActivityFigures:
     @property
     def missed_deadline(self) -> bool:
         """Unfinished on a comparison date by which it was due. Work that only awaits its next report is not."""
-        return self.expected == 100 and not self.is_complete
+        return self.measured.expected == 100 and not self.is_complete
 
 
 class ReportDates:
@@ -283,6 +265,14 @@ class PlanFigures(ReportDates):
     as_reported: "PlanFigures | None" = None  # where waiting reports decide its delay: as if they were verified
     latest: Fraction = Fraction(0)  # including waiting reports; unlike ``reported``, it keeps the supervisor's cuts
     cutoff: dt.date | None = None  # None once no further report is awaited
+
+    @property
+    def measured(self) -> "PlanFigures":
+        """The figures to compare with the schedule. While nothing is verified, the reports count as if they were.
+
+        Never show its ``verified`` figure or its status as such.
+        """
+        return self if self.has_verification else self.as_reported or self
 
     @property
     def lacks_final_report(self) -> bool:
@@ -329,6 +319,12 @@ class YearFigures(ReportDates):
     has_schedule: bool = True  # undated activities hold at most a quarter of its weight
     has_ended: bool = False  # ``day`` is the year's last, and has passed
     latest: Fraction | None = None
+    as_reported: "YearFigures | None" = None  # while nothing is verified: as if its reports were
+
+    @property
+    def measured(self) -> "YearFigures":
+        """See ``PlanFigures.measured``."""
+        return self.as_reported or self
 
     @property
     def activities(self):

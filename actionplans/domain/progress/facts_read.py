@@ -7,7 +7,8 @@ from typing import Any
 
 from django.utils import timezone
 
-from actionplans.domain.progress.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, Timing, YearFacts
+from actionplans.domain.progress.facts import ActivityFacts, BaselineFacts, EntryFacts, PlanFacts, YearFacts
+from actionplans.domain.progress.timing import Timing
 from actionplans.models import Activity, BaselineActivity, ProgressEntry
 from actionplans.models.plan import right_word
 from persian import jalali

@@ -1,74 +1,29 @@
 """One verdict, two figures and one date: what every page, dashboard, badge and new document says of progress."""
 
 import datetime as dt
-from collections import Counter
-from collections.abc import Iterable
-from dataclasses import dataclass
-from decimal import Decimal
+from dataclasses import dataclass, replace
 from fractions import Fraction
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext, pgettext, pgettext_lazy
+from django.utils.translation import ngettext, pgettext
 
 from actionplans.domain.progress.facts import (
     ActivityFigures,
     DisplayStatus,
-    Outcome,
     PlanFigures,
     Status,
     Unrated,
     YearFigures,
 )
+from actionplans.domain.progress.looks import BEHIND_AS_REPORTED, LOOKS, Look
+from actionplans.domain.progress.phrases import Percent, no_verified_final_report, shown_day, shown_percent
 from actionplans.domain.progress.status_rules import shows_latest
-from core import governance
 from core.charts.bars import meter
-from persian import jalali
-from persian.numbers import number, percent, rounded_percent, with_percent_sign
+from persian.numbers import number, percent, points_between, rounded_percent, with_percent_sign
 
-Percent = Fraction | Decimal
-
-
-class Look(NamedTuple):
-    label: Any
-    tone: str  # on public pages: ``st--{tone}``
-    icon: str  # in the sprite: ``s-{icon}``
-    admin_tone: str
-
-
-# In the order in which counts of plans are listed.
-LOOKS: dict[DisplayStatus, Look] = {
-    Status.DONE: Look(pgettext_lazy("status of a plan", "Completed"), "done", "done", "done"),
-    Status.ON_TRACK: Look(gettext_lazy("On track"), "ok", "ok", "ok"),
-    Unrated.IN_PROGRESS: Look(pgettext_lazy("status of a plan", "In progress"), "part", "half", "run"),
-    Status.AT_RISK: Look(gettext_lazy("At risk"), "risk", "risk", "risk"),
-    Status.BEHIND: Look(gettext_lazy("Behind schedule"), "late", "late", "late"),
-    Outcome.ALMOST_COMPLETE: Look(gettext_lazy("Almost complete"), "part", "ok", "stop"),
-    Outcome.MOSTLY_DONE: Look(gettext_lazy("Mostly done"), "part", "most", "stop"),
-    Outcome.PARTLY_DONE: Look(gettext_lazy("Partly done"), "part", "half", "stop"),
-    Outcome.NOT_DONE: Look(pgettext_lazy("status of a plan", "Not done"), "none", "none", "stop"),
-    Unrated.AWAITING: Look(gettext_lazy("Awaiting verification"), "none", "glass", "draft"),
-    Unrated.UPDATE_OVERDUE: Look(gettext_lazy("Update overdue"), "none", "wait", "draft"),
-    Unrated.UNVERIFIED: Look(pgettext_lazy("status of a plan", "Not verified"), "none", "none", "draft"),
-    Unrated.NO_FINAL_REPORT: Look(gettext_lazy("No verified final report"), "none", "wait", "draft"),
-    Unrated.NO_REPORT: Look(gettext_lazy("No report yet"), "none", "none", "draft"),
-    Status.NOT_STARTED: Look(gettext_lazy("Not started"), "none", "none", "draft"),
-    Status.STOPPED: Look(gettext_lazy("Stopped"), "stop", "stop", "stop"),
-}
 LATE = (Status.BEHIND, Status.AT_RISK)
-
-
-def shown_percent(value: Percent | None) -> str:
-    """“48.8%”, but “0%” and “100%”; a dash for None."""
-    return str(with_percent_sign(number(int(value)) if value is not None and value in (0, 100) else percent(value)))
-
-
-def shown_day(day: dt.date, *, with_year: bool = False) -> str:
-    """The year is left out if it is the current Iranian one."""
-    is_short = not with_year and jalali.year_of(day) == jalali.year_of(jalali.today())
-    text = str(jalali.format_day(day))
-    return text.rpartition(" ")[0] if is_short else text
 
 
 @dataclass(frozen=True)
@@ -90,6 +45,12 @@ class Headline:
     is_final: bool = False
     with_year: bool = False  # in dates, for what may be read in another year
     latest: Percent | None = None  # including unverified reports, where that follows ``done``
+    is_late: bool = False  # a plan or an activity, by its reports, while nothing is verified
+    stated_day: dt.date | None = None  # see ``under``
+
+    def under(self, headline: "Headline | None") -> "Headline":
+        """Return this as a row below ``headline``. While nothing is verified, that gives the caveat and newest date."""
+        return replace(self, stated_day=headline.day) if headline and headline.is_unverified else self
 
     @property
     def look(self) -> Look:
@@ -98,6 +59,35 @@ class Headline:
     @property
     def label(self) -> str:
         return str(self.look.label)
+
+    @property
+    def tint(self) -> DisplayStatus:
+        """The status whose colour its bar has."""
+        return Unrated.UNVERIFIED if self.is_unverified else self.status
+
+    @property
+    def marks(self) -> list[Look]:
+        """The status of a row. Unverified work has no verdict, but says if it is late or its update is overdue."""
+        found = [] if self.is_reported_only else [self.look]
+        if self.is_unverified and self.stated_day is None:
+            found.append(LOOKS[Unrated.UNVERIFIED])
+        if self.is_stale:
+            found.append(LOOKS[Unrated.UPDATE_OVERDUE])
+        return [*found, self.delay] if self.delay else found
+
+    @property
+    def delay(self) -> Look | None:
+        """“21.2 points behind”, in place of a late verdict."""
+        if not self.is_late:
+            return None
+        text = pgettext("by its reports", "%(points)s points behind")
+        points = percent(points_between(self.expected, self.reported))
+        return BEHIND_AS_REPORTED._replace(label=text % {"points": points})
+
+    @property
+    def is_unverified(self) -> bool:
+        """Whether it has reports and no verification. Unlike ``is_reported_only``, this includes stopped work."""
+        return self.done is None and self.reported is not None
 
     @property
     def is_reported_only(self) -> bool:
@@ -129,13 +119,20 @@ class Headline:
     @property
     def title(self) -> str:
         """The verdict, or the figure that takes its place."""
-        if not self.leads_with_figure:
-            return self.label
-        return shown_percent(self.reported if self.done is None else self.done)
+        return shown_percent(self.leading) if self.leads_with_figure else self.label
 
     @property
     def done_percent(self) -> str:
         return "" if self.done is None else shown_percent(self.done)
+
+    @property
+    def leading(self) -> Percent | None:
+        """The verified figure, or else the reported one."""
+        return self.reported if self.done is None else self.done
+
+    @property
+    def leading_percent(self) -> str:
+        return "" if self.leading is None else shown_percent(self.leading)
 
     @property
     def expected_percent(self) -> str:
@@ -144,6 +141,8 @@ class Headline:
     @property
     def done_text(self) -> str:
         """What follows the title."""
+        if self.is_reported_only and self.stated_day:
+            return pgettext("after a percent", "reported")
         if self.is_reported_only:
             return _("reported by the secretariat, not verified")
         if self.done is None:
@@ -159,13 +158,18 @@ class Headline:
         """What follows ``done_text``, with its punctuation."""
         if self.has_latest_in_sentence:
             return _("; ") + self.latest_text
-        return "" if self.expected is None else _(", %(share)s expected") % {"share": self.expected_percent}
+        if self.expected is None:
+            return ""
+        follows_caveat = self.is_unverified and self.stated_day is None
+        text = _("; %(share)s expected") if follows_caveat else _(", %(share)s expected")
+        return text % {"share": self.expected_percent}
 
     @property
     def reported_text(self) -> str:
         if self.reported is None:
             return ""
-        return _("%(share)s reported, not verified") % {"share": shown_percent(self.reported)}
+        text = _("%(share)s reported") if self.stated_day else _("%(share)s reported, not verified")
+        return text % {"share": shown_percent(self.reported)}
 
     @property
     def latest_text(self) -> str:
@@ -184,8 +188,9 @@ class Headline:
 
     @property
     def row_figures(self) -> str:
-        """For a row that shows the verdict's label and not the title."""
-        return self.reported_text if self.is_reported_only else self.figures
+        """For a row that shows its marks and not the title. They give the caveat, unless a headline above does."""
+        row = self.under(self)
+        return row.reported_text + row.second_text if self.is_unverified else self.figures
 
     @property
     def sentence(self) -> str:
@@ -211,9 +216,13 @@ class Headline:
         return text % {"day": self.day_text}
 
     @property
+    def row_date_line(self) -> str:
+        return "" if self.day == self.stated_day else self.date_line
+
+    @property
     def bar(self) -> SafeString | str:
-        if self.is_reported_only:
-            return meter(None, pending=self.reported)
+        if self.is_unverified:
+            return meter(None, target=self.expected, pending=self.reported)
         return "" if self.done is None else meter(self.done, target=self.expected, pending=self.latest)
 
     @property
@@ -223,31 +232,41 @@ class Headline:
     @property
     def caveats(self) -> list[str]:
         """Sentences on what the figures leave out."""
-        found = [_("Update overdue")] if self.is_stale else []
-        if self.waiting_caveat:
-            found.append(self.waiting_caveat)
+        overdue = [_("Update overdue") + "."] if self.is_stale else []
+        return overdue + self.omissions
+
+    @property
+    def omissions(self) -> list[str]:
+        """The caveats that no mark repeats."""
+        found = [self.waiting_caveat] if self.waiting_caveat else []
         if self.covers:
             text = _("Covers %(count)s of %(all)s activities")
             if self.is_year:
                 text = _("Covers %(count)s of %(all)s plans")
             found.append(text % {"count": number(self.covers[0]), "all": number(self.covers[1])})
         if count := self.without_final_report:
-            text = ngettext(
-                "%(count)s plan has no verified final report", "%(count)s plans have no verified final report", count
-            )
-            found.append(text % {"count": number(count)})
+            found.append(self.final_reports_text(count) % {"count": number(count)})
         return [f"{text}." for text in found]
+
+    def final_reports_text(self, count: int) -> str:
+        if self.is_unverified:
+            return ngettext("%(count)s plan has no final report", "%(count)s plans have no final report", count)
+        return no_verified_final_report(count)
 
     @property
     def row_caveats(self) -> list[str]:
         """For a row in a list, which has a date only where its figure is old, unverified or not the latest."""
         needs_date = isinstance(self.status, Unrated) and self.status != Unrated.IN_PROGRESS
-        found = [f"{self.date_line}."] if self.day and (needs_date or self.latest is not None) else []
+        found = [f"{self.date_line}."] if self.row_date_line and (needs_date or self.latest is not None) else []
         if self.day is None and self.status in (Unrated.UPDATE_OVERDUE, Unrated.NO_FINAL_REPORT):
             found.append(f"{self.done_text}.")
         if self.last_known:
             found.append(_("Last known status: %(status)s.") % {"status": LOOKS[self.last_known].label})
-        return found + self.caveats
+        return found + self.row_omissions
+
+    @property
+    def row_omissions(self) -> list[str]:
+        return self.omissions
 
     @property
     def first_approved_text(self) -> str:
@@ -255,6 +274,8 @@ class Headline:
             return ""
         figure = rounded_percent(self.first_approved)
         share = with_percent_sign(number(figure, 1 if figure % 1 else 0))
+        if self.is_unverified:
+            return _("The work reported is %(share)s of the plan as first approved.") % {"share": share}
         return _("The work done is %(share)s of the plan as first approved.") % {"share": share}
 
     @property
@@ -271,7 +292,8 @@ class Headline:
     @property
     def note(self) -> str:
         """Everything below the figures but the date, as plain text."""
-        return " ".join(self.caveats + self.amendment)
+        delay = [f"{self.delay.label}."] if self.delay else []
+        return " ".join(delay + self.caveats + self.amendment)
 
     @property
     def row_note(self) -> str:
@@ -280,21 +302,37 @@ class Headline:
 
 def headline_of(figures: PlanFigures | YearFigures, *, with_year: bool = False) -> Headline:
     """The headline of a plan, or of an approved year."""
-    status = figures.display_status
-    is_verified = figures.has_verification
     has_open_work = any((row.planned or row.reported) and not row.is_complete for row in figures.activities)
-    shown = _year_status(figures) if isinstance(figures, YearFigures) else status
+    is_silent = figures.display_status == Unrated.UNVERIFIED and figures.update_overdue and has_open_work
+    if figures.measured is not figures:
+        return _as_reported(headline_of(figures.measured, with_year=with_year), is_silent=is_silent)
+    is_verified = figures.has_verification
+    shown = _year_status(figures) if isinstance(figures, YearFigures) else figures.display_status
     return Headline(
         status=shown,
         done=figures.verified if is_verified else None,
         expected=figures.expected if is_verified and _is_compared(figures, shown) else None,
-        reported=figures.reported if figures.has_report and not is_verified else None,
         latest=_latest(figures, shown) if is_verified else None,
-        day=figures.verified_up_to or figures.reported_up_to,
-        is_stale=status == Unrated.UNVERIFIED and figures.update_overdue and has_open_work,
+        day=figures.verified_up_to,
+        is_stale=is_silent,
         is_final=figures.is_final,
         with_year=with_year,
         **(_of_year(figures) if isinstance(figures, YearFigures) else _of_plan(figures)),
+    )
+
+
+def _as_reported(measured: Headline, *, is_silent: bool = False) -> Headline:
+    """Turn the headline that reports would get once verified into theirs: the same figures, and no verdict."""
+    is_stale = is_silent or measured.status == Unrated.UPDATE_OVERDUE
+    return replace(
+        measured,
+        status=Status.STOPPED if measured.status == Status.STOPPED else Unrated.UNVERIFIED,
+        done=None,
+        reported=measured.done,
+        expected=None if is_stale else measured.expected,
+        last_known=None,
+        is_stale=is_stale,
+        is_late=measured.status in LATE and not (is_stale or measured.is_year),
     )
 
 
@@ -329,11 +367,10 @@ def _of_plan(plan: PlanFigures) -> dict[str, Any]:
 
 def _plans_left_out(year: YearFigures) -> int:
     """How many plans have begun, but have no report of the kind that the year's leading figure adds up."""
+    if year.is_final or not year.has_verification:
+        return 0
     begun = [plan for plan in year.plans if plan.planned or plan.has_report]
-    if year.has_verification:
-        return 0 if year.is_final else sum(not plan.has_verification for plan in begun)
-    silent = [plan.display_status for plan in begun if not plan.has_report]
-    return len(silent) if year.has_report and Unrated.NO_REPORT in silent else 0
+    return sum(not plan.has_verification for plan in begun)
 
 
 def _of_year(year: YearFigures) -> dict[str, Any]:
@@ -347,6 +384,8 @@ def _of_year(year: YearFigures) -> dict[str, Any]:
 
 
 def activity_headline(row: ActivityFigures) -> Headline:
+    if row.as_reported and row.reported_entry:
+        return _as_reported(activity_headline(row.as_reported))
     status = row.display_status
     entry = row.verified_entry or row.reported_entry
     return Headline(
@@ -357,26 +396,3 @@ def activity_headline(row: ActivityFigures) -> Headline:
         latest=_latest(row, status) if row.verified_entry else None,
         day=entry.as_of if entry else None,
     )
-
-
-def no_total_text(count: int) -> str:
-    """What a year says in place of a headline between the vote on its plans and its own approval."""
-    text = governance.ngettext(
-        "The council has approved %(count)s plan. The year’s total is not shown yet.",
-        "The council has approved %(count)s plans. The year’s total is not shown yet.",
-        count,
-    )
-    return str(text % {"count": number(count)}) if count else ""
-
-
-def status_counts(statuses: Iterable[DisplayStatus]) -> list[tuple[DisplayStatus, int]]:
-    found = Counter(statuses)
-    return [(status, found[status]) for status in LOOKS if found[status]]
-
-
-def count_text(status: DisplayStatus, count: int) -> str:
-    """“8 on track”."""
-    text = pgettext("plans of one status", "%(count)s %(status)s")
-    if status in (Unrated.NO_REPORT, Unrated.NO_FINAL_REPORT, Unrated.UPDATE_OVERDUE):
-        text = pgettext("plans of one status", "%(count)s with %(status)s")
-    return text % {"count": number(count), "status": str(LOOKS[status].label).lower()}

@@ -2,7 +2,8 @@
 
 from django.utils.translation import pgettext
 
-from actionplans.domain.progress.facts import Timing
+from actionplans.domain.progress.headline import Headline
+from actionplans.domain.progress.timing import Timing
 from core.governance import gettext as _
 from persian.numbers import number
 
@@ -20,6 +21,50 @@ def legend(interval: int, *, is_final: bool) -> list[tuple[str, str]]:
         *(closed_terms() if is_final else running_terms(interval)),
         (pgettext("headline", "Last verified"), _("The date of the newest verified report.")),
         *waiting_terms(),
+        unverified_term(),
+    ]
+
+
+def legend_under(headline: Headline | None, interval: int, *, is_final: bool) -> list[tuple[str, str]]:
+    """The terms that a year with this headline uses."""
+    if headline and headline.is_unverified:
+        return reported_terms(interval, is_final=is_final)
+    return legend(interval, is_final=is_final)
+
+
+def unverified_term() -> tuple[str, str]:
+    meaning = _(
+        "None of the plan’s reports is verified. It is measured as if they were, and says how many points it is "
+        "behind instead of a status. It adds nothing to the year’s verified figure."
+    )
+    return pgettext("status of a plan", "Not verified"), meaning
+
+
+def reported_terms(interval: int, *, is_final: bool) -> list[tuple[str, str]]:
+    """For a year in which nothing is verified."""
+    reported = _(
+        "The secretariat’s own figure. Nobody has verified it, so no plan is rated. Each activity and plan counts by "
+        "its weight. Those that were given none share equally."
+    )
+    terms = [(_("Reported"), reported), (_("Planned"), _("What the schedule asks by a given date."))]
+    if is_final:
+        no_report = _("The plan is unfinished, and has no report for the month of its deadline or later.")
+        return [*terms, (_("No final report"), no_report)]
+    expected = _(
+        "What the schedule asked of each activity on the date of its last report. A report stays current for %(days)s "
+        "days; without one, the schedule of %(days)s days ago applies. Work without dates is not late before the end "
+        "of the year."
+    )
+    behind = _(
+        "Expected less reported. A plan is late if that is over 10 points, or if it is unfinished when all of it is "
+        "expected."
+    )
+    overdue = _("A report is due and none is current, so no expected figure is given.")
+    return [
+        *terms,
+        (pgettext("progress", "Expected"), expected % {"days": number(Timing(interval).allowance.days)}),
+        (_("Points behind"), behind),
+        (_("Update overdue"), overdue),
     ]
 
 

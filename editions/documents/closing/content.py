@@ -12,6 +12,7 @@ from core.charts.trends import Period, Series
 from documents.cells import Cell, code, figure, quiet, stacked, strong
 from editions.documents.closing.budget import Budget
 from editions.documents.closing.cards import result_cards
+from editions.documents.closing.progress import Progress, as_printed
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import parts
 from editions.documents.outputs.report.findings import findings, purchase_cards, trend
@@ -21,12 +22,11 @@ from editions.documents.outputs.report.results import Block, verdict_table
 from editions.documents.outputs.report.summary import indicator_cell, indicators_in_force, result_heading, targets_met
 from editions.domain.closing import figures
 from editions.domain.closing.figures import Figure, year_of
-from editions.domain.closing.latest import with_latest
 from editions.domain.document.results import stored_results
 from editions.domain.handover_text import handover_sentence
 from editions.domain.headlines import full_text, has_headlines, plans_sentence, year_headline
-from editions.domain.labels import covers_whole_year, status_label
-from editions.domain.progress import display_status, note, status_counts
+from editions.domain.labels import covers_whole_year
+from editions.domain.progress import status_counts
 from editions.domain.released import words as released
 from editions.domain.result_lines import Document, index_source
 from editions.models.closing import CRITERIA, ClosingReport
@@ -44,9 +44,7 @@ class Content:
     """``documents``: of the annual reports, oldest first. ``stored``: see ``editions.domain.closing.document``."""
 
     def __init__(self, documents: list[Document], stored: Document, issued_on: dt.date | None = None) -> None:
-        self.has_latest = stored["format"] >= 5
-        if self.has_latest:
-            documents = [with_latest(document) for document in documents]
+        documents = [as_printed(document, stored["format"]) for document in documents]
         self.documents = documents
         self.stored = stored
         self.issued_on = issued_on
@@ -55,6 +53,7 @@ class Content:
         self.words = self.reader.words
         self.prices = figures.prices_of(self.results)
         self.budget = Budget(documents, stored["format"], self.words)
+        self.progress = Progress(documents, stored["format"], self.words)
         self.unit, self.unit_name = unit_for(self.budget.approved)
         self.years = sorted({*map(year_of, documents), *(row.year for row in self.results.years)})
         self.is_format_1 = stored["format"] == 1  # of release 0.4.0, whose text must not change
@@ -94,8 +93,8 @@ class Content:
         if text := self.plan_counts():
             so_far = any(map(self.is_running, self.documents))
             targets = targets_met(plans, self.reader, so_far=so_far)
-            finding = stacked(quiet(_("Action plans")), strong(text), *self.years_with_latest(), targets)
-            yield self.charted(finding, _("Verified (%)"), figures.verified, self.words.percent)
+            finding = stacked(quiet(_("Action plans")), strong(text), *self.progress.year_lines(self.year), targets)
+            yield self.charted(finding, *self.progress.chart(), self.words.percent)
         if self.budget.funded:
             yield self.money_finding()
 
@@ -105,13 +104,6 @@ class Content:
         notes = [*(budget.notes() if budget.with_payments else ()), _("Amounts are at current prices."), partial]
         finding = stacked(quiet(_("Money")), strong(budget.headline()), *notes)
         return self.charted(finding, f"{_('Paid')} ({self.unit_name})", budget.year_paid, self.amount)
-
-    def years_with_latest(self) -> Iterator[str]:
-        """A line for each year that the chart of verified progress alone would misstate."""
-        for document in self.documents:
-            headline = year_headline(document)
-            if headline and headline.latest is not None:
-                yield f"{self.year(document)}{pgettext('after a name', ': ')}{headline.summary}."
 
     def missing_reports(self) -> str:
         """Name the years without an annual report. Before format 4, only those before the last report are known."""
@@ -250,7 +242,7 @@ class Content:
         foot = [_("All years") if is_complete else _("Years with data"), *self.money_cells(funded), "", ""]
         block = table(head, [1, 1.3, 1.3, 1.3, 0.8, 0.8], rows, foot if funded else None)
         yield heading(_("Money and progress by year"))
-        yield self.with_latest_column(block, len(head), figures.year_latest, self.documents)
+        yield self.progress.with_year_column(block, len(head))
         yield (nothing if funded else empty)(sentences(self.unit_note(self.unit_name), *self.budget.notes()))
 
     def money_cells(self, documents: list[Document]) -> list[Cell]:
@@ -275,33 +267,13 @@ class Content:
             if headline := year_headline(document):
                 yield words(full_text(headline)) | {"with_next": True}
             block = table(head, [1, 0, 0, 0, 1.1], rows) | {"lists_rows": True}
-            block = self.with_latest_column(block, 2, figures.plan_latest, document["plans"])
+            block = self.progress.with_plan_column(block, 2, document)
             yield block if rows else empty(_("No data"))
-
-    def with_latest_column(self, block: Block, place: int, read: Figure, sources: list[Document]) -> Block:
-        """Insert the column that follows “Verified (%)”. ``sources``: what each row is about."""
-        if not self.has_latest:
-            return block
-
-        def widened(row: list[Any], cell: Any) -> list[Any]:
-            return [*row[:place], cell, *row[place:]]
-
-        cells = ["" if value is None else figure(self.words.percent(value)) for value in map(read, sources)]
-        return block | {
-            "head": widened(block["head"], _("Including unverified (%)")),
-            "widths": widened(block["widths"], block["widths"][place - 1] or 0.4),
-            "rows": [widened(row, cell) for row, cell in zip(block["rows"], cells, strict=True)],
-            "foot": block["foot"] and widened(block["foot"], ""),
-        }
 
     def plan_row(self, plan: dict[str, Any], budget: dict[str, int], document: Document) -> list[Cell]:
         results = [indicator_cell(row, plan, self.reader) for row in indicators_in_force(plan)]
         return [
-            stacked(
-                parts.plan_name(plan, self.reader),
-                ["s", display_status(plan), status_label(document, display_status(plan))],
-                quiet(note(plan) if has_headlines(document) else ""),
-            ),
+            stacked(parts.plan_name(plan, self.reader), *self.progress.status_cells(plan, document)),
             self.cell(plan["verified"], self.words.percent),
             self.cell(budget.get("approved"), self.amount),
             figure(self.amount(self.budget.shown_paid(budget["paid"]))) if budget else self.cell(None),
@@ -383,8 +355,7 @@ class Content:
         )
         if self.results.surveyed and not self.is_format_1:
             yield _("Changes over several years chain the yearly changes in the firms that responded in both years.")
-        plans = [plan for document in self.documents for plan in document["plans"]]
-        if self.has_latest and any(figures.plan_latest(plan) is not None for plan in plans):
+        if self.progress.includes_unverified:
             yield _("“Including unverified” takes each newest report, at the verified figure if it has been checked.")
         if missing := self.missing_reports():
             yield missing

@@ -154,6 +154,7 @@
   align(center, it.lines.map(one => box[#box(width: 16pt, height: 5pt, line(start: (0pt, 2.5pt), length: 16pt, stroke: strokes.at(one.name))) #h(3pt) #text(size: 8pt, one.word)]).join(h(16pt)))
 })
 
+#let reported-style = (fill: amber.lighten(55%), stroke: 0.8pt + amber)
 #let bars-chart(it) = chart(it.alt, {
   let row-height = 24pt
   let label = 0pt
@@ -175,17 +176,23 @@
       for (place-of, row) in it.rows.enumerate() {
         let middle = 14pt + place-of * row-height + 17pt
         place(top + left, dx: x(row.x), dy: middle - 4pt, rect(width: x(row.width), height: 8pt, radius: 2pt, fill: rgb("#d5dcdf")))
-        if row.done_width > 0 { place(top + left, dx: x(row.done_x), dy: middle - 4pt, rect(width: x(row.done_width), height: 8pt, radius: 2pt, fill: karun)) }
+        let is-reported = row.at("is_reported", default: false)
+        let style = if is-reported { reported-style } else { (fill: karun) }
+        let finished = if is-reported { amber } else { palm }
+        if row.done_width > 0 { place(top + left, dx: x(row.done_x), dy: middle - 4pt, rect(width: x(row.done_width), height: 8pt, radius: 2pt, ..style)) }
         for one in row.milestones {
-          let paint = if one.is_done { palm } else { white }
-          place(top + left, dx: x(one.at) - 4pt, dy: middle - 4pt, polygon(fill: paint, stroke: 1pt + (if one.is_done { palm } else { brick }), (4pt, 0pt), (8pt, 4pt), (4pt, 8pt), (0pt, 4pt)))
+          let paint = if one.is_done { finished } else { white }
+          place(top + left, dx: x(one.at) - 4pt, dy: middle - 4pt, polygon(fill: paint, stroke: 1pt + (if one.is_done { finished } else { brick }), (4pt, 0pt), (8pt, 4pt), (4pt, 8pt), (0pt, 4pt)))
         }
       }
     })))
   })
   let (time, share, mile) = it.legend
   set text(size: 8pt)
-  align(center)[#box(width: 14pt, height: 6pt, fill: rgb("#d5dcdf")) #time #h(14pt) #box(width: 14pt, height: 6pt, fill: karun) #share #h(14pt) #box(polygon(fill: palm, (3.5pt, 0pt), (7pt, 3.5pt), (3.5pt, 7pt), (0pt, 3.5pt))) #mile]
+  let reported = it.at("reported_legend", default: "")
+  let verified-key = if share != "" [#box(width: 14pt, height: 6pt, fill: karun) #share #h(14pt) ]
+  let reported-key = if reported != "" [#box(width: 14pt, height: 6pt, ..reported-style) #reported #h(14pt) ]
+  align(center)[#box(width: 14pt, height: 6pt, fill: rgb("#d5dcdf")) #time #h(14pt) #verified-key#reported-key#box(polygon(fill: if share == "" { amber } else { palm }, (3.5pt, 0pt), (7pt, 3.5pt), (3.5pt, 7pt), (0pt, 3.5pt))) #mile]
 })
 
 // A few years from left to right, with every value labelled. A second line is dashed; a gap interrupts a line.

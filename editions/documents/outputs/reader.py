@@ -2,9 +2,10 @@
 
 from actionplans.models.indicator import describe_target
 from council.models.decision import closed_words
-from editions.domain.headlines import has_headlines
-from editions.domain.labels import is_before_schema_9, label, status_label
-from editions.domain.progress import display_status
+from editions.documents.outputs.report.cells import marks
+from editions.domain.headlines import are_unverified, has_headlines, plan_headline, row_note, year_headline
+from editions.domain.labels import is_before_schema_9, is_before_schema_12, label, status_label
+from editions.domain.progress import display_status, note
 from editions.domain.told import actor, date_of, english_notices, institution_names, name_of, report_words, votes
 from persian.jalali import format_day
 from persian.pairs import PERSIAN
@@ -26,6 +27,9 @@ class Reader:
         self.reports = {row["key"]: row for row in (*document["entries"], *document["readings"])}
         self.plans = {row["key"]: row for row in document["plans"]}
         self.has_old_indicator_wording = is_before_schema_9(document)  # no “at most”, and only verified results
+        self.measures_reports = not is_before_schema_12(document)
+        self.year_headline = year_headline(document)
+        self.is_unverified = self.measures_reports and are_unverified(document["plans"])
 
     def text(self, pair):
         """A text of two languages: English where it is read and there is one. Empty for none."""
@@ -87,7 +91,16 @@ class Reader:
     def status(self, value):
         return status_label(self.document, value)
 
+    def headline(self, plan):
+        """Since schema 7: the plan's headline as a row, without what the year's says once for all."""
+        return plan_headline(plan).under(self.year_headline)
+
+    def note(self, plan):
+        return row_note(self.headline(plan)) if self.has_headlines else note(plan)
+
     def status_cell(self, plan):
+        if self.measures_reports and self.headline(plan).is_unverified:
+            return marks(self.headline(plan))
         return ["s", display_status(plan), self.status(display_status(plan))]
 
     def target(self, indicator: dict) -> str:

@@ -5,7 +5,8 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
-from actionplans.domain.progress.headline import Headline, Percent
+from actionplans.domain.progress.headline import Headline
+from actionplans.domain.progress.phrases import Percent
 from editions.domain.headlines import figure_with_unverified, plan_headline, year_headline
 from editions.domain.result_lines import Document
 from editions.domain.told import year_shares
@@ -36,6 +37,11 @@ def at_constant_prices(figure: Figure, prices: Prices) -> Figure:
 
 def verified(document: Document) -> Decimal | None:
     share = year_shares(document)["verified"]
+    return None if share is None else Decimal(share)
+
+
+def reported(document: Document) -> Decimal | None:
+    share = year_shares(document)["reported"]
     return None if share is None else Decimal(share)
 
 

@@ -4,10 +4,11 @@ import datetime as dt
 from fractions import Fraction
 
 from actionplans.domain.indicators.indicator_results import is_current
-from actionplans.domain.progress.arithmetic import roll_up
-from actionplans.domain.progress.facts import Status, Timing, Unrated
+from actionplans.domain.progress.facts import Status, Unrated
 from actionplans.domain.progress.headline import Headline
+from actionplans.domain.progress.percentages import roll_up
 from actionplans.domain.progress.status_rules import closing_verdict, confirmed_status, shows_latest
+from actionplans.domain.progress.timing import Timing
 from editions.domain.document.values import share
 from editions.domain.headlines import Row, has_headlines, plan_headline, stored_status, year_headline
 from editions.domain.labels import covers_whole_year, is_before_schema_10

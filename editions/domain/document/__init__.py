@@ -12,5 +12,6 @@ from editions.domain.document.building import (
     SCHEMA_9,
     SCHEMA_10,
     SCHEMA_11,
+    SCHEMA_12,
     edition_document,
 )

@@ -1,11 +1,15 @@
-"""The method's terms as schemas 7 to 9 had them. Word copies of published reports are made on request."""
+"""The method's terms as schemas 7 to 11 had them. Word copies of published reports are made on request."""
 
 from django.utils.translation import pgettext
 
-from actionplans.domain.progress.facts import Timing
-from actionplans.domain.progress.status_legend import waiting_terms
+from actionplans.domain.progress.status_legend import unverified_term, waiting_terms
+from actionplans.domain.progress.timing import Timing
 from core.governance import gettext as _
 from persian.numbers import number
+
+
+def before_schema_12(terms: list[tuple[str, str]]) -> list[tuple[str, str]]:
+    return [term for term in terms if term != unverified_term()]
 
 
 def before_schema_10(terms: list[tuple[str, str]]) -> list[tuple[str, str]]:

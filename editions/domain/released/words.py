@@ -4,7 +4,7 @@ import datetime as dt
 from collections.abc import Iterable
 from typing import Any
 
-from actionplans.domain.progress.facts import Timing
+from actionplans.domain.progress.timing import Timing
 from core.governance import gettext as _
 from council.models import ProgramYear
 from persian.jalali import format_day

@@ -9,15 +9,24 @@ from django.utils.translation import ngettext
 from actionplans.models.indicator import describe_target
 from core.charts.bars import meter
 from editions.domain.headlines import (
+    are_unverified,
     has_headlines,
     has_schedule,
     indicator_note,
     is_undated,
-    plan_headline,
     plans_sentence,
+    row_headline,
+    row_note,
     year_headline,
 )
-from editions.domain.labels import covers_whole_year, is_before_schema_9, label, no_reason, status_label
+from editions.domain.labels import (
+    covers_whole_year,
+    is_before_schema_9,
+    is_before_schema_12,
+    label,
+    no_reason,
+    status_label,
+)
 from editions.domain.progress import (
     comparable,
     display_status,
@@ -54,26 +63,40 @@ def content(document, words):
     """Everything of the document that the page shows."""
     reports = Reports(document, words)
     delays, unexplained = explained_delays(document)
+    is_unverified = not is_before_schema_12(document) and are_unverified(document["plans"])
     context = {
         "sample": document["edition"]["is_sample"],
         "plans": [
             plan_row(comparable(plan), reports, words, marks_limits=not is_before_schema_9(document))
             | {"status_word": status_label(document, display_status(plan)), "is_undated": is_undated(plan, document)}
+            | row_status(plan, document)
             for plan in document["plans"]
         ],
         "plans_title": plans_title(len(document["plans"]), words),
         "is_interim": document["progress"].get("is_final") is False,
         "has_headlines": has_headlines(document),
+        "is_unverified": is_unverified,
         "behind": behind(delays, document, reports, words),
         "unexplained": unexplained,
         **facts(document, words),
     }
     if headline := year_headline(document):
         curve = month_chart(span_of(document), series(document), words, has_schedule=has_schedule(document))
+        if curve and is_before_schema_12(document):
+            curve["has_verified_column"] = True
         context |= {"curve": curve, "headline": headline, "plan_counts": plans_sentence(document["plans"])}
     elif document["progress"]["planned"] is not None and not has_headlines(document):
         context |= roll_up(document, words)
     return context
+
+
+def row_status(plan, document):
+    """``is_reported``: since schema 12, a plan without verification has marks and figures in place of a status."""
+    if "headline" not in plan:
+        return {"headline": None, "status_note": note(plan)}
+    headline = row_headline(plan, document)
+    is_reported = headline.is_unverified and not is_before_schema_12(document)
+    return {"headline": headline, "status_note": row_note(headline), "is_reported": is_reported}
 
 
 def span_of(document):
@@ -127,8 +150,6 @@ def plan_row(plan, reports, words, *, marks_limits=False):
         **{kind: percent(plan[kind], words) for kind in KINDS},
         "variance": words.signed(gap(plan)),
         "bar": bar(plan),
-        "headline": plan_headline(plan) if "headline" in plan else None,
-        "status_note": note(plan),
         "status": display_status(plan),
         "approved_by": decision(plan["approved_by"], words),
         "stopped_by": decision(plan["stopped_by"], words),
@@ -184,7 +205,7 @@ def behind(delays, document, reports, words):
             "name": name(plan["title"], words),
             "status": display_status(plan),
             "status_word": status_label(document, display_status(plan)),
-            "headline": plan_headline(plan) if "headline" in plan else None,
+            **row_status(plan, document),
             "variance": words.signed(gap(plan)),
             "reason": reports.typed(said.reason) or no_reason(document),
             "action": reports.typed(said.action),

@@ -151,7 +151,7 @@ def needs_reason(figures):
     """Whether a plan is or last was late, was stopped, or ended its year unfinished."""
     if figures is None or (figures.as_reported or figures).verified == 100:
         return False
-    return figures.is_final or figures.status in (*LATE, Status.STOPPED)
+    return figures.is_final or figures.measured.status in (*LATE, Status.STOPPED)
 
 
 def is_late(figures):

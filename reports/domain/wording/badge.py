@@ -10,6 +10,7 @@ from reports.domain.wording.words import year_title
 
 WIDTH, HEIGHT, EDGE = 360, 96, 14
 COLOURS = {"done": "#2a7548", "ok": "#2a7548", "risk": "#8f5b00", "late": "#b3372b", "part": "#0b6e75"}
+REPORTED = "#f0cb89"
 LONGEST = 52  # signs of a line at this width
 
 
@@ -36,13 +37,15 @@ def badge_context(glance):
 
 
 def bar(headline, is_rtl):
-    """Where the work done is drawn, and the mark of what was expected; None with nothing verified."""
-    if headline is None or headline.done is None:
+    """Where the work done or reported is drawn, and the mark of what was expected; None without a report."""
+    if headline is None or headline.leading is None:
         return None
-    done, expected = ((WIDTH - 2 * EDGE) * float(value or 0) / 100 for value in (headline.done, headline.expected))
+    shares = (headline.leading, headline.expected)
+    done, expected = ((WIDTH - 2 * EDGE) * float(value or 0) / 100 for value in shares)
     return {
         "x": f"{WIDTH - EDGE - done if is_rtl else EDGE:.1f}",
         "width": f"{done:.1f}",
+        "fill": bar_colour(headline),
         "expected": f"{WIDTH - EDGE - expected if is_rtl else EDGE + expected:.1f}" if expected else "",
     }
 
@@ -51,8 +54,14 @@ def colour(headline):
     return COLOURS.get(headline.look.tone if headline else "", "#4a5c63")
 
 
+def bar_colour(headline):
+    return REPORTED if headline.is_unverified else colour(headline)
+
+
 def first_line(headline):
     """The latest figure does not fit here, and goes into the footnote."""
+    if headline.is_reported_only and headline.expected is not None:
+        return headline.reported_text + headline.second_text
     return f"{headline.title} {headline.done_text}" if headline.has_latest_in_sentence else headline.sentence
 
 
@@ -60,6 +69,8 @@ def footnote(headline):
     """The badge's last line has room for one remark: the one that qualifies the figure most."""
     if headline.latest_text:
         return f"{headline.latest_text}."
+    if headline.delay:
+        return f"{headline.delay.label}."
     return headline.first_approved_text or next(iter(headline.caveats + headline.amendment), "")
 
 

@@ -30,13 +30,15 @@ def month_chart(
         "svg": draw(year, lines, words),
         "rows": table(year, series, words),
         "has_schedule": has_schedule,
+        "has_verified_column": "verified" in lines,
     }
 
 
 def small_chart(year: Any, series: Sequence[Point], words: Words, *, has_schedule: bool = True) -> SafeString:
-    """Planned and verified only, for years side by side."""
+    """Two lines, for years side by side: planned, and verified or else reported."""
     lines = drawn_lines(year, series, has_schedule=has_schedule)
-    lines.pop("reported", None)
+    if "verified" in lines:
+        lines.pop("reported", None)
     return draw(year, lines, words, small=True)
 
 

@@ -5,12 +5,12 @@ from django.utils.translation import ngettext
 
 from core.governance import gettext as _
 from reports.domain.wording.words import geometry
-from reports.views.pages.plan.plan_list import plan_row
+from reports.views.pages.plan.plan_list import plan_row, share_caveat
 
 
 def plan_cards(progress, addresses, words):
     """One row of ``reports/plan_list.html`` per plan that the reader may see."""
-    return [plan_row(row, addresses, words) | details(row, words) for row in progress.plans]
+    return share_caveat([plan_row(row, addresses, words) | details(row, words) for row in progress.plans])
 
 
 def details(row, words):
@@ -33,9 +33,10 @@ def next_line(row, words):
     name = words.name(due.facts.title, due.facts.title_en)
     late = (row.day - due.facts.finish).days
     if late > 0 and not due.missed_deadline:
-        return format_html(
-            _("Awaiting a verified report: {name}, due {day}"), name=name, day=words.short_day(due.facts.finish)
-        )
+        text = _("Awaiting a report: {name}, due {day}")
+        if row.figures.has_verification:
+            text = _("Awaiting a verified report: {name}, due {day}")
+        return format_html(text, name=name, day=words.short_day(due.facts.finish))
     if late > 0:
         days = ngettext("Overdue by %(count)s day:", "Overdue by %(count)s days:", late)
         return format_html('<span class="over">{}</span> {}', days % {"count": words.figure(late)}, name)

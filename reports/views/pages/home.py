@@ -45,7 +45,8 @@ def home_context(rows):
 def current_year(rows, words):
     """What the home page shows of the year: its headline, and its plans or their count."""
     frame, addresses = year_frame(rows, words), Addresses(rows.year, rows.day)
-    plans = plan_rows(rows, addresses, words) if len(rows.progress.plans) <= MOST_ROWS else []
+    all_plans = plan_rows(rows, addresses, words)
+    plans = all_plans if len(all_plans) <= MOST_ROWS else []
     new = next((year for year in rows.years if year.year > rows.year.year and year.approved_on), None)
     return frame | {
         "sample": frame["sample_plans"] or rows.year.is_sample,
@@ -54,7 +55,7 @@ def current_year(rows, words):
         "plans": plans,
         "columns": columns(plans),
         "plans_title": plans_title(rows.progress.approved_count, words),
-        "tally": tally(rows, words),
+        "tally": tally(all_plans, words),
     }
 
 
@@ -75,7 +76,7 @@ def year_cards(years, words):
             "year": words.year_name(year.year),
             "url": Addresses(year, None).path,
             "ordinal": year_position(year, words),
-            "state": "" if year.is_for_meetings_only else sentence(year_state(year)),
+            "state": "" if year.is_for_meetings_only else sentence(year_state(year, has_plans=year.has_plans)),
             "reported": reported(year, words),
         }
         for year in years

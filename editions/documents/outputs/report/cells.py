@@ -2,13 +2,22 @@
 
 import re
 
+from actionplans.domain.progress.facts import Status
+from actionplans.domain.progress.looks import LOOKS
 from documents.cells import beside, code, figure, quiet, stacked
 from documents.typesetting import TURNING, known_signs
 
-__all__ = ["beside", "code", "figure", "quiet", "report_text", "stacked"]
+__all__ = ["beside", "code", "figure", "marks", "quiet", "report_text", "stacked"]
 LONGEST_WORD = 40
 _TURNING = str.maketrans("", "", TURNING)
 _UNBROKEN = re.compile(rf"\S{{{LONGEST_WORD}}}(?=\S)")
+
+
+def marks(headline):
+    """The marks of a row's headline on one line; empty if it has none. The key of a mark selects its shape."""
+    keys = {look: status.value for status, look in LOOKS.items()}
+    cells = [["s", keys.get(look, Status.AT_RISK.value), str(look.label)] for look in headline.marks]
+    return beside(*cells) if cells else ""
 
 
 def report_text(text):

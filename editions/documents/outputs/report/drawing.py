@@ -5,7 +5,7 @@ from datetime import date
 
 from editions.documents.outputs.report.parts import plan_name
 from editions.documents.outputs.report.summary import shortened
-from editions.domain.headlines import has_schedule
+from editions.domain.headlines import are_unverified, has_schedule
 from editions.domain.told import comparable_shares, date_of, year_shares
 from persian.jalali import month_ends
 from persian.wording import gettext as _
@@ -63,7 +63,7 @@ def curve(reader):
     )
     return {
         "kind": "curve",
-        "alt": alt % shown if is_dated else _("Progress by month"),
+        "alt": alt % shown if is_dated and not reader.is_unverified else _("Progress by month"),
         "months": [
             {"name": reader.words.month_end(end), "at": axis.end_of(end)}
             for end in month_ends(reader.document["year"]["year"])
@@ -74,7 +74,7 @@ def curve(reader):
             {"name": name, "word": word, "points": points(axis, series, name)}
             for name, word in (
                 ("planned", _("Planned")),
-                ("reported", _("Reported")),
+                ("reported", _("Reported share, not verified") if reader.is_unverified else _("Reported")),
                 ("verified", _("Verified")),
             )
             if name not in left_out
@@ -100,12 +100,18 @@ def bars(reader):
     if not plans:
         return None
     axis = Axis(span_of(reader), reader.words)
-    return {
+    calendar = {
         "kind": "bars",
         "alt": _("Plan timeline: each plan’s start and end dates and verified share, as shown in the tables."),
         "months": months(axis, reader),
         "rows": [bar(axis, plan, reader) for plan in plans],
-        "legend": [_("Planned period"), _("Verified share"), _("Milestone")],
+        "legend": [_("Planned period"), "" if reader.is_unverified else _("Verified share"), _("Milestone")],
+    }
+    if not any(row.get("is_reported") for row in calendar["rows"]):
+        return calendar
+    return calendar | {
+        "alt": _("Plan timeline: each plan’s start and end dates and progress, as shown in the tables."),
+        "reported_legend": _("Reported share, not verified"),
     }
 
 
@@ -113,19 +119,22 @@ def bar(axis, plan, reader):
     rows = [row for row in plan["activities"] if not row["is_milestone"]] or plan["activities"]
     first, last = (date_of(pick(row[end] for row in rows)) for pick, end in ((min, "start"), (max, "finish")))
     x, width = axis.span(first, last)
-    done_x, done_width = axis.span(first, last, clipped(plan["verified"]) / 100)
+    is_reported = reader.measures_reports and are_unverified([plan])
+    kind = "reported" if is_reported else "verified"
+    done_x, done_width = axis.span(first, last, clipped(plan[kind]) / 100)
     return {
-        "name": plan_name(shortened(plan), reader),
+        "name": plan_name(shortened(plan, reader), reader),
         "x": x,
         "width": width,
         "done_x": done_x,
         "done_width": done_width,
-        "word": reader.words.percent(plan["verified"]),
-        "milestones": [milestone(axis, row) for row in plan["activities"] if row["is_milestone"]],
+        "word": reader.words.percent(plan[kind]),
+        "milestones": [milestone(axis, row, kind) for row in plan["activities"] if row["is_milestone"]],
+        **({"is_reported": True} if is_reported else {}),
     }
 
 
-def milestone(axis, row):
-    """A diamond, filled once it is verified; on the first and last day it stays inside the drawing."""
+def milestone(axis, row, kind):
+    """A diamond, filled once that kind of figure is 100; on the first and last day it stays inside the drawing."""
     place = min(max(axis.end_of(date_of(row["finish"])), DIAMOND), 100 - DIAMOND)
-    return {"at": place, "is_done": clipped(row["verified"]) == 100}
+    return {"at": place, "is_done": clipped(row[kind]) == 100}

@@ -1,18 +1,15 @@
 """The plans in the report: their table, then each with its activities and the reports that make its figures."""
 
-from actionplans.domain.progress.headline import shown_percent
 from editions.documents.outputs.report.cells import beside, code, figure, quiet, stacked
 from editions.documents.outputs.report.drawing import clipped
-from editions.documents.outputs.report.parts import empty, heading, table, words
+from editions.documents.outputs.report.parts import empty, heading, reported_title, table, words
+from editions.documents.outputs.report.progress_columns import ProgressColumns
 from editions.domain.headlines import (
-    figure_with_unverified,
     full_text,
     indicator_note,
     is_undated,
-    plan_headline,
-    year_headline,
 )
-from editions.domain.progress import comparable, gap, note
+from editions.domain.progress import comparable, gap
 from editions.domain.told import comparable_shares, last_verdict, reading_day
 from persian.jalali import format_day
 from persian.wording import gettext as _
@@ -27,7 +24,7 @@ def plan_table(reader):
         yield empty(_("This report contains no plans in force."))
         return
     if reader.has_headlines:
-        yield headline_table(reader, lambda plan: plan_cell(plan, reader))
+        yield headline_table(reader)
         return
     foot = None
     if progress["planned"] is not None:
@@ -46,46 +43,28 @@ def planned_note(reader):
         yield words(quiet(_("Beside a verified figure, “Planned” is what was planned by the date of the reports.")))
 
 
-def headline_table(reader, name_cell):
-    """Each plan's and the year's headline, as on the public pages. ``name_cell(plan)`` includes the verdict."""
-    year = year_headline(reader.document)
-    headlines = [year, *map(plan_headline, reader.document["plans"])]
-    has_latest = any(headline and headline.latest is not None for headline in headlines)
+def headline_table(reader):
+    """Each plan's and the year's headline, as on the public pages."""
+    columns = ProgressColumns(reader)
     return table(
-        [
-            "#",
-            _("Action plan"),
-            _("Weight"),
-            _("Progress bar"),
-            pgettext("progress", "Done"),
-            *([_("Including unverified")] if has_latest else []),
-            pgettext("progress", "Expected"),
-        ],
-        [0, 1, 0, 0, 0, *([0.3] if has_latest else []), 0],
+        ["#", _("Action plan"), _("Weight"), *columns.head],
+        [0, 1, 0, *columns.widths],
         [
             [
                 figure(reader.words.digits(plan["number"])),
-                name_cell(plan),
+                plan_cell(plan, reader),
                 figure(reader.words.figure(plan["weight"])),
-                *headline_cells(plan_headline(plan), has_latest=has_latest),
+                *columns.cells(reader.headline(plan)),
             ]
             for plan in reader.document["plans"]
         ],
-        ["", _("Year"), "", *headline_cells(year, has_latest=has_latest)] if year and year.done is not None else None,
+        ["", _("Year"), "", *columns.cells(reader.year_headline)] if columns.has_total else None,
     )
-
-
-def headline_cells(headline, *, has_latest=False):
-    tick = -1 if headline.expected is None else clipped(headline.expected)
-    bar = "" if headline.done is None else ["bar", tick, 0, clipped(headline.done)]
-    latest = figure_with_unverified(headline)
-    beside_done = [figure("" if latest is None else shown_percent(latest))] if has_latest else []
-    return [bar, figure(headline.done_percent), *beside_done, figure(headline.expected_percent)]
 
 
 def plan_cell(plan, reader):
     title = beside(reader.said(plan["title"]), reader.sample(plan))
-    return stacked(title, reader.quietly(plan["lead"]), reader.status_cell(plan), quiet(note(plan)))
+    return stacked(title, reader.quietly(plan["lead"]), reader.status_cell(plan), quiet(reader.note(plan)))
 
 
 def plan_line(plan, reader):
@@ -101,7 +80,7 @@ def plan_line(plan, reader):
 
 def share_titles(reader, plan=None):
     """Since schema 7, activities are shown against what was expected; at a closed year's end that is all of each."""
-    recorded = {"reported": _("Reported"), "verified": _("Verified")}
+    recorded = {"reported": reported_title(reader), "verified": _("Verified")}
     if not reader.has_headlines:
         return {"planned": _("Planned")} | recorded
     if reader.document["progress"]["is_final"] or (plan and is_undated(plan, reader.document)):
@@ -137,7 +116,7 @@ def plan_facts(plan, reader):
     yield _("Partners"), reader.listed(reader.institution_of(key) for key in plan["partners"])
     yield _("Sectors"), reader.listed(reader.text(section) for section in plan["sections"])
     yield _("Pillar"), reader.label("pillar", plan["pillar"])
-    yield _("Status"), full_text(plan_headline(plan)) if reader.has_headlines else reader.status_cell(plan)
+    yield _("Status"), full_text(reader.headline(plan)) if reader.has_headlines else reader.status_cell(plan)
     yield _("Approved by decision"), reader.number(plan["approved_by"])
     if plan["stopped_by"]:
         yield _("Stopped by decision"), beside(reader.number(plan["stopped_by"]), quiet(reader.day(plan["stopped_on"])))
@@ -181,7 +160,7 @@ def report_table(plan, reader):
         [
             _("Report"),
             _("Figures as of"),
-            _("Reported"),
+            reported_title(reader),
             _("Recorded by"),
             _("Verified"),
             _("Reviewed by"),
@@ -217,9 +196,11 @@ def indicator_table(plan, reader):
     """From where to where, and how far: what was reported last and counts, what of it was verified."""
     if not plan["indicators"]:
         return
+    has_verified = any(row["verified"] is not None for row in plan["indicators"])
+    reported = _("Reported") if has_verified else reported_title(reader)
     yield words(["b", _("Indicators")])
     yield table(
-        [_("Indicator"), _("Unit"), _("Starting value"), _("Target"), _("Reported"), _("Verified")],
+        [_("Indicator"), _("Unit"), _("Starting value"), _("Target"), reported, _("Verified")],
         [3, 1.4, 0, 0, 1.2, 1.2],
         [indicator_line(row, plan, reader) for row in plan["indicators"]],
     )

@@ -7,7 +7,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.domain.progress.facts import ActivityFacts, PlanFigures
-from actionplans.domain.progress.headline import activity_headline, shown_day
+from actionplans.domain.progress.headline import activity_headline
+from actionplans.domain.progress.phrases import shown_day
 from reports.domain.reading.plan_reading import PlanRows
 from reports.domain.reading.plan_summary import PlanSummary
 from reports.domain.wording.words import Words, sentence

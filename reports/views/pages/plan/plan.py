@@ -12,7 +12,7 @@ from reports.domain.wording.addresses import Addresses, open_graph
 from reports.domain.wording.words import Words
 from reports.views.pages.money import paid_of_budget
 from reports.views.pages.plan.activities import activity_rows
-from reports.views.pages.plan.plan_list import columns, finished, public_text, stopped_by
+from reports.views.pages.plan.plan_list import columns, finished, public_text, share_caveat, stopped_by
 from reports.views.pages.plan.records import readable
 from reports.views.pages.year.achievements import card
 
@@ -53,7 +53,7 @@ def plan_context(rows: PlanSummary) -> Block:
     }
     if figures is None:
         return context
-    activities = activity_rows(rows, figures, words)
+    activities = share_caveat(activity_rows(rows, figures, words))
     is_stopped = figures.status == Status.STOPPED
     return context | {
         "headline": headline_of(figures),

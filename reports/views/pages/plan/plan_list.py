@@ -8,7 +8,9 @@ from django.utils.translation import ngettext
 
 from actionplans.domain.progress.facts import PlanFigures, Status, Unrated, YearFigures
 from actionplans.domain.progress.figures import PlanProgress
-from actionplans.domain.progress.headline import LOOKS, count_text, headline_of, shown_day, status_counts
+from actionplans.domain.progress.headline import LATE, Headline, headline_of
+from actionplans.domain.progress.headline_lists import count_plans, newest_unverified
+from actionplans.domain.progress.phrases import shown_day
 from core.charts.bars import meter
 from core.governance import gettext as _
 from council.models import Decision
@@ -60,52 +62,73 @@ def rank(row: PlanProgress) -> tuple[Any, ...]:
         return (len(FIRST) + 1,)
     if figures.is_final:
         return 0, -figures.verified, -figures.reported
-    return (FIRST.index(figures.display_status) if figures.display_status in FIRST else len(FIRST),)
+    status = figures.measured.display_status
+    says_points_behind = status in LATE and not figures.has_verification
+    return FIRST.index(status) if status in FIRST else len(FIRST), figures.measured.gap if says_points_behind else 0
 
 
 def plan_rows(rows: YearRows, addresses: Addresses, words: Words) -> list[Block]:
     found = []
     for row in sorted(rows.progress.plans, key=rank):
-        is_shown = row.figures and row.figures.display_status not in WITHOUT_OBSTACLE and needs_reason(row.figures)
+        figures = row.figures
+        is_shown = figures and figures.measured.display_status not in WITHOUT_OBSTACLE and needs_reason(figures)
         told = rows.obstacles.get(row.plan.pk) if is_shown else None
         obstacle = words.text(told["obstacle"], told["obstacle_en"]) if told else ""
         found.append(plan_row(row, addresses, words) | {"obstacle": obstacle})
-    return found
+    return share_caveat(found)
 
 
-def columns(rows: Sequence[Block]) -> dict[str, bool]:
-    """Which columns any of these rows fills. ``reported``: no figure is verified, so no row needs to say so."""
-    headlines = [row["headline"] for row in rows if "headline" in row]
+def headlines_in(rows: Sequence[Block]) -> list[Headline]:
+    return [row["headline"] for row in rows if "headline" in row]
+
+
+def share_caveat(rows: Sequence[Block]) -> list[Block]:
+    """While none of these rows is verified, leave the caveat and the newest date to the headline above them."""
+    newest = newest_unverified(headlines_in(rows))
+    return [row | {"headline": row["headline"].under(newest)} if "headline" in row else row for row in rows]
+
+
+def columns(rows: Sequence[Block]) -> Block:
+    """Which columns any of these rows fills. ``reported``: no figure is verified; it is the newest row's headline."""
+    headlines = headlines_in(rows)
     filled = {name: any(getattr(one, name) is not None for one in headlines) for name in ("done", "expected")}
-    return filled | {"reported": not filled["done"] and any(one.is_reported_only for one in headlines)}
+    return filled | {"reported": newest_unverified(headlines), "status": any(one.marks for one in headlines)}
 
 
-def tally(rows: YearRows, words: Words) -> list[Block]:
+def tally(rows: Sequence[Block], words: Words) -> list[Block]:
     """How many plans have each status."""
     return [
         {
-            "look": LOOKS[status],
-            "text": count_text(status, count),
-            "plans": ngettext("%(count)s plan", "%(count)s plans", count) % {"count": words.figure(count)},
+            "look": row.look,
+            "text": row.text,
+            "plans": ngettext("%(count)s plan", "%(count)s plans", row.plans) % {"count": words.figure(row.plans)},
         }
-        for status, count in status_counts(plan.display_status for plan in rows.progress.figures.plans)
+        for row in count_plans(headlines_in(rows))
     ]
 
 
 def finished(figures: PlanFigures | YearFigures, words: Words) -> Block | None:
-    """The key figure “13 of 36 activities finished”; None unless the headline has a verified figure, and no other."""
-    if not figures.has_verification or headline_of(figures).latest is not None:
+    """The key figure “13 of 36 activities finished”; None unless the headline has exactly one figure of progress."""
+    if not figures.has_report or headline_of(figures).latest is not None:
         return None
-    total = len(figures.activities)
-    done = sum(row.display_status == Status.DONE for row in figures.activities)
-    begun = [row for row in figures.activities if row.verified and row.display_status != Status.DONE]
+    activities = figures.measured.activities
+    total = len(activities)
+    done = sum(row.display_status == Status.DONE for row in activities)
+    begun = [row for row in activities if row.verified and row.display_status != Status.DONE]
     note = ngettext("%(count)s more was begun", "%(count)s more were begun", len(begun))
     if not figures.is_final:
         begun = [row for row in begun if row.display_status != Status.STOPPED]
         note = _("%(count)s more under way") if done else _("%(count)s under way")
-    return {
+    cell = {
         "figure": _("%(share)s of %(weight)s") % {"share": words.figure(done), "weight": words.figure(total)},
         "title": ngettext("activity finished", "activities finished", total),
         "bar": meter(done, scale=total),
         "notes": [note % {"count": words.figure(len(begun))}] if begun else [],
+    }
+    if figures.has_verification:
+        return cell
+    return cell | {
+        "title": ngettext("activity finished, as reported", "activities finished, as reported", total),
+        "bar": meter(None, scale=total, pending=done),
+        "is_reported": True,
     }

@@ -29,11 +29,19 @@ def awaits_closing(year: Any) -> bool:
     return year.state != ProgramYear.State.PLANNING and not year.was_closed and is_final(year.end, year.end)
 
 
-def year_state(year: Any) -> str:
+def is_unrecorded(year: Any) -> bool:
+    """Whether a year without approved plans is a part of the programme that ended before anything was entered."""
+    has_ended_in_planning = year.state == ProgramYear.State.PLANNING and year.end < jalali.today()
+    return bool(has_ended_in_planning and not year.is_for_meetings_only and not year.reported_plan_count)
+
+
+def year_state(year: Any, *, has_plans: bool = True) -> str:
     if year.is_for_meetings_only:
         return str(year.status_label)
     if year.is_reopened:
         return _("reopened for corrections")
+    if not has_plans and is_unrecorded(year):
+        return _("not recorded in this portal")
     if year.state == ProgramYear.State.PLANNING and year.end < jalali.today():
         return _("ended, no progress published")
     return _("ended, not yet closed") if awaits_closing(year) else str(year.get_state_display())

@@ -5,15 +5,16 @@ from django.utils.translation import ngettext
 
 from actionplans.domain.progress.facts import Status
 from actionplans.domain.progress.figures import default_day
-from actionplans.domain.progress.headline import headline_of, no_total_text
-from actionplans.domain.progress.status_legend import legend
+from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.phrases import no_total_text
+from actionplans.domain.progress.status_legend import legend_under
 from core.governance import gettext as _
 from reports.domain.reading.reading import DECISIONS_SHOWN
 from reports.domain.wording.addresses import decision_url, open_graph, source_url
 from reports.domain.wording.firms import has_sums
 from reports.domain.wording.words import sentence
 from reports.registries.year_notices import files_of_day
-from reports.views.pages.year.status import year_state
+from reports.views.pages.year.status import is_unrecorded, year_state
 
 ORDER = [Status.DONE, Status.ON_TRACK, Status.AT_RISK, Status.BEHIND, Status.NOT_STARTED, Status.STOPPED]
 
@@ -26,7 +27,6 @@ def year_frame(rows, words):
         "sample_plans": any(row.plan.is_sample for row in progress.plans),
         "year": words.year_name(year),
         "head": head(rows, words),
-        "legend": legend(rows.year.verification_interval, is_final=progress.figures.is_final),
         "feed": reverse("reports:year_feed", args=[year]),
         "open_graph": open_graph("reports:year_picture", year),
     }
@@ -36,6 +36,8 @@ def year_frame(rows, words):
         context["no_total"] = no_total_text(progress.approved_count)
     else:
         context["nothing"] = nothing_yet(rows, words)
+    interval = rows.year.verification_interval
+    context["legend"] = legend_under(context.get("headline"), interval, is_final=progress.figures.is_final)
     return context
 
 
@@ -66,7 +68,8 @@ def subtitle(rows, words):
         first = _("One of the network’s own years.")
     if rows.day != default_day(year):
         return f"{first} " + _("Figures as of %(day)s.") % {"day": words.day(rows.day)}
-    return first if year.is_for_meetings_only else f"{first} {sentence(year_state(year))}."
+    state = year_state(year, has_plans=bool(rows.progress.approved_count))
+    return first if year.is_for_meetings_only else f"{first} {sentence(state)}."
 
 
 def reported_source(rows):
@@ -157,6 +160,12 @@ def nothing_yet(rows, words):
             "title": sentence(text % {"count": words.count(year.reported_plan_count)}),
             "text": _("Progress appears here once the plans are recorded and the secretariat reports on them."),
             "reported": True,
+        }
+    if is_unrecorded(year):
+        return {
+            "title": _("This year’s plans are not recorded in this portal."),
+            "text": _("That does not mean that nothing was done. They appear here if the secretariat enters them."),
+            "reported": False,
         }
     return {
         "title": _("No action plans have been published for this year yet."),

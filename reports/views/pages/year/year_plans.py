@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.domain.progress.facts import Status, Unrated
 from actionplans.domain.progress.figures import YearProgress
-from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.headline import Headline, headline_of
 from actionplans.domain.progress.status_rules import shortfall
 from reports.domain.reading.reading import YearRows, is_late
 from reports.domain.reading.sections import SectionPlans
@@ -31,6 +31,7 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
     in_force = [row for row in progress.plans if row.figures is not None]
     frame = year_frame(rows, words)
     cards = plan_cards(progress, addresses, words)
+    late = slipped(shown, frame.get("headline"), addresses, words)
     context = frame | {
         "sample": frame["sample_plans"],
         "here": addresses.plans(),
@@ -40,9 +41,11 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
         "known": known_note(progress, words),
         "cards": cards,
         "columns": columns(cards),
+        "has_caveat": "headline" in frame and section is None,
         "plans_title": plans_title(progress.approved_count, words),
         "gantt": gantt(in_force, rows, words),
-        "slipped": slipped(shown, addresses, words),
+        "slipped": late,
+        "has_reasons": any(row["obstacle"] or row["remedy"] or row["stopped_by"] for row in late),
         "section": section,
         "embedding": year_embedding(rows.year),
     }
@@ -63,6 +66,7 @@ def roll_up(rows: YearRows, addresses: Addresses, words: Words) -> dict[str, Any
     return {
         "made": sums.sum_table(sums.plan_parts(progress, words, addresses.plan), totals, words),
         "has_schedule": figures.has_schedule,
+        "has_verification": figures.has_verification,
     }
 
 
@@ -70,49 +74,61 @@ def gantt(in_force: list[Any], rows: YearRows, words: Words) -> dict[str, Any] |
     if not in_force:
         return None
     axis = charts.Axis(rows.year, words)
-    lines = []
-    for row in in_force:
-        bars, first, last = charts.plan_bars(axis, row.figures, rows.day)
-        text = _("From %(first)s to %(last)s; %(verified)s%% verified")
-        if not row.figures.has_verification:
-            text = _("From %(first)s to %(last)s; nothing verified yet")
-        label = text % {
-            "first": words.short_day(first),
-            "last": words.short_day(last),
-            "verified": words.percent(row.figures.verified),
-        }
-        lines.append(
-            bars
-            | {
-                "number": words.digits(row.plan.number),
-                "name": words.name(row.plan.title, row.plan.title_en),
-                "label": label,
-            }
-        )
+    lines = [gantt_row(row, axis, words) for row in in_force]
     return {
         "now": geometry(axis.end_of(rows.day)),
         "day": words.short_day(rows.day),
         "months": charts.gantt_months(rows.day, words),
         "rows": lines,
+        "has_reported": any(line["is_reported"] for line in lines),
+        "has_verified": any(row.figures.has_verification for row in in_force),
     }
 
 
-def slipped(rows: YearRows, addresses: Addresses, words: Words) -> list[dict[str, Any]]:
+def gantt_row(row: Any, axis: charts.Axis, words: Words) -> dict[str, Any]:
+    figures = row.figures
+    is_reported = figures.has_report and not figures.has_verification
+    bars, first, last = charts.plan_bars(axis, figures.measured, row.day)
+    days = {"first": words.short_day(first), "last": words.short_day(last)}
+    if figures.has_verification:
+        label = _("From %(first)s to %(last)s; %(verified)s%% verified") % (
+            days | {"verified": words.percent(figures.verified)}
+        )
+    elif is_reported:
+        label = _("From %(first)s to %(last)s; %(reported)s%% reported") % (
+            days | {"reported": words.percent(figures.reported)}
+        )
+    else:
+        label = _("From %(first)s to %(last)s; no report yet") % days
+    return {
+        **bars,
+        "number": words.digits(row.plan.number),
+        "name": words.name(row.plan.title, row.plan.title_en),
+        "label": label,
+        "is_reported": is_reported,
+    }
+
+
+def slipped(rows: YearRows, above: Headline | None, addresses: Addresses, words: Words) -> list[dict[str, Any]]:
     """Plans that fell short, worst first, with the newest obstacle and remedy that was reported."""
     late: list[Any] = [row for row in rows.progress.plans if is_late(row.figures)]
     late.sort(key=lambda row: -shortfall(row.figures))
-    return [slipped_row(row, rows.obstacles.get(row.plan.pk), addresses, words) for row in late]
+    return [
+        slipped_row(row, above, addresses, words) | reasons(row, rows.obstacles.get(row.plan.pk), addresses, words)
+        for row in late
+    ]
 
 
-def slipped_row(row: Any, told: dict[str, Any] | None, addresses: Addresses, words: Words) -> dict[str, Any]:
-    headline = headline_of(row.figures)
-    is_compared = headline.done is not None and not isinstance(headline.status, Unrated) and not row.figures.as_reported
-    return reasons(row, told, addresses, words) | {
+def slipped_row(row: Any, above: Headline | None, addresses: Addresses, words: Words) -> dict[str, Any]:
+    measured = row.figures.measured
+    is_rated = measured.has_verification and not isinstance(measured.display_status, Unrated)
+    is_compared = is_rated and not measured.as_reported
+    return {
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
         "url": addresses.plan(row.plan.number),
-        "headline": headline,
-        "variance": words.variance(row.figures.verified, row.figures.expected) if is_compared else "",
+        "headline": headline_of(row.figures).under(above),
+        "variance": words.variance(measured.verified, measured.expected) if is_compared else "",
     }
 
 
