@@ -50,7 +50,7 @@ def picture_data(glance):
         "name_is_persian": glance.is_persian,
         "sample": _("Sample") if glance.is_sample else "",
         "headline": glance.headline and headline_data(glance.headline),
-        "nothing": _("no figures yet"),
+        "nothing": glance.without_figures,
     }
 
 

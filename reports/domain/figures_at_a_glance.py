@@ -10,6 +10,7 @@ from actionplans.domain.progress.headline import Headline, headline_of
 from actionplans.models import ActionPlan
 from council.domain.addresses import absolute
 from council.models import ProgramYear
+from reports.domain.unrecorded_years import is_unrecorded
 from reports.domain.wording.words import Words, year_title
 
 NOBODY = AnonymousUser()
@@ -25,11 +26,16 @@ class Glance:
     address: str
     is_sample: bool
     is_persian: bool  # the name, on a page in English
+    is_unrecorded: bool = False
+
+    @property
+    def without_figures(self):
+        return _("not recorded in this portal") if self.is_unrecorded else _("no figures yet")
 
     @property
     def sentence(self):
         """All of it as one sentence, for who does not see it."""
-        told = [_("no figures yet")]
+        told = [self.without_figures]
         if self.headline:
             told = [self.headline.sentence, self.headline.date_line, self.headline.note]
         return " · ".join(filter(None, [self.title, self.name, *told, _("Sample") if self.is_sample else ""]))
@@ -49,6 +55,7 @@ def year_glance(year):
         address=absolute("reports:year_detail", found.year),
         is_sample=found.is_sample or any(row.plan.is_sample for row in progress.plans),
         is_persian=False,
+        is_unrecorded=not progress.plans and is_unrecorded(found),
     )
 
 

@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "6c5d0629d65fa214670901dbf76e8c1c94ff7f9455ce7000db6f281f8c00ee83"
+PINNED = "86912d4a26376bd14bdb6515d80ae29cbae865801f5d8b003e6c075a6e29d334"
 
 
 def full_year(*, backwards=False):

@@ -43,6 +43,7 @@ def as_schema_11(document):
     old = json.loads(json.dumps(document)) | {"schema": SCHEMA_11}
     for row in (old["progress"], *old["plans"]):
         del row["headline"]["is_late"]
+        del row["headline"]["lacks_final_report"]
     return old
 
 
@@ -120,6 +121,27 @@ def test_status_report_cuts_between_sentences(document):
     decision = lines(tables(state_data(document)["blocks"])[-1])[1]
 
     assert decision[-1] == f"{sentence} {sentence} …"
+
+
+def test_unapproved_year_gives_the_caveat_once():
+    build_year()
+    ProgramYear.objects.update(state="planning", approved_on=None)
+
+    data = state_data(read_document())
+
+    assert data["headline"][0].endswith("Reported by the secretariat, not verified. Last report 18 September 2024.")
+    assert [row[1] for row in plan_table(data["blocks"])[1:3]] == ["Fair", "Courses 15.0 points behind"]
+
+
+def test_closed_year_marks_missing_final_reports(time_machine):
+    build_year()
+    time_machine.move_to("2025-04-10T09:00Z")
+    ProgramYear.objects.update(state="closed")
+
+    cover, *blocks = annual_output("blocks", read_document(), "en")
+
+    assert cover["summary"].endswith("4 action plans: 1 reported as finished, 3 with no final report.")
+    assert [row[1] for row in plan_table(blocks)[3:5]] == ["Website No final report", "Survey"]
 
 
 def test_annual_report_has_reported_columns(document):

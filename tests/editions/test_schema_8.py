@@ -93,6 +93,8 @@ def as_schema_7(document):
         return [strip(part) for part in value] if isinstance(value, list) else value
 
     old = strip(document) | {"schema": SCHEMA_7}
+    for row in (old["progress"], *old["plans"]):
+        del row["headline"]["lacks_final_report"]
     old["decisions"] += old.pop("paper_corrections")
     validate(old, json.loads(schema_text(7)))
     return old

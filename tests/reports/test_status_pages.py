@@ -140,7 +140,7 @@ def test_unverified_year_has_no_verdict(client, english):
     approved(reported=90)
     (row,) = client.get(YEAR).context["plans"]
     assert row["headline"].label == "Not verified"
-    assert row["headline"].marks == []
+    assert [look.label for look in row["headline"].marks] == ["No final report"]
     assert "90.0% reported by the secretariat, not verified" in text(client, YEAR)
     assert "activity finished, as reported" in text(client, YEAR)
     assert "far short" not in text(client, "/en/progress/compare/")

@@ -6,9 +6,12 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
+from actionplans.models import ProgressEntry
+from council.models import ProgramYear
 from reports.documents.pictures import picture_data
 from reports.domain.figures_at_a_glance import plan_glance
 from tests.support import build
+from tests.support.surfaces import text_at
 from tests.support.unverified_year import HALF, TODAY, build_year
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -93,7 +96,7 @@ def test_delays_have_a_variance(client, plans):
 
 def test_delays_without_reasons_have_no_dashes(client):
     build_year()
-    build.verification(build.ProgressEntry.objects.get(percent=20), verdict="returned", reason="Wrong plan")
+    build.verification(ProgressEntry.objects.get(percent=20), verdict="returned", reason="Wrong plan")
 
     assert texts(client, f"{YEAR}plans/", "//*[@id='slipped']//thead//th") == ["Action plan", "Variance"]
 
@@ -238,3 +241,80 @@ def test_past_year_with_plans_is_recorded(client):
 
     for url in ("/en/progress/", "/en/progress/1402/"):
         assert "Not recorded in this portal" not in client.get(url).text
+
+
+@pytest.mark.parametrize("path", ["money/", "badge.svg", "state.docx"])
+def test_empty_past_year_awaits_nothing(client, path):
+    build.year(1402, state="planning")
+
+    text = text_at(client, f"/en/progress/1402/{path}")
+
+    assert "not recorded in this portal" in text.lower()
+    assert " yet" not in text
+    assert "Delays" not in text
+
+
+def test_year_without_plans_has_no_legend(client):
+    build.year(1402, state="planning")
+
+    assert texts(client, "/en/progress/1402/", "//*[@id='method']//p/b") == []
+
+
+def test_closed_year_marks_missing_final_reports(client, plans, time_machine):
+    time_machine.move_to("2025-04-10T09:00Z")
+    ProgramYear.objects.update(state="closed")
+    build.verification(ProgressEntry.objects.get(percent=20), verdict="returned", reason="Wrong plan")
+
+    marks = texts(client, YEAR, "//*[@id='plans']//ol/li/span")
+
+    assert marks == ["No final report"] * 3
+    assert "3 plans have no final report." in texts(client, YEAR, "//*[@id='headline']")[0]
+    assert texts(client, YEAR, "//*[@class='status-counts']/li") == ["1 reported as finished", "3 with no final report"]
+    assert texts(client, f"{YEAR}plans/1/", "//*[@class='answer-note']") == ["No final report."]
+
+
+@pytest.mark.parametrize(
+    ("url", "path"),
+    [
+        (f"{YEAR}plans/", "//*[@class='lead']"),
+        ("/en/progress/compare/", "//*[@id='curves']//li"),
+    ],
+)
+def test_summaries_say_update_overdue(client, plans, time_machine, url, path):
+    time_machine.move_to("2025-02-10T09:00Z")
+
+    assert texts(client, url, path)[0].endswith("Update overdue.")
+
+
+def test_link_preview_says_update_overdue(client, plans, time_machine):
+    time_machine.move_to("2025-02-10T09:00Z")
+
+    page = html.fromstring(client.get(f"{YEAR}plans/1/").text)
+
+    assert page.xpath("string(//meta[@name='description']/@content)").endswith("not verified. Update overdue")
+
+
+def test_unapproved_year_gives_the_caveat_once(client, plans):
+    ProgramYear.objects.update(state="planning", approved_on=None)
+
+    (text,) = texts(client, f"{YEAR}plans/", "//main")
+
+    assert text.lower().count("not verified") == 1
+    assert "Variance is the work reported minus" in text
+    assert "Points behind:" in texts(client, YEAR, "//*[@id='method']//p/b")
+
+
+def test_home_counts_every_plan_of_many(client, plans, monkeypatch):
+    monkeypatch.setattr("reports.views.pages.home.MOST_ROWS", 3)
+
+    counts = texts(client, "/en/", "//*[@class='tally']/li")
+
+    assert counts == ["Reported as finished 1 plan", "Late 2 plans", "Others 1 plan"]
+
+
+def test_silent_plan_is_explained_once(client, plans):
+    build.verification(ProgressEntry.objects.get(percent=20), verdict="returned", reason="Wrong plan")
+
+    first, _second = texts(client, f"{YEAR}plans/", "//*[@id='slipped']//tbody/tr")
+
+    assert first == "3. Website Update overdue No progress has been reported. —"

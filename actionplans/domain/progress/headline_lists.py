@@ -8,11 +8,11 @@ from django.utils.translation import pgettext
 
 from actionplans.domain.progress.facts import Unrated
 from actionplans.domain.progress.headline import Headline
-from actionplans.domain.progress.looks import BEHIND_AS_REPORTED, FINISHED_AS_REPORTED, LOOKS, Look
+from actionplans.domain.progress.looks import BEHIND_AS_REPORTED, FINISHED_AS_REPORTED, LOOKS, NO_FINAL_REPORT, Look
 from persian.numbers import number
 
-ORDER = (FINISHED_AS_REPORTED, BEHIND_AS_REPORTED, *LOOKS.values())
-LACKING = (LOOKS[Unrated.NO_REPORT], LOOKS[Unrated.NO_FINAL_REPORT], LOOKS[Unrated.UPDATE_OVERDUE])
+ORDER = (FINISHED_AS_REPORTED, BEHIND_AS_REPORTED, NO_FINAL_REPORT, *LOOKS.values())
+LACKING = (NO_FINAL_REPORT, LOOKS[Unrated.NO_REPORT], LOOKS[Unrated.NO_FINAL_REPORT], LOOKS[Unrated.UPDATE_OVERDUE])
 
 
 class PlanCount(NamedTuple):
@@ -43,10 +43,10 @@ def count_plans(headlines: Iterable[Headline]) -> list[PlanCount]:
 
 
 def _counted_as(headline: Headline) -> Look | None:
-    if not headline.is_reported_only or headline.stated_day is None:
+    if headline.stated_day is None:
         return headline.look
-    if headline.is_stale:
-        return LOOKS[Unrated.UPDATE_OVERDUE]
     if headline.is_late:
         return BEHIND_AS_REPORTED
+    if headline.marks:
+        return headline.marks[0]
     return FINISHED_AS_REPORTED if headline.reported == 100 else None

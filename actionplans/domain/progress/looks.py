@@ -38,6 +38,7 @@ LOOKS: dict[DisplayStatus, Look] = {
 # While nothing is verified. These are no verdicts: they say what the reports say.
 BEHIND_AS_REPORTED = Look(pgettext_lazy("plans, by their reports", "Late"), "risk", "risk", "risk")
 FINISHED_AS_REPORTED = Look(gettext_lazy("Reported as finished"), "none", "done", "draft")
+NO_FINAL_REPORT = Look(gettext_lazy("No final report"), "none", "wait", "draft")
 
 
 def status_counts(statuses: Iterable[DisplayStatus]) -> list[tuple[DisplayStatus, int]]:

@@ -1,5 +1,6 @@
 """A document as a reader of one language sees it: texts, days, words for its keys. It is asked for nothing else."""
 
+from actionplans.domain.progress.headline_lists import newest_unverified
 from actionplans.models.indicator import describe_target
 from council.models.decision import closed_words
 from editions.documents.outputs.report.cells import marks
@@ -30,6 +31,9 @@ class Reader:
         self.measures_reports = not is_before_schema_12(document)
         self.year_headline = year_headline(document)
         self.is_unverified = self.measures_reports and are_unverified(document["plans"])
+        self.above_rows = self.year_headline
+        if self.is_unverified and not self.year_headline:
+            self.above_rows = newest_unverified([*map(plan_headline, document["plans"])])
 
     def text(self, pair):
         """A text of two languages: English where it is read and there is one. Empty for none."""
@@ -92,8 +96,8 @@ class Reader:
         return status_label(self.document, value)
 
     def headline(self, plan):
-        """Since schema 7: the plan's headline as a row, without what the year's says once for all."""
-        return plan_headline(plan).under(self.year_headline)
+        """Since schema 7: the plan's headline as a row, without what the cover says once for all."""
+        return plan_headline(plan).under(self.above_rows)
 
     def note(self, plan):
         return row_note(self.headline(plan)) if self.has_headlines else note(plan)

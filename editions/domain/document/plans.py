@@ -183,6 +183,7 @@ def headline_facts(figures):
         "status": stored_status(headline.status),
         "day": day(headline.day),
         "is_late": headline.is_late,
+        "lacks_final_report": headline.lacks_final_report,
         "is_stale": bool(headline.is_stale),
         "last_known": headline.last_known and headline.last_known.value,
         "covers": headline.covers and list(headline.covers),

@@ -55,7 +55,7 @@ def current_year(rows, words):
         "plans": plans,
         "columns": columns(plans),
         "plans_title": plans_title(rows.progress.approved_count, words),
-        "tally": tally(all_plans, words),
+        "tally": tally(all_plans, words, is_complete=True),
     }
 
 

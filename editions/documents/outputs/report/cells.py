@@ -16,7 +16,10 @@ _UNBROKEN = re.compile(rf"\S{{{LONGEST_WORD}}}(?=\S)")
 def marks(headline):
     """The marks of a row's headline on one line; empty if it has none. The key of a mark selects its shape."""
     keys = {look: status.value for status, look in LOOKS.items()}
-    cells = [["s", keys.get(look, Status.AT_RISK.value), str(look.label)] for look in headline.marks]
+    cells = [
+        ["s", Status.AT_RISK.value if look == headline.delay else keys.get(look, ""), str(look.label)]
+        for look in headline.marks
+    ]
     return beside(*cells) if cells else ""
 
 

@@ -55,8 +55,10 @@ def plan_context(rows: PlanSummary) -> Block:
         return context
     activities = share_caveat(activity_rows(rows, figures, words))
     is_stopped = figures.status == Status.STOPPED
+    headline = headline_of(figures)
     return context | {
-        "headline": headline_of(figures),
+        "headline": headline,
+        "summary": ". ".join(filter(None, [headline.summary, headline.missing_report_text])),
         "stopped": stopped_by(progress),
         "finished": finished(figures, words),
         "money": paid_of_budget(Sums.of(rows.money), words) if rows.money else None,

@@ -9,7 +9,8 @@ from django.utils.translation import ngettext
 from actionplans.domain.progress.facts import PlanFigures, Status, Unrated, YearFigures
 from actionplans.domain.progress.figures import PlanProgress
 from actionplans.domain.progress.headline import LATE, Headline, headline_of
-from actionplans.domain.progress.headline_lists import count_plans, newest_unverified
+from actionplans.domain.progress.headline_lists import PlanCount, count_plans, newest_unverified
+from actionplans.domain.progress.looks import Look
 from actionplans.domain.progress.phrases import shown_day
 from core.charts.bars import meter
 from core.governance import gettext as _
@@ -95,15 +96,20 @@ def columns(rows: Sequence[Block]) -> Block:
     return filled | {"reported": newest_unverified(headlines), "status": any(one.marks for one in headlines)}
 
 
-def tally(rows: Sequence[Block], words: Words) -> list[Block]:
-    """How many plans have each status."""
+def tally(rows: Sequence[Block], words: Words, *, is_complete: bool = False) -> list[Block]:
+    """How many plans have each status. ``is_complete``: also those without one, for a page that does not list them."""
+    headlines = headlines_in(rows)
+    counts = count_plans(headlines)
+    others = len(headlines) - sum(row.plans for row in counts)
+    if is_complete and others:
+        counts.append(PlanCount(Look(_("Others") if counts else _("Reported"), "none", "none", "draft"), others))
     return [
         {
             "look": row.look,
             "text": row.text,
             "plans": ngettext("%(count)s plan", "%(count)s plans", row.plans) % {"count": words.figure(row.plans)},
         }
-        for row in count_plans(headlines_in(rows))
+        for row in counts
     ]
 
 

@@ -8,6 +8,7 @@ from council.models import ProgramYear
 from persian import jalali
 from persian.wording import gettext as _
 from persian.wording import gettext_lazy
+from reports.domain.unrecorded_years import is_unrecorded
 from reports.domain.wording.words import STATUS_WORDS
 
 # What annual reports up to schema 6 call the statuses of a closed year.
@@ -27,12 +28,6 @@ def is_final(year_end: dt.date, day: dt.date) -> bool:
 def awaits_closing(year: Any) -> bool:
     """Whether an approved year is past its last day but has not been closed."""
     return year.state != ProgramYear.State.PLANNING and not year.was_closed and is_final(year.end, year.end)
-
-
-def is_unrecorded(year: Any) -> bool:
-    """Whether a year without approved plans is a part of the programme that ended before anything was entered."""
-    has_ended_in_planning = year.state == ProgramYear.State.PLANNING and year.end < jalali.today()
-    return bool(has_ended_in_planning and not year.is_for_meetings_only and not year.reported_plan_count)
 
 
 def year_state(year: Any, *, has_plans: bool = True) -> str:

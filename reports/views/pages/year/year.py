@@ -6,15 +6,17 @@ from django.utils.translation import ngettext
 from actionplans.domain.progress.facts import Status
 from actionplans.domain.progress.figures import default_day
 from actionplans.domain.progress.headline import headline_of
+from actionplans.domain.progress.headline_lists import newest_unverified
 from actionplans.domain.progress.phrases import no_total_text
 from actionplans.domain.progress.status_legend import legend_under
 from core.governance import gettext as _
 from reports.domain.reading.reading import DECISIONS_SHOWN
+from reports.domain.unrecorded_years import is_unrecorded
 from reports.domain.wording.addresses import decision_url, open_graph, source_url
 from reports.domain.wording.firms import has_sums
 from reports.domain.wording.words import sentence
 from reports.registries.year_notices import files_of_day
-from reports.views.pages.year.status import is_unrecorded, year_state
+from reports.views.pages.year.status import year_state
 
 ORDER = [Status.DONE, Status.ON_TRACK, Status.AT_RISK, Status.BEHIND, Status.NOT_STARTED, Status.STOPPED]
 
@@ -36,9 +38,16 @@ def year_frame(rows, words):
         context["no_total"] = no_total_text(progress.approved_count)
     else:
         context["nothing"] = nothing_yet(rows, words)
-    interval = rows.year.verification_interval
-    context["legend"] = legend_under(context.get("headline"), interval, is_final=progress.figures.is_final)
-    return context
+    return context | {"legend": year_legend(rows, context.get("headline"))}
+
+
+def year_legend(rows, headline):
+    """Empty for a year without plans, which uses none of the terms."""
+    figures = rows.progress.figures
+    if not figures.plans:
+        return []
+    above = headline or newest_unverified([headline_of(plan) for plan in figures.plans])
+    return legend_under(above, rows.year.verification_interval, is_final=figures.is_final)
 
 
 def head(rows, words):
@@ -83,7 +92,8 @@ def reported_source(rows):
 def summary(figures):
     """The headline as plain text, for search engines and link previews."""
     headline = headline_of(figures, with_year=True)
-    return " ".join(f"{part}." for part in (headline.sentence, headline.date_line, headline.waiting_caveat) if part)
+    parts = (headline.sentence, headline.date_line, headline.waiting_caveat, headline.missing_report_text)
+    return " ".join(f"{part}." for part in parts if part)
 
 
 def plans_title(amount, words):

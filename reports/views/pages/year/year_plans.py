@@ -31,7 +31,8 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
     in_force = [row for row in progress.plans if row.figures is not None]
     frame = year_frame(rows, words)
     cards = plan_cards(progress, addresses, words)
-    late = slipped(shown, frame.get("headline"), addresses, words)
+    filled = columns(cards)
+    late = slipped(shown, filled["reported"], addresses, words)
     context = frame | {
         "sample": frame["sample_plans"],
         "here": addresses.plans(),
@@ -40,7 +41,7 @@ def year_plans_context(rows: YearRows, section: SectionPlans | None = None) -> d
         "as_of": words.day(rows.day) if addresses.query else "",
         "known": known_note(progress, words),
         "cards": cards,
-        "columns": columns(cards),
+        "columns": filled,
         "has_caveat": "headline" in frame and section is None,
         "plans_title": plans_title(progress.approved_count, words),
         "gantt": gantt(in_force, rows, words),
@@ -123,11 +124,14 @@ def slipped_row(row: Any, above: Headline | None, addresses: Addresses, words: W
     measured = row.figures.measured
     is_rated = measured.has_verification and not isinstance(measured.display_status, Unrated)
     is_compared = is_rated and not measured.as_reported
+    headline = headline_of(row.figures).under(above)
+    is_in_note = not row.figures.has_report and headline.status != Status.STOPPED
     return {
         "number": words.digits(row.plan.number),
         "name": words.name(row.plan.title, row.plan.title_en),
         "url": addresses.plan(row.plan.number),
-        "headline": headline_of(row.figures).under(above),
+        "headline": headline,
+        "shows_figures": headline.is_unverified or not (is_compared or is_in_note),
         "variance": words.variance(measured.verified, measured.expected) if is_compared else "",
     }
 
