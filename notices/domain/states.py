@@ -1,5 +1,7 @@
 """What can still be done with a notice today."""
 
+import datetime as dt
+
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -49,3 +51,10 @@ def may_record_past(notice: Notice, user: AnyUser | None) -> bool:
     """The secretariat may enter, correct or withdraw a gathering whose day is over. That sends no message."""
     is_over = notice.held_on is not None and notice.held_on < today()
     return is_over and not notice.is_cancelled and user is not None and user.has_perm(SEND)
+
+
+def explain_not_past(day: dt.date | None) -> str:
+    """Why this day is refused for a past gathering. An invitation to today's would go out after it was held."""
+    if day == today():
+        return _("A gathering can be recorded once its day is over. Enter today’s gathering tomorrow.")
+    return _("Enter a past date. For a coming gathering, send a new invitation.")

@@ -17,7 +17,7 @@ from filing.services import move_row, record_change, require_step
 from members.models import Firm
 from notices.domain import audience, states
 from notices.domain.audience import counted_replies, eligible_firms
-from notices.domain.states import closed_because, is_current, is_to_come, may_record_past
+from notices.domain.states import closed_because, explain_not_past, is_current, is_to_come, may_record_past
 from notices.models import Notice, NoticeReply, NoticeStop
 from notices.notifications import letters, sending
 from persian.digits import localised
@@ -177,7 +177,7 @@ def correct_past(notice: Notice, changes: Mapping[str, Any], by: User) -> None:
     for name, value in changes.items():
         setattr(notice, name, value)
     if not may_record_past(notice, by):
-        raise ValidationError({"held_on": _("Enter a past date. For a coming gathering, send a new invitation.")})
+        raise ValidationError({"held_on": explain_not_past(notice.held_on)})
     if "held_on" in changes and notice.plan and year_of(changes["held_on"]) != notice.plan.year.year:
         text = _("Its action plan belongs to another year. First remove the plan under “Record attendance”.")
         raise ValidationError({"held_on": text})

@@ -3,6 +3,7 @@
 With it the page that adds many days at once.
 """
 
+from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
@@ -27,7 +28,7 @@ from persian.holidays import warn_of_holidays
 from persian.jalali import format_day, today
 from persian.numbers import rial
 from post.outcome import can_reach
-from trainings.admin.forms import CancelForm, SeriesForm
+from trainings.admin.forms import CancelForm, PastCancelForm, SeriesForm
 from trainings.admin.hours import HoursForm
 from trainings.admin.untold import remind_to_tell
 from trainings.domain.recipients import told_of_place
@@ -35,6 +36,7 @@ from trainings.models import Course, Enrolment
 from trainings.notifications.terms import open_invitations
 from trainings.registries.payments import paid_for
 from trainings.services import courses, undo
+from trainings.services.enrolment_rules import has_ended
 from trainings.services.series import add_series
 
 Standing = Enrolment.State
@@ -50,6 +52,8 @@ def forecast(course, act):
     """What the act would bring about, in numbers; ``letters``: how many would be sent."""
     if act in ("cancel", "reinstate"):
         live = list(course.enrolments.live().select_related("learner", "enrolled_by"))
+        if has_ended(course):
+            return {"people": len(live), "letters": 0, "is_past": True}
         others = open_invitations(course).count() + (can_reach(course.teacher_contact) and not course.is_retrospective)
         return {"people": len(live), "letters": others + sum(len(told_of_place(row)) for row in live)}
     if act == "begin":
@@ -203,11 +207,19 @@ def course_act(request, pk, act):
         check=partial(check_step, course, act),
         details="admin/trainings/act.html",
         context={"course": course, "act": act, "forecast": forecast(course, act), "paid": to_refund(course, act)},
-        form_class=partial(HoursForm, course=course) if act == "end" else FORMS.get(act, forms.Form),
+        form_class=choose_form(course, act),
         button=ACTS[act].button,
         perform=partial(copy, request, course) if act == "copy" else partial(perform_step, request, course, act),
         back=back,
     )
+
+
+def choose_form(course: Course, act: str) -> Callable[..., forms.BaseForm]:
+    if act == "end":
+        return partial(HoursForm, course=course)
+    if act == "cancel" and has_ended(course):
+        return PastCancelForm
+    return FORMS.get(act, forms.Form)
 
 
 def check_step(course, act):
@@ -228,7 +240,7 @@ def check_step(course, act):
 def perform_step(request, course, act, why="", hours=None):
     outcome = run(act, course, request.user, why, hours)
     messages.success(request, ACTS[act].done)
-    if outcome:
+    if outcome and not has_ended(course):
         outcome.report(request)
     if paid := to_refund(course, act):
         messages.warning(request, _("Refund due: %(amount)s") % {"amount": rial(paid)})

@@ -1,6 +1,7 @@
 """The forms of the courses' desk. What may be is decided by models and services; these read and refuse."""
 
 import datetime as dt
+from functools import partial
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -156,14 +157,11 @@ class SeriesForm(forms.Form):
         return data
 
 
-CancelForm = reason_form(
-    _("Reason for cancelling"),
-    max_length=500,
-    help_text=if_all_sent_lazy(
-        _("This is sent to everyone enrolled and shown publicly on the course page."),
-        _("This is shown publicly on the course page."),
-    ),
-)
+SHOWN_ON_PAGE = _("This is shown publicly on the course page.")
+SENT_AND_SHOWN = _("This is sent to everyone enrolled and shown publicly on the course page.")
+cancel_form = partial(reason_form, _("Reason for cancelling"), max_length=500)
+CancelForm = cancel_form(help_text=if_all_sent_lazy(SENT_AND_SHOWN, SHOWN_ON_PAGE))
+PastCancelForm = cancel_form(help_text=SHOWN_ON_PAGE)
 
 
 class FirmField(forms.CharField):

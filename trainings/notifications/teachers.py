@@ -39,6 +39,11 @@ def news_lines(course: Course, occasion: str) -> list[str]:
     return [*map(session_words, coming(facts).values()), *place_lines(facts)]
 
 
+def drop_teacher_news(course: Course) -> None:
+    """A cancellation or its undoing outdates whatever is still in the outbox."""
+    Message.objects.about(course).filter(kind_name=TEACHER_NEWS.name).drop(Message.DropReason.SUPERSEDED)
+
+
 def tell_teacher(course: Course, occasion: str) -> Outcome:
     """The course is locked. ``occasion``: cancelled, reinstated, or changed, which sends nothing without a change."""
     if course.teacher_told is not None:
@@ -46,7 +51,7 @@ def tell_teacher(course: Course, occasion: str) -> Outcome:
     if not course.teacher_contact or course.is_retrospective:
         return Outcome()
     if occasion != CHANGED:
-        Message.objects.about(course).filter(kind_name=TEACHER_NEWS.name).drop(Message.DropReason.SUPERSEDED)
+        drop_teacher_news(course)
     with translation.override(settings.LANGUAGE_CODE):
         if not (lines := news_lines(course, occasion)):
             return Outcome()

@@ -16,12 +16,14 @@ from filing.models import StateChange
 from filing.services import move_row, record_change, record_changes, require_step
 from persian.jalali import format_day, to_jalali, today
 from persian.text import search_key
+from post.outcome import Outcome
 from post.tasks.failed_jobs import do_each
 from trainings.models import Course, CourseSession, Enrolment
 from trainings.models.course import RESERVED_SLUGS
 from trainings.notifications.invitations import tell_invited_of_end
 from trainings.notifications.places import BEGUN, CANCELLED, NOT_COMPLETED, tell, tell_many
-from trainings.notifications.teachers import tell_teacher
+from trainings.notifications.teachers import drop_teacher_news, tell_teacher
+from trainings.services.enrolment_rules import has_ended
 from trainings.services.guards import certified_ids, require_no_certificate, required_reason
 from trainings.services.places import end, lock_course
 
@@ -220,7 +222,7 @@ def cancel_course(*, course, by, why):
 
 @transaction.atomic
 def cancel_and_tell(*, course, by, why):
-    """``cancel_course()``, with what was queued. Invited colleagues are told too."""
+    """``cancel_course()``, with what was queued. Invited colleagues are told too; after its last day, nobody is."""
     course = lock_course(course)
     course.cancelled_because = required_reason(
         why, _("Give a reason for cancelling the course. Everyone enrolled will see it.")
@@ -229,6 +231,9 @@ def cancel_and_tell(*, course, by, why):
     move_course(course, State.CANCELLED, by=by, why=course.cancelled_because)
     if course.opened_at:
         Course.objects.filter(pk=course.pk).update(revised_at=course.changed_at)
+    if has_ended(course):
+        drop_teacher_news(course)
+        return course, Outcome()
     outcome = tell_many(list(course.enrolments.live().select_related("learner", "enrolled_by", "firm")), CANCELLED)
     for request in course.requests.filter(invited_by__isnull=False, enrolment=None).select_related("firm"):
         outcome += tell_invited_of_end(request)

@@ -18,9 +18,10 @@ from post.outcome import Outcome
 from trainings.models import Course, Enrolment, Learner
 from trainings.notifications.invitations import tell_invited_of_reinstatement
 from trainings.notifications.places import REINSTATED, REOPENED, drop_unsent, tell, tell_many
-from trainings.notifications.teachers import tell_teacher
+from trainings.notifications.teachers import drop_teacher_news, tell_teacher
 from trainings.notifications.terms import open_invitations, terms_of
 from trainings.services import places
+from trainings.services.enrolment_rules import has_ended
 from trainings.services.guards import required_reason
 
 State = Enrolment.State
@@ -87,7 +88,7 @@ def restore_enrolment(*, enrolment: Enrolment, by: User | None, door: str, why: 
 
 @transaction.atomic
 def reinstate_course(*, course: Course, by: User, why: str = "") -> Outcome:
-    """Undo a cancellation. Everybody keeps their place or position, and is notified. Idempotent."""
+    """Undo a cancellation. Everybody keeps their place or position, and is notified until its last day. Idempotent."""
     course = places.lock_course(course)
     now = timezone.now()
     if not course.is_cancelled:
@@ -115,6 +116,9 @@ def reinstate_course(*, course: Course, by: User, why: str = "") -> Outcome:
         asked_all_at=None,
     )
     drop_unsent(people)
+    if has_ended(course):
+        drop_teacher_news(course)
+        return Outcome()
     outcome = tell_many(people, REINSTATED) + _invite_again(course) + tell_teacher(course, REINSTATED)
     places.settle_course(course, now)
     return outcome

@@ -13,7 +13,7 @@ from core.forms.reasons import reason_form
 from council.models import Section
 from members.models import Capability, Network
 from notices.domain.senders import Sender
-from notices.domain.states import may_record_past
+from notices.domain.states import explain_not_past, may_record_past
 from notices.models import MOST_PEOPLE, SEND, Notice, NoticeReply
 from persian.digits import localised
 from persian.forms import JalaliDateField, LocalTimeField
@@ -115,7 +115,7 @@ class PastGatheringForm(NoticeForm):
 
     def clean_held_on(self) -> Any:
         if self.cleaned_data["held_on"] >= today():
-            raise forms.ValidationError(_("Enter a past date. For a coming gathering, send a new invitation."))
+            raise forms.ValidationError(explain_not_past(self.cleaned_data["held_on"]))
         return self.cleaned_data["held_on"]
 
 
