@@ -13,13 +13,14 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 PAPER = "Mistyped from the paper"
 
 
-@pytest.fixture
-def reply(client, staff, time_machine):
+@pytest.fixture(params=["reported", "unreported"])
+def reply(request, client, staff, time_machine):
     time_machine.move_to("2024-11-10T10:00+03:30")
     year = build.year(state="planning")
     [plan] = drafts(year, 100)
     approve_on_paper(year, staff)
-    build.entry(plan.activities.get())
+    if request.param == "reported":
+        build.entry(plan.activities.get())
 
     def send(choice):
         client.force_login(staff)

@@ -1,4 +1,4 @@
-"""Keeps new work that is typed over a reported plan or activity from inheriting its progress."""
+"""Keeps new work that is typed over a plan or activity from inheriting its reports."""
 
 from collections.abc import Collection
 
@@ -22,14 +22,16 @@ def find_reported_keys(plan: ActionPlan) -> set[str]:
 
 
 def find_retitled(workspace: Workspace, changes: SortedChanges) -> dict[str, Change]:
-    """Return the new main titles of reported work that go to the council, and unrelated short titles.
+    """Return the new main titles of work that go to the council, and unrelated short titles of a reported plan.
 
-    Those of a pending amendment are included, so that a mistaken answer can be changed and a later report is noticed.
+    Work without reports is included, because a report on the old work may be typed later. So are the titles of a
+    pending amendment, so that a mistaken answer can be changed.
     """
-    titles = [change for change in changes.at_once if is_unrelated_short_title(change)]
-    titles += [change for change in changes.council if change.field == "title"]
-    reported = find_reported_keys(workspace.plan) if titles else set()
-    return {change.key: change for change in titles if change.key in reported}
+    short_titles = [change for change in changes.at_once if is_unrelated_short_title(change)]
+    if short_titles and not find_reported_keys(workspace.plan):
+        short_titles = []
+    titles = [change for change in changes.council if change.field == "title" and change.kind in (PLAN, ACTIVITIES)]
+    return {change.key: change for change in [*short_titles, *titles]}
 
 
 def is_unrelated_short_title(change: Change) -> bool:
@@ -80,8 +82,8 @@ def require_replaceable(workspace: Workspace, keys: Collection[str]) -> None:
         raise ValidationError(
             _(
                 "Different work needs a council decision taken within the plan’s year. If there was one, add that "
-                "meeting with its real date, then make this change again. If the reports are mistaken, withdraw them "
-                "first. Otherwise restore the title, and plan the new work for the next year."
+                "meeting with its real date, then make this change again. If the title was only mistyped, answer "
+                "yes. Otherwise restore the title, and plan the new work for the next year."
             )
         )
     if PLAN in keys:

@@ -115,7 +115,7 @@ def test_review_names_the_removal(editor, plan, report, kind):
 
 @pytest.mark.parametrize(
     "fields",
-    [{"activities__1__title": NEW}, {"activities__0__title_en": "Site"}, {"activities__0__title": "کارآموزشی"}],
+    [{"activities__0__title_en": "Site"}, {"activities__0__title": "کارآموزشی"}],
 )
 def test_other_changes_ask_nothing(editor, plan, fields):
     assert groups(edit(editor, plan, **fields))
@@ -127,9 +127,9 @@ def test_typo_with_new_meaning_asks(editor, plan):
 
 
 @pytest.mark.parametrize("is_withdrawn", [False, True])
-def test_only_withdrawn_reports_are_ignored(editor, plan, report, is_withdrawn):
+def test_short_title_ignores_withdrawn_reports(editor, plan, report, is_withdrawn):
     build.verification(report, "returned", reason="Wrong", is_undo=is_withdrawn)
-    assert (QUESTION not in edit(editor, plan, title=NEW, **RETYPED).text) == is_withdrawn
+    assert (QUESTION not in edit(editor, plan, short_title_en="Build a website").text) == is_withdrawn
 
 
 @pytest.mark.parametrize(
@@ -153,7 +153,7 @@ def test_unreported_title_can_move(editor, plan):
 
 
 def test_reported_title_can_recur(editor, plan):
-    assert groups(edit(editor, plan, activities__1__title=OLD))
+    assert QUESTION in edit(editor, plan, activities__1__title=OLD).text
 
 
 def test_same_plan_is_retitled(editor, plan):

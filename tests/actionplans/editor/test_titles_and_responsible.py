@@ -5,7 +5,7 @@ from django.test import Client
 
 from actionplans.models import ActionPlan
 from tests.actionplans.approved_plan import adopt, pending
-from tests.actionplans.editing import amend, confirm, edit, groups, url
+from tests.actionplans.editing import amend, confirm, edit, groups, submit, url
 
 pytestmark = pytest.mark.django_db
 LONG = "Joint work " * 45 + "ended"
@@ -14,7 +14,8 @@ PUBLIC = "/en/progress/1403/plans/1/"
 
 def test_longest_titles_pass_through_amendments(editor, plan, meeting, staff):
     ActionPlan.objects.filter(pk=plan.pk).update(title=LONG, title_en=LONG)
-    amend(editor, plan, activities__0__title=LONG, activities__0__title_en=LONG)
+    question = edit(editor, plan, activities__0__title=LONG, activities__0__title_en=LONG)
+    confirm(editor, submit(editor, question, **{"identity-activities:1": "same"}))
     assert pending().agenda_item.title_en.endswith("…")
 
     adopt(staff)

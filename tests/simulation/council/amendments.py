@@ -9,7 +9,7 @@ from decimal import Decimal
 from django.core.exceptions import ValidationError
 from django.db.models import Sum
 
-from actionplans.models import Funding, IndicatorReading, PlanProposal, ProgressEntry
+from actionplans.models import Funding, IndicatorReading, PlanProposal
 from council import services
 from council.models import Decision, Meeting
 from council.registries import subjects
@@ -55,13 +55,11 @@ class Amendments:
         return question.submit(self.identities).accepted()
 
     def check_retitled_work(self, proposal):
-        """A reported activity takes a new title only after the answer that it is the same work."""
-        entries = ProgressEntry.objects.counting().filter(activity__plan=proposal.plan)
-        reported = set(entries.values_list("activity__number", flat=True))
+        """An activity takes a new title only after the answer that it is the same work."""
         for row in proposal.payload.get("activities", []):
-            if "title" in row and row.get("number") in reported:
+            if "title" in row and row.get("number"):
                 answer = self.identities.get(f"identity-activities:{row['number']}")
-                assert answer == "same", f"“{row['title']}” inherits progress after the answer {answer}"
+                assert answer == "same", f"“{row['title']}” inherits reports after the answer {answer}"
 
     def confirm_edit(self, plan, decision, review, *, takes_weight):
         answers = {"step": "save", "review-agenda": f"decision-{decision.pk}"}
