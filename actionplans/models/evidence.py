@@ -12,6 +12,7 @@ from actionplans.models.progress import IndicatorReading, ProgressEntry, Verific
 from core.db.constraints import always
 from core.governance import gettext_lazy as _
 from filing.access import not_withheld_from
+from filing.captions import get_public_caption
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, optional_link, user_link
 
@@ -22,7 +23,7 @@ class EvidenceQuerySet(models.QuerySet):
     def visible_to(self, user: AnyUser) -> "EvidenceQuerySet":
         """The file itself: public evidence of approved plans, or any evidence for those who may view it.
 
-        Everyone sees the hash, and the caption unless the file is withheld.
+        Everyone sees the hash, and ``public_caption`` unless the file is withheld.
         """
         if user.has_perm("actionplans.view_evidence"):
             return self
@@ -49,7 +50,7 @@ class EvidenceQuerySet(models.QuerySet):
 
 
 class Evidence(models.Model):
-    """A file that shows that something was done. Private unless released; its caption and hash are shown either way."""
+    """A file that shows that something was done. Private unless released; a typed caption and the hash are public."""
 
     entry = optional_link(ProgressEntry, _("progress report"), related_name="evidence")
     reading = optional_link(IndicatorReading, _("indicator reading"), related_name="evidence")
@@ -75,6 +76,8 @@ class Evidence(models.Model):
 
     def __str__(self) -> str:
         return self.caption
+
+    public_caption = property(get_public_caption)
 
     def clean(self) -> None:
         stored = Evidence.objects.locked().filter(pk=self.pk).first() if self.pk else None

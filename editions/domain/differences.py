@@ -6,7 +6,7 @@ Nothing is left out by a list of fields: every value of both documents is compar
 from collections import defaultdict
 from dataclasses import dataclass, replace
 
-from editions.domain.withheld import masked_like
+from editions.domain.withheld import masked_like, without_private_captions
 
 # What tells one row of a list from the next, by the name of the list. Other lists are compared as a whole.
 KEYS = {
@@ -81,6 +81,7 @@ class Change:
 
 def differences(old, new):
     """The changes from one document to a later one, in the order of the sections; an empty list for equal documents."""
+    old, new = without_private_captions(old, new)
     old = with_paper_corrections(masked_like(old, new), new)
     found, unknown = [], NEW_IN_5 - old.keys()
     for section in sorted((old.keys() | new.keys()) - APART - unknown):

@@ -1,8 +1,10 @@
-"""Keep withheld words out of a later version's notes and out of its list of changes."""
+"""Keep withheld words out of a later version's notes, and private ones out of its list of changes."""
 
+from copy import deepcopy
 from typing import Any
 
 Row = dict[str, Any]
+REPORTS = {"entries", "readings"}  # sections of a document
 SHORTEST_QUOTE = 20  # characters; a shorter text, such as “none”, may occur in a note by chance
 
 
@@ -17,12 +19,11 @@ def masked_note(note: Row, notices: dict[str, str]) -> Row:
 
 
 def masked_like(old: Row, new: Row) -> Row:
-    """A copy of the earlier document, without the notes' words and the captions that the later one withholds."""
+    """A copy of the earlier document, without the notes' words that the later one withholds."""
     masked = dict(old)
     notices: dict[str, str] = {}
-    for section in old.keys() & {"entries", "readings"}:
+    for section in old.keys() & REPORTS:
         later = {row["key"]: row for row in new.get(section, [])}
-        masked[section] = [masked_captions(row, later.get(row["key"], {})) for row in old[section]]
         for row in old[section]:
             if notice := later.get(row["key"], {}).get("withheld"):
                 notices |= {row[name]: notice["fa"] for name in ("obstacle", "corrective_action") if row.get(name)}
@@ -31,9 +32,16 @@ def masked_like(old: Row, new: Row) -> Row:
     return masked
 
 
-def masked_captions(report: Row, later: Row) -> Row:
-    hashes = {file["sha256"] for file in later.get("evidence", []) if file.get("withheld")}
-    if not hashes:
-        return report
-    files = [file | {"caption": ""} if file["sha256"] in hashes else file for file in report["evidence"]]
-    return report | {"evidence": files}
+def without_private_captions(*documents: Row) -> list[Row]:
+    """Return copies without the caption of any file that is private or withheld in one of them.
+
+    A document does not say whether a caption was typed, and an earlier one may have the file's name in its place.
+    """
+    copies = [one | {name: deepcopy(one[name]) for name in one.keys() & REPORTS} for one in documents]
+    reports = [row for one in copies for name in REPORTS for row in one.get(name, [])]
+    files = [file for row in reports for file in row.get("evidence", [])]
+    private = {file["sha256"] for file in files if not file["is_public"]}
+    for file in files:
+        if file["sha256"] in private:
+            file["caption"] = ""
+    return copies

@@ -17,6 +17,7 @@ from council.models import Decision
 from council.models.cluster import in_language
 from council.registries import subjects
 from filing.append_only import AppendOnlyQuerySet
+from filing.captions import get_public_caption
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
 from persian.jalali import format_day, today
@@ -177,7 +178,7 @@ class AssessmentEvidenceQuerySet(models.QuerySet):
 
 
 class AssessmentEvidence(models.Model):
-    """A file behind an assessment. Private unless released; its caption and hash are shown either way."""
+    """A file behind an assessment. Private unless released; a typed caption and the hash are shown either way."""
 
     assessment = required_link(Assessment, _("assessment"), related_name="evidence")
     file = models.ForeignKey(StoredFile, on_delete=models.PROTECT, related_name="+", verbose_name=_("file"))
@@ -195,6 +196,8 @@ class AssessmentEvidence(models.Model):
 
     def __str__(self):
         return self.caption
+
+    public_caption = property(get_public_caption)
 
     @property
     def key(self):

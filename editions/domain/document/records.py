@@ -131,7 +131,7 @@ class Records:
     def evidence_row(self, row):
         notice = in_both_languages(self.withheld.file_notice, row.file_id)
         is_public = row.is_public and not notice
-        caption = "" if notice else row.caption  # by default it is the file's name
+        caption = "" if notice else row.public_caption
         return {"caption": caption, "sha256": row.file.sha256, "is_public": is_public, "withheld": notice}
 
     def verdict_row(self, row):

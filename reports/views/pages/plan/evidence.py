@@ -1,4 +1,4 @@
-"""The evidence of a plan: the hash always, the caption unless withheld, the file only for whom it is released."""
+"""The evidence of a plan: the hash always, a public caption unless withheld, the file only for whom it is released."""
 
 from pathlib import PurePosixPath
 
@@ -20,9 +20,10 @@ def evidence_of(subject, rows, words):
 def evidence_row(evidence, open_files, withheld, words):
     file = evidence.file
     notice = withheld.file_notice(file.pk)
+    public_caption = "" if notice else evidence.public_caption
     return {
         "pk": evidence.pk,
-        "caption": "" if notice and evidence.pk not in open_files else words.persian(evidence.caption),
+        "caption": words.persian(evidence.caption if evidence.pk in open_files else public_caption),
         "url": reverse("filing:file", args=[file.pk]) if evidence.pk in open_files else "",
         "kind": PurePosixPath(file.name).suffix.lstrip(".").upper(),
         "size": size(file.size, words),

@@ -25,7 +25,7 @@ def file_lines(visit, rows, words):
     if visit.pk in rows.open_visit_files:
         url = reverse("filing:file", args=[visit.file_id])
         return [format_html('<a href="{}">{}</a> ({})', url, name, length), notice]
-    return [notice or format_html("{} ({} · {})", name, length, _("not public"))]
+    return [notice or format_html("{} ({} · {})", _("File"), length, _("not public"))]
 
 
 def visit_lines(visit, verdicts, rows, words):
