@@ -1,4 +1,4 @@
-"""The files and texts of activities, reports, verdicts and visits that can be withheld."""
+"""The files and texts of activities, reports, verdicts, visits and payments that can be withheld."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -7,11 +7,21 @@ from typing import Any
 from django.db.models import Q
 from django.urls import reverse
 
-from actionplans.models import Activity, Evidence, IndicatorReading, ProgressEntry, SupervisionVisit, Verification
+from actionplans.models import (
+    Activity,
+    Evidence,
+    IndicatorReading,
+    Payment,
+    PaymentReversal,
+    ProgressEntry,
+    SupervisionVisit,
+    Verification,
+)
 from filing.withholding import Content, register
 
 SUPERVISOR = ["actionplans.verify_progress"]
 STAFF_OR_SUPERVISOR = ["actionplans.record_progress", *SUPERVISOR]
+PAYMENT_STAFF = ["actionplans.add_payment", "actionplans.reverse_payment"]
 REPORTS: dict[Any, str] = {ProgressEntry: "entry", IndicatorReading: "reading"}
 DELIVERABLE_TEXTS = ["done_when", "done_when_en"]
 ENTRY_TEXTS = ["narrative", "fall_reason", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en"]
@@ -24,6 +34,10 @@ def same_words(row: Any, fields: Sequence[str], **scope: Any) -> Iterable[Any]:
         if text := getattr(row, name):
             same |= Q(**{name: text})
     return list(type(row).objects.filter(same, **scope).exclude(pk=row.pk).order_by("pk"))
+
+
+def payments_page(payment: Payment) -> str:
+    return reverse("admin:actionplans_funding_payments", args=[payment.funding_id])
 
 
 DELIVERABLE = register(
@@ -80,3 +94,25 @@ EVIDENCE = register(
 )
 VISIT = register(Content("visit", SupervisionVisit, SUPERVISOR, texts=["findings", "findings_en"]))
 VISIT_FILE = register(Content("visit-file", SupervisionVisit, STAFF_OR_SUPERVISOR, file="file"))
+PAYMENT = register(
+    Content(
+        "payment",
+        Payment,
+        PAYMENT_STAFF,
+        texts=["note"],
+        page=payments_page,
+        repeats=lambda row: same_words(row, ["note"]),
+    )
+)
+REVERSAL = register(
+    Content(
+        "payment-reversal",
+        PaymentReversal,
+        PAYMENT_STAFF,
+        texts=["reason"],
+        parents={Payment: "payment"},
+        record=lambda row: row.payment,
+        page=payments_page,
+        repeats=lambda row: same_words(row, ["reason"]),
+    )
+)

@@ -7,6 +7,7 @@ from actionplans.domain.defaults import typed_weight
 from actionplans.importing.columns import ACTIVITY, INDICATOR, MONEY, PLAN
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.models import Institution, Section
+from filing.withholding import Withheld
 from persian.jalali import format_day
 from persian.wording import gettext as _
 from persian.wording import released
@@ -64,9 +65,9 @@ def sheet_of_activities(plans: Sequence[ActionPlan]) -> BlankSheet:
         column(ACTIVITY, "done_when", LONG),
         column(ACTIVITY, "responsible", WIDE),
     ]
-    return BlankSheet(
-        _("Activities"), columns, [activity_row(plan, row) for plan in plans for row in plan.activities.all()]
-    )
+    withheld = Withheld()  # the file is how last year's plans are imported into the next
+    rows = [activity_row(plan, row, withheld) for plan in plans for row in plan.activities.all()]
+    return BlankSheet(_("Activities"), columns, rows)
 
 
 def sheet_of_indicators(plans: Sequence[ActionPlan]) -> BlankSheet:
@@ -120,7 +121,7 @@ def plan_row(plan: ActionPlan) -> list[Any]:
     ]
 
 
-def activity_row(plan: ActionPlan, row: Activity) -> list[Any]:
+def activity_row(plan: ActionPlan, row: Activity, withheld: Withheld) -> list[Any]:
     days = [format_day(day, "numeric", "fa") for day in (row.start, row.finish)]
     days[0] = "" if row.is_start_blank else days[0]
     profile = export_label(row.get_profile_display())
@@ -130,8 +131,7 @@ def activity_row(plan: ActionPlan, row: Activity) -> list[Any]:
         typed_weight(row) if plan.is_draft else row.weight,
         *days,
         profile,
-        row.done_when,
-        row.responsible,
+        *withheld.read_for_copy(row, ["done_when", "responsible"]).values(),
     ]
 
 

@@ -22,7 +22,7 @@ from actionplans.models import (
 )
 from actionplans.models.month import HOW_TO_REOPEN
 from actionplans.services.line_payments import PAYMENTS_IMPORT
-from actionplans.services.payments import reverse_payments
+from actionplans.services.payments import reverse_payments, withhold_notes
 from actionplans.services.progress import RECORDED, hold_year
 from actionplans.services.progress_imports import audit_entries
 from core.db.bulk_history import delete_with_history
@@ -45,7 +45,10 @@ def closed_years(years: Any) -> Iterator[str]:
 
 class UndoPayments(Undo[User]):
     kind = PAYMENTS_IMPORT
-    effect = gettext_lazy("Each payment will be reversed and excluded from all totals. Your reason will be public.")
+    effect = gettext_lazy(
+        "Each payment will be reversed and excluded from all totals. All the imported notes will be withheld from the "
+        "public. Your reason will be public."
+    )
     permission = "actionplans.reverse_payment"
 
     def rows(self, batch: ImportBatch) -> Any:
@@ -56,6 +59,8 @@ class UndoPayments(Undo[User]):
 
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         reverse_payments(ids=batch.created, reason=reason, by=by)
+        # The typed reason may name the same person, and could not be withheld where it replaces a note.
+        withhold_notes(ids=batch.created, reason=_("The import was undone."), by=by)
 
 
 class UndoReports(Undo[User]):

@@ -17,6 +17,7 @@ from actionplans.services.drafts import Draft, hold_open_year, write_drafts
 from actionplans.services.weights import make_room
 from council.models import Cluster, ProgramYear
 from council.services.programme import add_year, record_length, unopened_years
+from filing.withholding import Withheld
 from persian.digits import localised
 from persian.jalali import today, year_of, years_later
 
@@ -69,15 +70,18 @@ def first_year_to_open(cluster: Cluster) -> int:
 def take_along(*, year: ProgramYear, chosen: Mapping[ActionPlan, Sequence[Activity]], by: User) -> list[ActionPlan]:
     """Plans of an earlier year as drafts of this one, with these of their activities; days are moved with the year.
 
-    Weights keep their proportions (``make_room``). Indicators start at ``next_start``. Funding is not copied.
-    Idempotent: plans that the year already has are skipped. Returns the new drafts.
+    Weights keep their proportions (``make_room``). Indicators start at ``next_start``. Funding and withheld texts
+    are not copied. Idempotent: plans that the year already has are skipped. Returns the new drafts.
     """
     is_copied = copied_into(hold_open_year(year))
     unfinished = {
         pk for old in {plan.year for plan in chosen} for pk in unfinished_activities(old).values_list("pk", flat=True)
     }
     weights = make_room(year, [plan for plan in chosen if not is_copied(plan)])
-    drafts = [copy_of(plan, weight, chosen[plan], year, unfinished) for plan, weight in weights.items()]
+    withheld = Withheld()
+    drafts = [
+        copy_of(plan, weight, chosen[plan], year, unfinished, withheld=withheld) for plan, weight in weights.items()
+    ]
     plans = write_drafts(year=year, drafts=drafts, by=by)
     for plan in plans:
         inherit(plan, by)
@@ -93,8 +97,15 @@ def copied_into(year: ProgramYear) -> Callable[[ActionPlan], bool]:
 
 
 def copy_of(
-    plan: ActionPlan, weight: Decimal, activities: Sequence[Activity], year: ProgramYear, unfinished: set[int]
+    plan: ActionPlan,
+    weight: Decimal,
+    activities: Sequence[Activity],
+    year: ProgramYear,
+    unfinished: set[int],
+    *,
+    withheld: Withheld | None = None,
 ) -> Draft:
+    withheld = withheld or Withheld()
     copy = ActionPlan(
         number=plan.number, copied_from=plan, weight=weight, **{name: getattr(plan, name) for name in OF_PLAN}
     )
@@ -107,7 +118,7 @@ def copy_of(
             is_start_blank=row.is_start_blank,
             finish=year.end if row.finish == plan.year.end else years_later(row.finish, later),
             continues=row if row.pk in unfinished else None,
-            **{name: getattr(row, name) for name in OF_ACTIVITY},
+            **withheld.read_for_copy(row, OF_ACTIVITY),
         )
         for row, share in zip(activities, of_whole([row.weight for row in activities]), strict=True)
     ]

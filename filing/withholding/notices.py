@@ -72,6 +72,12 @@ class Withheld:
                 row.update(self._replacements(model, row["pk"], row))
         return found
 
+    def read_for_copy(self, row: Any, names: Iterable[str]) -> dict[str, Any]:
+        """Return these fields with withheld texts left empty, because the copy would not be withheld."""
+        is_withheld = (row._meta.label_lower, row.pk) in self._found
+        hidden = text_fields(type(row)) if is_withheld else set()
+        return {name: "" if name in hidden else getattr(row, name) for name in names}
+
     def _replacements(self, model: Any, pk: int, texts: dict[str, Any]) -> dict[str, str]:
         if reads_withheld(self.user):
             return {}

@@ -1,14 +1,15 @@
 """Withhold and restore public content."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from filing.models import Withholding
-from filing.services import record_change
+from filing.services import record_change, record_changes
 from filing.withholding.registry import Content, contents
 from persian import clock
 from persian.text import normalise
@@ -32,12 +33,25 @@ def copies(content: Content, row: Any, user: Any) -> list[Item]:
 @transaction.atomic
 def withhold(*, content: Content, row: Any, reason: str, by: Any, with_copies: bool = False) -> None:
     """Show the public the role, day and reason instead. Raises ValidationError."""
-    facts = {"reason": checked(content, reason, by), "role": acting_role(content, by), "at": clock.now()}
+    facts = build_facts(content, reason, by)
     for kind, one in [(content, row), *(copies(content, row, by) if with_copies else [])]:
         if Withholding.objects.get_or_create(**kind.target(one), defaults=facts)[1]:
             audit(kind, one, "withheld", reason, by)
         elif one is row:
             raise ValidationError(_("This is already withheld."), code="withheld")
+
+
+@transaction.atomic
+def withhold_texts(
+    *, content: Content, rows: QuerySet[Any], reason: str, by: Any, key_of: Callable[[Any], str]
+) -> None:
+    """``withhold`` for many of ``content.rows()``, skipping those that are withheld. ``key_of``: a row's audit key."""
+    facts = build_facts(content, reason, by)
+    withheld = Withholding.objects.filter(model=content.model._meta.label_lower).values("row_id")
+    found = list(rows.exclude(pk__in=withheld))
+    new = [Withholding(**content.target(row), **facts) for row in found]
+    Withholding.objects.bulk_create(new, ignore_conflicts=True)  # a colleague may withhold one meanwhile
+    record_changes(found, by=by, old="", new="text withheld", why_of=lambda _row: reason, key_of=key_of)
 
 
 @transaction.atomic
@@ -49,6 +63,10 @@ def restore(*, content: Content, row: Any, reason: str, by: Any, with_copies: bo
             audit(kind, one, "restored", reason, by)
         elif one is row:
             raise ValidationError(_("This is not withheld."), code="not_withheld")
+
+
+def build_facts(content: Content, reason: str, by: Any) -> dict[str, Any]:
+    return {"reason": checked(content, reason, by), "role": acting_role(content, by), "at": clock.now()}
 
 
 def checked(content: Content, reason: str, by: Any) -> str:

@@ -9,7 +9,8 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from actionplans.domain.budget.reductions import reductions_of
-from actionplans.models import Funding, Payment
+from actionplans.models import Funding, Payment, PaymentReversal
+from filing.withholding import Withheld
 from opendata.fields import (
     ORDINAL,
     PLAN_KEY,
@@ -125,14 +126,16 @@ def payments() -> QuerySet[Payment]:
 
 
 def payment_details(rows: list[Row]) -> Iterator[Row]:
-    for row in rows:
+    withheld = Withheld(language="fa")
+    for row in withheld.mask_values(Payment, rows):
         plan = f"{row['funding__plan__year__year']}/{row['funding__plan__number']}"
+        reversal_notice = withheld.text_notice(PaymentReversal, row["reversal__pk"])
         reversed_at = row["reversal__at"]
         yield {
             "key": f"{plan}/f{row['funding_number']}/p{row['number']}",
             "is_reversed": reversed_at is not None,
             "reversed_on": timezone.localdate(reversed_at) if reversed_at else None,
-            "reversal_reason": row["reversal__reason"] or "",
+            "reversal_reason": reversal_notice or row["reversal__reason"] or "",
         }
 
 
@@ -179,7 +182,7 @@ PAYMENTS = Table(
             "is_sample": "funding__plan__is_sample",
         },
         more=payment_details,
-        also=("reversal__at", "reversal__reason"),
+        also=("pk", "reversal__pk", "reversal__at", "reversal__reason"),
     ),
     page="reports:progress_index",
 )

@@ -15,6 +15,7 @@ from actionplans import services
 from actionplans.admin.desks.money_forms import PaymentForm, StopPaymentsForm
 from actionplans.domain.budget.budget_lines import BudgetLine, approved_rows
 from actionplans.domain.budget.money import running_payments
+from actionplans.domain.budget.withheld_texts import mask_payments
 from actionplans.forms import FundingProposalForm, editable_proposals, funding_label, plan_label
 from actionplans.forms.desks.forms import TEXT_LENGTH
 from actionplans.models import ActionPlan, Funding, Payment
@@ -30,6 +31,7 @@ from council.domain.proposal_links import back_to_proposal
 from council.models import Decision, ProgramYear
 from council.registries import subjects
 from filing.idempotency import claim
+from filing.withholding import Withheld
 from persian.jalali import format_day
 from persian.numbers import rial
 
@@ -122,7 +124,7 @@ def funding_payments(request, pk):
         request,
         title=_("Payments"),
         funding=funding,
-        payments=running_payments(rows),
+        payments=mask_payments(running_payments(rows), Withheld(request.user)),
         line=line,
         may_pay=may_pay,
         may_reverse=request.user.has_perm("actionplans.reverse_payment"),

@@ -1,4 +1,4 @@
-"""A clerk publishes files and test records by mistake, and takes them down again."""
+"""A clerk publishes files, payments' notes and test records by mistake, and takes them down again."""
 
 from functools import partial
 
@@ -8,6 +8,7 @@ from actionplans import services
 from actionplans.models import Evidence
 from actionplans.services.progress import Attachment
 from market.models import Finding, Need
+from tests.actionplans import build_money
 from tests.conftest import make_person
 from tests.market import build_findings, build_needs
 from tests.simulation.machine import Simulation, action, invariant
@@ -20,7 +21,10 @@ PAGES = {Need: "market:need_detail", Finding: "market:finding_detail", Vacancy: 
 
 
 class Takedowns(Simulation):
-    """``files``: the content of each piece of evidence. ``records``: whether each still exists."""
+    """``files``: the content of each piece of evidence. ``records``: whether each still exists.
+
+    ``texts``: for each text about a payment, the name of its content, its row, and whether it is withheld.
+    """
 
     language = "en"
     history_length = 20
@@ -29,6 +33,8 @@ class Takedowns(Simulation):
     def set_up(self):
         self.clerk, self.plan = make_person("staff"), build_findings.approved_plan()
         self.files, self.withheld, self.records = {}, set(), {}
+        self.funding = build_money.approved_funding(10_000_000, plan=self.plan)
+        self.texts = {}
 
     def open(self, name, *args):
         self.note(f"{name} {args}")
@@ -57,6 +63,23 @@ class Takedowns(Simulation):
             self.withheld |= {one for one, content in self.files.items() if content == self.files[row]}
 
     @action(weight=3)
+    def publish_payment(self):
+        facts = {"amount": 1000, "paid_on": self.plan.year.end, "note": self.unique("Payee")}
+        payment = services.record_payment(funding=self.funding, by=self.clerk, **facts)
+        self.texts[payment.note] = ("payment", payment, False)
+        if self.chance(0.5):
+            reversal = services.reverse_payment(payment=payment, reason=self.unique("Reason"), by=self.clerk)
+            self.texts[reversal.reason] = ("payment-reversal", reversal, False)
+
+    @action(weight=5)
+    def withhold_or_restore_payment_text(self):
+        text = self.pick(self.texts)
+        name, row, is_withheld = self.texts[text]
+        form = self.open("filing_restore" if is_withheld else "filing_withhold", name, row.pk).form("reason")
+        self.send(form, {"reason": "Personal details"})
+        self.texts[text] = (name, row, not is_withheld)
+
+    @action(weight=3)
     def publish_records(self):
         self.require(not any(self.records.values()))
         for build in (build_needs.need, partial(build_findings.finding, state="accepted"), build_jobs.vacancy):
@@ -77,6 +100,13 @@ class Takedowns(Simulation):
             response = self.browser().client.get(url("filing:file", row.file_id))
             is_shown = response.status_code == 200 and response.getvalue() == self.files[row]
             assert is_shown != (row in self.withheld)
+
+    @invariant(every=2)
+    def only_unwithheld_payment_texts_are_public(self):
+        for address in (f"/en/progress/1403/plans/{self.plan.number}/history/", "/api/v1/payments"):
+            page = self.browser().client.get(address, follow=True).text
+            for text, (_name, _row, is_withheld) in self.texts.items():
+                assert (text in page) != is_withheld, f"{text} in {address}"
 
     @invariant(every=5)
     def deleted_records_are_gone(self):
