@@ -23,6 +23,8 @@ class EvidenceForm(VersionedModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         is_photo = bool(getattr(kwargs.get("instance"), "thumbnail_id", None))
         super().__init__(*args, **kwargs | {"initial": {"is_photo": is_photo}})
+        if "caption" in self.fields:
+            self.fields["caption"].help_text = _("The caption is public, unless it is the name of a private file.")
         # A form that was opened before the verification still sends a caption. Its changes are refused, not ignored.
         if "caption" in self.fields.keys() - self.data.keys() and Evidence.objects.locked().contains(self.instance):
             self.fields["caption"].disabled = self.fields["is_public"].disabled = True

@@ -184,7 +184,7 @@ class PlansOfFile:
         if is_first(line, plan, "pillar"):
             plan.values["pillar"] = self.words.pillar(line)
         if is_first(line, plan, "lead"):
-            otherwise = _("this is a person: use as the contact")
+            otherwise = _("this is a person: use as the public contact")
             plan.values["lead"] = self.words.institutions.one(line, "lead", otherwise=otherwise)
             if plan.values["lead"] is None:
                 plan.led_by_person = line

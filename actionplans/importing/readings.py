@@ -136,6 +136,7 @@ class Readings(Records):
         recorded = IndicatorReading.objects.counting().filter(indicator__in=self.indicators.by_key)
         self.recorded = set(recorded.values_list("indicator_id", "as_of", "value"))
         checked.note(str(VALUE_HINT))
+        checked.note(_("The readings and their notes are public at once, and await verification."))
         self.seen: dict[tuple[Any, ...], Decimal | None] = {}
 
     def questions(self) -> tuple[Missing, ...]:

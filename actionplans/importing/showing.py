@@ -7,7 +7,7 @@ from django.utils.translation import pgettext
 
 from actionplans.domain.defaults import typed_weight
 from actionplans.domain.shares import FULL, fitted, sum_of
-from actionplans.models import Indicator
+from actionplans.models import Funding, Indicator
 from actionplans.services.drafts import Draft
 from persian.digits import localised
 from persian.jalali import format_day
@@ -28,6 +28,7 @@ def show(checked: Checked, drafts: list[Draft]) -> None:
     checked.heads = [_("Action plan"), _("Activity"), _("Weight"), start, _("Finish"), _("More")]
     checked.is_grouped = True
     checked.rows = [row for draft in drafts for row in shown_rows(draft)]
+    announce_public_texts(checked, drafts)
     for draft in drafts:
         weights = sum_of(fitted([typed_weight(activity) for activity in draft.activities]))
         if draft.activities and weights != FULL:
@@ -35,6 +36,15 @@ def show(checked: Checked, drafts: list[Draft]) -> None:
             checked.notes.append(text % {"plan": draft.plan.title, "sum": number(weights, 2)})
         if not draft.activities:
             checked.notes.append(_("“%(plan)s” has no activities yet.") % {"plan": draft.plan.title})
+
+
+def announce_public_texts(checked: Checked, drafts: list[Draft]) -> None:
+    if drafts:
+        checked.note(_("A plan’s texts will be public, except who is responsible for an activity."))
+    if any(draft.plan.contact for draft in drafts):
+        checked.note(_("A plan’s contact will be shown on its public page."))
+    if any(funding.subject for draft in drafts for funding in draft.fundings):
+        checked.note(_("A budget line’s purpose will be public, and is permanent once approved. Name no person in it."))
 
 
 def shown_rows(draft: Draft) -> list[list[str]]:
@@ -58,10 +68,14 @@ def shown_rows(draft: Draft) -> list[list[str]]:
         for one in draft.indicators
     ]
     rows += [
-        ["", _("Budget: %(institution)s") % {"institution": one.institution}, "", "", "", rial(one.pledged)]
+        ["", _("Budget: %(institution)s") % {"institution": one.institution}, "", "", "", describe_pledge(one)]
         for one in draft.fundings
     ]
     return rows
+
+
+def describe_pledge(row: Funding) -> str:
+    return _(", ").join(filter(None, [rial(row.pledged), row.subject]))
 
 
 def describe_indicator(row: Indicator) -> str:

@@ -38,6 +38,7 @@ class RecordAdmin(admin.ModelAdmin):
     record_fieldsets: Any = None  # by default the form's
     add_another = False  # the form offers “Save and add another”
     help_page = ""  # the page of the manual that Help opens
+    public_hint: Any = ""  # above the form: which of its texts will be public
     is_single = False  # the table has one row at most, so its list opens that row
     list_tones: Any = {}  # values of ``state``, with their tone for ``cells.badge()``
 
@@ -150,6 +151,7 @@ class RecordAdmin(admin.ModelAdmin):
             "back": return_url(request)
             or self.with_list_filters(request, admin_url(obj) if obj and self.opens_on_record else back),
             "help_page": self.help_page,
+            "public_hint": self.public_hint,
             "add_another": self.add_another and self.has_add_permission(request),
         }
         if obj is None:

@@ -12,6 +12,7 @@ from core.admin.actions import Action
 from core.admin.admin import WorkingDaysAdmin, choice_filter, column, jalali_year_filter
 from core.admin.tabs import ChoiceTabs, period_tabs
 from core.forms.errors import refusal_told
+from core.forms.public import PUBLIC_TEXTS
 from core.forms.reasons import ReasonForm
 from council import services
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin, UploadingAdmin
@@ -171,6 +172,7 @@ class AgreementForm(forms.ModelForm):
 
 @admin.register(Agreement)
 class AgreementAdmin(UploadingAdmin, ReadableHistoryAdmin):
+    public_hint = PUBLIC_TEXTS
     form = AgreementForm
     list_display = ["subject", "institution", "valid_from", "valid_to", "is_file_public", "is_sample"]
     list_filter = [period_tabs("valid_to"), jalali_year_filter("valid_from"), "institution__kind", "is_sample"]

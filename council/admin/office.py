@@ -7,6 +7,7 @@ from django.contrib import admin
 from django.http import HttpRequest
 from django.utils import timezone
 
+from core.forms.public import PUBLIC_TEXTS
 from council.admin.base import CouncilAdmin
 from council.domain.office_texts import given_text
 from council.models import Cluster, SitePage
@@ -41,6 +42,7 @@ class SitePageForm(VersionedModelForm):
 class SitePageAdmin(CouncilAdmin):
     """Four rows that come with the portal."""
 
+    public_hint = PUBLIC_TEXTS
     form = SitePageForm
     list_display = ["name", "changed_at"]
     title_key = "pk"

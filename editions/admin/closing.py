@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
 from core.admin.replaced_pages import ReplacedListAdmin
+from core.forms.public import PUBLIC_TEXTS
 from council.admin.base import CouncilAdmin
 from editions.domain.closing.document import closing_document, programme_reports
 from editions.models import ClosingReport, ClosingVersion
@@ -32,6 +33,7 @@ class ClosingReportForm(VersionedModelForm):
 # mypy rejects the bases because CouncilAdmin's unannotated formfield_overrides does not match Django's type.
 @admin.register(ClosingReport)
 class ClosingReportAdmin(ReplacedListAdmin, CouncilAdmin):  # type: ignore[misc]
+    public_hint = PUBLIC_TEXTS
     list_screen = "admin:reports_overview"
     never = ["delete"]
     form = ClosingReportForm

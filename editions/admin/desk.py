@@ -39,7 +39,7 @@ class ErratumForm(forms.Form):
         label=gettext_lazy("What is corrected and why"),
         max_length=LONGEST,
         widget=area(3),
-        help_text=gettext_lazy("Shown on both versions’ pages. Say which figure was wrong, why, and what it is now."),
+        help_text=gettext_lazy("Public on both versions’ pages. Say which figure was wrong, why, and what it is now."),
     )
     erratum_en = NormalisedCharField(
         label=gettext_lazy("English version"), max_length=LONGEST, required=False, widget=area(3)
@@ -53,7 +53,9 @@ class NoteForm(forms.Form):
     """
 
     reason = NormalisedCharField(label=gettext_lazy("Reason (public)"), max_length=LONGEST, widget=area())
-    corrective_action = NormalisedCharField(label=gettext_lazy("Corrective action"), max_length=LONGEST, widget=area())
+    corrective_action = NormalisedCharField(
+        label=gettext_lazy("Corrective action (public)"), max_length=LONGEST, widget=area()
+    )
 
     def __init__(self, *args, task, **kwargs):
         self.task, note, told = task, task.note, task.proposed

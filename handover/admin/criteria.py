@@ -24,6 +24,7 @@ from core.admin.record_parts import Row, RowList, admin_url
 from core.admin.replaced_pages import ReplacedListAdmin
 from core.admin.years import jalali_year_filter
 from core.forms.errors import refusal_told
+from core.forms.public import PUBLIC_TEXTS
 from core.governance import gettext as _
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from council.forms import WholeNumberField, WholeNumberInput
@@ -192,6 +193,7 @@ def is_under_ballot():
 
 @admin.register(Criterion)
 class CriterionAdmin(ReplacedListAdmin, ClosingAdmin, FigureAdminMixin, CouncilAdmin):
+    public_hint = PUBLIC_TEXTS
     formfield_overrides = (
         CouncilAdmin.formfield_overrides
         | FigureAdminMixin.formfield_overrides

@@ -18,6 +18,7 @@ from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.replaced_pages import ReplacedListAdmin, replaced_by
 from core.admin.tabs import period_tabs
+from core.forms.public import PUBLIC_TEXTS
 from council.admin.base import ClosingAdmin, CouncilAdmin
 from filing.services import record_change
 from filing.versions import revalidate_on_refusal
@@ -140,6 +141,7 @@ class DutyForm(forms.ModelForm):
 
 @admin.register(Duty)
 class DutyAdmin(ReplacedListAdmin, WorkingDaysAdmin, ClosingAdmin, CouncilAdmin):
+    public_hint = PUBLIC_TEXTS
     form = DutyForm
     working_days = ("due_on",)
     list_screen = "admin:handover_overview"

@@ -21,6 +21,7 @@ from core.admin.admin import WorkingDaysAdmin, column, isolated
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.tabs import ALL, ChoiceTabs, period_tabs
+from core.forms.public import PUBLIC_TEXTS
 from core.governance import gettext as _
 from core.refusals import BlockedError
 from council.admin.base import CouncilAdmin, ReadableHistoryAdmin
@@ -171,6 +172,7 @@ class CallForm(VersionedModelForm):
 
 @admin.register(IdeaCall)
 class IdeaCallAdmin(WorkingDaysAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdmin):
+    public_hint = PUBLIC_TEXTS
     form = CallForm
     working_days = ("closes_on",)
     list_display = ["shown_title", "shown_days", "shown_ideas", "is_sample"]

@@ -48,7 +48,10 @@ def enter_from_paper(request: HttpRequest) -> HttpResponse:
         request,
         model=Idea,
         title=_("Enter an idea from paper"),
-        consequences=[_("Check the text and the contact details: an idea cannot be edited once it is saved.")],
+        consequences=[
+            _("Check the text and the contact details: an idea cannot be edited once it is saved."),
+            _("If the idea is adopted, its title and texts become public."),
+        ],
         form_class=PaperIdeaForm,
         button=_("Save"),
         perform=partial(enter_idea, by=signed_in_user(request)),

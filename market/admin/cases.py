@@ -17,6 +17,7 @@ from core.admin.admin import column, isolated, jalali_year_filter
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.tabs import ChoiceTabs
+from core.forms.public import PUBLIC_TEXTS
 from council.admin.base import CouncilAdmin
 from filing.admin import ReadOnlyAdmin
 from market.admin import case_record
@@ -137,6 +138,7 @@ class ProcurementCaseAdmin(CouncilAdmin, ReadOnlyAdmin):
 
 @admin.register(CaseReason)
 class CaseReasonAdmin(CouncilAdmin, admin.ModelAdmin):
+    public_hint = PUBLIC_TEXTS
     list_display = ["name", "name_en", "shown_order", "is_in_use"]
     list_filter = ["is_in_use"]
     search_fields = ["name", "name_en", "key"]

@@ -66,7 +66,7 @@ class AcceptForm(forms.Form):
 class LinkForm(forms.Form):
     plan = PlanField(label=gettext_lazy("Action plan"), queryset=ActionPlan.objects.none())
     note = NormalisedCharField(
-        label=gettext_lazy("How the plan addresses it"),
+        label=gettext_lazy("How the plan addresses it (public)"),
         max_length=300,
         required=False,
         widget=forms.TextInput({"autocomplete": "off"}),
@@ -269,6 +269,7 @@ class WaitsFilter(waiting.WaitsFilter):
 class FindingAdmin(ClosingAdmin, CouncilAdmin, VersionedAdmin, ReadableHistoryAdmin):
     """Its state is written by services only, so a save touches the columns that were changed, and no other."""
 
+    public_hint = gettext_lazy("Once the finding is accepted, its texts are public.")
     list_display = ["shown_number", "shown_title", "kind", "section", "severity", "state", "identified_on", "is_sample"]
     list_name = "shown_title"
     list_details = ["kind", "section"]

@@ -142,6 +142,7 @@ class Purchases(Records):
 
     def validate(self, line: Line, record: tuple[Need, list[Capability]]) -> None:
         need = record[0]
+        line.checked.note(_("A tender’s details are public."))
         if need.institution_id is None:
             raise ValidationError(
                 _("Tenders are announced in the name of the cluster’s host institution, which has not been set yet.")

@@ -13,6 +13,7 @@ from core.admin.admin import column
 from core.admin.cells import Link, badge, short_date
 from core.admin.record_parts import Row, RowList, admin_url, url_for_reader
 from core.admin.tabs import period_tabs
+from core.forms.public import PUBLIC_TEXTS
 from council.admin.base import CouncilAdmin, TypedAdmin
 from filing.versions import VersionedAdmin, VersionedInlineFormSet, VersionedInlineMixin
 from members.forms.first_member import first_member_link
@@ -24,6 +25,7 @@ from persian.numbers import number
 
 @admin.register(Capability)
 class CapabilityAdmin(CouncilAdmin, admin.ModelAdmin):
+    public_hint = PUBLIC_TEXTS
     list_display = ["name", "name_en", "parent", "section", "shown_order"]
     list_details = ["parent"]
     list_phone = ["section"]
@@ -91,6 +93,7 @@ class JointActionInline(VersionedInlineMixin, TypedAdmin, admin.StackedInline):
 class NetworkAdmin(CouncilAdmin, VersionedAdmin, admin.ModelAdmin):
     """Which firms the picker finds is what the firms' own page of the desk shows to this person."""
 
+    public_hint = PUBLIC_TEXTS
     list_display = ["name", "kind", "legal_form", "founded_on", "dissolved_on", "part_of", "is_sample"]
     list_details = ["legal_form"]
     list_filter = [period_tabs("dissolved_on", end_included=False), "kind", "legal_form", "is_sample"]

@@ -11,6 +11,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 
 from core.admin.years import jalali_year_filter
+from core.forms.public import PUBLIC_TEXTS
 from council.admin.base import UploadingAdmin
 from council.models import Meeting
 from council.templatetags.council import meeting_name
@@ -49,6 +50,7 @@ class NewsItemForm(PictureForm):
 
 @admin.register(NewsItem)
 class NewsItemAdmin(UploadingAdmin):
+    public_hint = PUBLIC_TEXTS
     form: Any = NewsItemForm
     list_display = ["title", "date", "is_published", "is_sample"]
     list_filter = [jalali_year_filter("date"), "is_published"]

@@ -41,6 +41,10 @@ def comment(client, meeting, text):
     return client.post(reverse("council:desk_comment", args=[meeting.agenda.get().pk]), {"text": text})
 
 
+def test_comment_form_names_the_minutes(desk, meeting):
+    assert "The secretary may copy it into the public minutes." in desk.get("/en/council/desk/").text
+
+
 def test_the_desk_shows_what_comes_what_is_open_and_what_was(desk, meeting, seat, office):
     mine = build.action_item(seat=seat)
     ours = build.action_item(institution=office)

@@ -200,6 +200,7 @@ def test_a_list_of_purchases_is_told_row_by_row_and_what_is_known_is_passed_over
     ]
     page = send(client, reverse("admin:market_need_import"), xlsx(rows))
     assert problems(page) == []
+    assert "مشخصات مناقصه برای عموم قابل مشاهده است." in page.text
     go_on(client, page)
 
     need = Need.objects.get(setad_number=NUMBER)

@@ -68,6 +68,7 @@ class CourseAdmin(
 ):
     """A course's row is written by its services too, so a save touches the columns that were changed, and no other."""
 
+    public_hint = _("The course’s texts will be public, except the teacher’s contact and the link to the online class.")
     form = CourseForm
     inlines = [SessionInline]
     working_days = ("day", "closes_on")

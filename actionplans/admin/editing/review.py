@@ -62,7 +62,7 @@ class ReviewForm(AgendaForm, CorrectionForm):
         if changes.sent_count:
             self.fields["council_reason"] = reason_field(
                 _("Reason for the council"),
-                help_text=_("Printed in the agenda."),
+                help_text=_("Printed in the agenda, and will be public."),
                 max_length=2000,
                 initial=self.pending.reason if self.pending else "",
             )

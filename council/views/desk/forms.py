@@ -41,7 +41,12 @@ class VoteForm(RowForm):
 
 
 class CommentForm(RowForm):
-    text = NormalisedCharField(label=_("Your comment"), max_length=4000, widget=forms.Textarea({"rows": 3}))
+    text = NormalisedCharField(
+        label=_("Your comment"),
+        help_text=_("The secretary may copy it into the public minutes."),
+        max_length=4000,
+        widget=forms.Textarea({"rows": 3}),
+    )
     key = forms.CharField(required=False, widget=forms.HiddenInput)
 
 

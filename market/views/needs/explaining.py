@@ -36,7 +36,7 @@ class ReplyForm(forms.Form):
 
     text = NormalisedCharField(
         label=gettext_lazy("your answer"),
-        help_text=gettext_lazy("All firms can read it. Once published, it can be corrected only by an addendum."),
+        help_text=gettext_lazy("Your answer is public, and can then be corrected only by an addendum."),
         max_length=2000,
         widget=forms.Textarea({"rows": 3}),
     )

@@ -109,7 +109,7 @@ def test_a_correction_that_changes_the_meaning_is_shown_again_and_goes_to_the_co
 
 def test_a_missing_translation_is_public_at_once_unless_the_text_itself_changes(editor, plan, meeting):
     with_text = edit(editor, plan, activities__1__title="نمایشگاه", activities__1__title_en="Fair")
-    assert list(groups(with_text)) == ["council"]
+    assert list(groups(submit(editor, with_text, **{"identity-activities:2": "same"}))) == ["council"]
 
     amend(editor, plan, activities__1__title_en="Joint meetings")
 
@@ -326,3 +326,7 @@ def test_read_only_roles_see_every_tab_and_cannot_edit(client, person_in, plan, 
     assert [(page.status_code, url(plan, "edit") in page.text) for page in pages] == [(200, False)] * 5
     assert [client.post(url(plan, page)).status_code for page in ("edit", "amend", "stop")] == [403] * 3
     assert PlanProposal.objects.filter(act="amend").count() == 0
+
+
+def test_reason_is_announced_as_public(editor, plan, meeting):
+    assert "Printed in the agenda, and will be public." in edit(editor, plan, indicators__0__target="30").text

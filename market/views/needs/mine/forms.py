@@ -146,7 +146,7 @@ class AddendumForm(DeadlineForm):
 
     text = NormalisedCharField(
         label=gettext_lazy("addendum text"),
-        help_text=gettext_lazy("Appears with its date below your original text, which does not change."),
+        help_text=gettext_lazy("Appears publicly, with its date, below your original text, which does not change."),
         max_length=2000,
         required=False,
         widget=forms.Textarea(LINES),
