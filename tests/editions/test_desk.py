@@ -103,7 +103,7 @@ def test_a_fault_in_one_word_loses_nothing_of_the_others(client, begun, act):
         "1403/1": REASON["reason"], "1403/2": "دیر", "1403": "",
     }  # fmt: skip
     assert {subject: dict(form.errors) for subject, form in forms.items() if form.errors} == {
-        "1403/2": {"corrective_action": ["«اقدام اصلاحی» را وارد کنید."]}
+        "1403/2": {"corrective_action": ["«اقدام اصلاحی (عمومی)» را وارد کنید."]}
     }
     assert notes() == {}
 

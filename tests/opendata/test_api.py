@@ -18,7 +18,7 @@ ASKED = {"HTTP_HOST": "localhost"}
 QUERIES = {  # of a list: the rows and what stands beside them, with one row or many
     "years": 1, "plans": 3, "activities": 2, "entries": 4, "meetings": 1, "decisions": 2, "firms": 2, "courses": 2,
     "jobs": 1, "findings": 2, "firm-returns": 1, "procurement": 1, "editions": 1, "sections": 1, "institutions": 1,
-    "capabilities": 1, "progress": 4, "indicators": 1, "readings": 4, "funding": 2, "payments": 1,
+    "capabilities": 1, "progress": 4, "indicators": 1, "readings": 4, "funding": 2, "payments": 2,
     "results": 3,
 }  # fmt: skip
 

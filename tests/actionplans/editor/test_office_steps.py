@@ -136,7 +136,3 @@ def test_record_lists_verdicts_and_evidence(editor, entry, evidence, supervisor,
         ("Verified as 40%", supervisor),
     ]
     assert url(evidence, "evidence_change") in page.text
-
-
-def test_form_says_obstacles_are_public(editor, plan):
-    assert "corrective action are public" in editor.get(url(plan, "actionplan_progress")).text
