@@ -180,7 +180,8 @@ class AccessInvariants:
             f"council.ballot/{pk}"
             for pk in Ballot.objects.filter(decision__state="withdrawn").values_list("pk", flat=True)
         ]
-        ended += [f"council.meeting/{meeting.pk}" for meeting in Meeting.objects.filter(state="cancelled")]
+        cancelled = Meeting.objects.filter(state="cancelled").exclude(pk__in=self.cancelled_afterwards)
+        ended += [f"council.meeting/{meeting.pk}" for meeting in cancelled]
         heard = {}
         for sent in self.sent:
             if sent.message.about in ended and sent.kind != "council.reminder":

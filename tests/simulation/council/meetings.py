@@ -78,7 +78,10 @@ class MeetingActions:
 
     @action(weight=3)
     def cancel_meeting(self):
-        self.move(self.meeting("draft", "called"), "cancelled", "Dust storm")
+        meeting = self.meeting("draft", "called")
+        self.move(meeting, "cancelled", "Dust storm")
+        if meeting.held_on < self.today:
+            self.cancelled_afterwards.add(meeting.pk)
 
     @action(weight=10)
     def hold_meeting(self):

@@ -27,7 +27,7 @@ class Takedowns(Simulation):
     """
 
     language = "en"
-    history_length = 20
+    history_length = 50
     seeds = (1,)
 
     def set_up(self):
@@ -78,6 +78,7 @@ class Takedowns(Simulation):
         form = self.open("filing_restore" if is_withheld else "filing_withhold", name, row.pk).form("reason")
         self.send(form, {"reason": "Personal details"})
         self.texts[text] = (name, row, not is_withheld)
+        self.reach(f"withheld: {name}")
 
     @action(weight=3)
     def publish_records(self):
