@@ -188,6 +188,12 @@ def test_planning_page_shows_late_plans(clerk, plans):
     assert marks == ["15.0 points behind", "30.0 points behind"]
 
 
+def test_monthly_round_gives_the_expected_figure(clerk, plans):
+    cells = texts(clerk, reverse("admin:actionplans_progress_desk"), "//td[contains(@class, 'measure')]")
+
+    assert "20.0% reported, 50.0% expected" in cells
+
+
 def test_admin_list_marks_each_plan(clerk, plans):
     url = reverse("admin:actionplans_actionplan_changelist")
     (row,) = texts(clerk, url, "//*[@id='result_list']//tr[contains(., 'Website')]")
