@@ -128,7 +128,7 @@ def test_report_needs_no_obstacle(client, facilitator):
     activity = Activity.objects.first()
     page = client.get(build_desk.plan_url(activity.plan, "en"))
     assert "Planned" not in editing.text_of(page, ".report")
-    assert "are public" in page.text
+    assert "Every text on this page is public" in page.text
     build_desk.save(client, build_desk.row(activity, "1"))
     assert build_desk.entries(activity) == [1]
 

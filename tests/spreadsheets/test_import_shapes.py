@@ -85,7 +85,8 @@ def test_every_usual_shape_of_plans_gives_the_same_drafts(desk, case):
     for name, pages in SHAPES.items():
         with case(shape=name):
             wizard = Wizard(desk, "plans", as_xlsx(*pages))
-            assert (wizard.items("warnings"), len(wizard.items("notes"))) == ([], len(pages))
+            assert wizard.items("warnings") == []
+            assert len(wizard.items("notes")) == len(pages) + 1  # one for each sheet, and that the texts will be public
             assert wizard.accept() == PLANS
 
 
