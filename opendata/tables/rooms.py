@@ -183,6 +183,20 @@ COURSES = Table(
         whole("certified", gettext_noop("The number of valid certificates; null until the course ends."), 15, **ENDED),
         SAMPLE,
         page_link("/trainings/python-1/", "trainings:course_detail", "slug"),
+        flag(
+            "has_only_span",
+            gettext_noop(
+                "Whether it was recorded afterwards with only a first and last day. Its number of places and its "
+                "enrolment dates are then placeholders."
+            ),
+        ),
+        flag(
+            "ended_without_attendance",
+            gettext_noop(
+                "Whether it ended without attendance records. Everyone listed then counts as trained and completed; "
+                "leave it out of a completion rate."
+            ),
+        ),
     ),
     filters=(
         one_listed("kind", Course.KINDS, gettext_noop("Only courses of this type.")),

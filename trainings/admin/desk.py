@@ -73,6 +73,7 @@ def people_actions(request, course):
         action(
             "seats",
             _("Change capacity"),
+            is_offered=is_held and not course.has_only_span,
             consequences=[capacity],
             form_class=partial(SeatsForm, initial={"seats": course.seats}),
             perform=partial(places.change_seats, course=course, by=request.user),

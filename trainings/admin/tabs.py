@@ -21,7 +21,7 @@ from post.outcome import can_reach
 from trainings.admin.forms import TeacherForm
 from trainings.admin.overview import CORRECT, course_context
 from trainings.models import Course, CourseSession
-from trainings.services.results import correct_result
+from trainings.services.results import check_correctable, correct_result
 from trainings.services.teachers import send_teacher_link, set_teacher_contact, teacher_url
 
 SHARE = ["trainings.change_course", "trainings.record_attendance"]
@@ -36,13 +36,14 @@ def course_attendance(request: HttpRequest, pk: int) -> HttpResponse:
         if course.is_open:
             set_teacher_contact(course=course, contact=teacher_contact, by=signed_in_user(request))
 
-    action = partial(Action, permission=SHARE, is_offered=course.is_open, in_menu=False)
+    takes_attendance = course.is_open and not course.has_only_span
+    action = partial(Action, permission=SHARE, is_offered=takes_attendance, in_menu=False)
     is_reachable = can_reach(course.teacher_contact)
     send = action(
         "send",
         _("Send by email") if "@" in course.teacher_contact else _("Send by SMS"),
         perform=partial(send_teacher_link, course=course),
-        is_offered=course.is_open and is_reachable,
+        is_offered=takes_attendance and is_reachable,
         done=_("The link is on its way to the teacher.") if is_reachable else _("No message was sent."),
     )
     contact = action(
@@ -103,6 +104,7 @@ def course_result(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         title=_("Correct the result"),
         subject=f"{enrolment} ({enrolment.get_state_display()})",
         consequences=consequences,
+        check=partial(check_correctable, course),
         form_class=partial(CorrectionForm, sessions),
         initial={"attended": list(enrolment.attendances.filter(is_present=True).values_list("session", flat=True))},
         perform=lambda attended, why: correct_result(enrolment=enrolment, attended=set(attended), why=why, by=by),

@@ -12,6 +12,12 @@ def required_reason(why: str, message: str = "") -> str:
     return require_reason(why, message, code="required")
 
 
+def require_sessions(course: Course) -> None:
+    """Before anything that needs sessions. New ones would replace the course's days, and so perhaps its year."""
+    if course.has_only_span:
+        raise ValidationError(_("This course was recorded with only a first and last day."), code="span")
+
+
 def certified_ids(course: Course) -> set[int]:
     """The enrolments of a reopened course that already have a valid certificate."""
     if not course.was_reopened or course.state != Course.State.RUNNING:

@@ -19,7 +19,7 @@ from trainings.services.places import lock_course
 
 def teacher_url(course: Course) -> str:
     """Empty while the course has no link."""
-    has_link = course.teacher_contact and course.state in HELD
+    has_link = course.teacher_contact and course.state in HELD and not course.has_only_span
     return absolute("trainings:teacher", teacher_token(course)) if has_link else ""
 
 

@@ -34,6 +34,7 @@ class Taught:
     plan: int | None
     ends_on: dt.date
     is_sample: bool
+    has_attendance: bool
     trained: tuple[int, ...]
     completed: tuple[int, ...]
     firms: tuple[int, ...]
@@ -75,8 +76,9 @@ class Reach:
 
     @cached_property
     def results(self) -> tuple[int, int]:
-        """The numbers of completions and of participations."""
-        return sum(len(one.completed) for one in self.courses), sum(len(one.trained) for one in self.courses)
+        """The numbers of completions and of participations, in courses with attendance records."""
+        recorded = [course for course in self.courses if course.has_attendance]
+        return sum(len(one.completed) for one in recorded), sum(len(one.trained) for one in recorded)
 
     @cached_property
     def grades(self) -> dict[int, int]:
@@ -160,6 +162,7 @@ def with_results(courses: QuerySet[Course]) -> QuerySet[Any]:
         "plan",
         "ends_on",
         "is_sample",
+        "ended_without_attendance",
         listed(came, "learner", "firm", "state"),
         how_many(Certificate.objects.valid().filter(enrolment__course=OuterRef("pk"))),
         listed(CourseFeedback.objects.published().filter(enrolment__course=OuterRef("pk")), "kind", *QUESTIONS),
@@ -177,13 +180,14 @@ def courses_by_key(rows: Iterable[Any]) -> dict[int, Taught]:
             plan,
             ends_on,
             is_sample,
+            has_attendance=not ended_without_attendance,
             trained=tuple(learner for learner, _firm, _state in people or []),
             completed=tuple(learner for learner, _firm, state in people or [] if state == Enrolment.State.COMPLETED),
             firms=tuple({firm for _learner, firm, _state in people or [] if firm is not None}),
             certified=certified,
             answers=count_answers(answers or []),
         )
-        for key, plan, ends_on, is_sample, people, certified, answers in rows
+        for key, plan, ends_on, is_sample, ended_without_attendance, people, certified, answers in rows
     }
 
 

@@ -4,7 +4,6 @@ import datetime as dt
 import zipfile
 from tempfile import TemporaryFile
 
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils.translation import gettext as _
 
@@ -15,9 +14,9 @@ from filing.services import record_change
 from filing.uploads import safe_name
 from post.tasks.leases import end, ordered, run_oldest, tell
 from trainings.documents.pdf import certificate_pdf, make_compiler
-from trainings.models import Certificate, CertificateJob, Course, Enrolment
+from trainings.models import Certificate, CertificateJob, Enrolment
 from trainings.services.bundles import remove_bundles
-from trainings.services.certificates import issue_batch
+from trainings.services.certificates import issue_batch, refusal_of_course
 from trainings.services.places import lock_course
 
 AT_A_TIME = 50  # certificates of one transaction; two seconds of work between two words to the page
@@ -29,12 +28,11 @@ State = CertificateJob.State
 def begin_issue(*, course, by):
     """Ask the worker for the certificates of a course; the job that runs already, if there is one.
 
-    Raises ValidationError before the course has ended.
+    Raises ValidationError before the course has ended, or if it gives no certificates.
     """
     course = lock_course(course)
-    if course.state != Course.State.CLOSED:
-        text = _("The course status is “%(state)s”. Certificates are issued once it has ended.")
-        raise ValidationError(text % {"state": course.get_state_display()}, code="course")
+    if refusal := refusal_of_course(course):
+        raise refusal
     return ordered(course.certificate_jobs, by=by, total=completed(course).count())[0]
 
 

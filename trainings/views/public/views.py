@@ -72,7 +72,7 @@ def instance(course, sessions):
         "eventStatus": f"https://schema.org/Event{'Cancelled' if course.is_cancelled else 'Scheduled'}",
         "location": place(course.shown_place, city_name(course.city)) if course.place else None,
         "instructor": {"@type": "Person", "name": course.teacher} if course.teacher else None,
-        "maximumAttendeeCapacity": course.seats,
+        "maximumAttendeeCapacity": None if course.has_only_span else course.seats,
         "subEvent": [event(course, session) for session in sessions],
     }
     return {name: value for name, value in facts.items() if value}
