@@ -31,7 +31,7 @@ def hires_incomplete(first: Any, last: Any) -> Exists:
     rows = PublishedHires.objects.filter(vacancy=OuterRef("pk")).order_by().values("vacancy")
     is_missing = Q(published_hires=None) | Q(published_hires__counted_on__gt=last)
     for column in ("taken_on", "from_course"):
-        is_missing |= ~Q(**{column: Subquery(rows.annotate(total=Sum(column)).values("total"))})
+        is_missing |= ~Q(**{column: Subquery(rows.annotate(total=Sum(column)).values("total")[:1])})
     closed = Vacancy.objects.filter(closed_on__gte=first, closed_on__lte=last)
     return Exists(closed.filter(is_missing))
 
