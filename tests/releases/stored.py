@@ -15,6 +15,7 @@ from io import StringIO
 from pathlib import Path
 from typing import NamedTuple
 
+import pytest
 from django.conf import settings
 from django.core.cache import cache
 from django.core.management import CommandError, call_command
@@ -99,9 +100,17 @@ def opened(release, name, folder, *, fails_at=None, host=None):
                 cursor.execute(f'DROP DATABASE "{made}"')
 
 
+def required(archive):
+    """The path of a stored archive. Where git's export has left it out, the test is skipped; in a checkout it fails."""
+    is_export = not (settings.BASE_DIR / ".git").exists()
+    if is_export and not archive.exists():
+        pytest.skip("The stored releases are marked export-ignore, so only a git checkout has them.")
+    return archive
+
+
 def unpack(packed, folder):
     """An archive of our own. The Python of Debian 12 knows no filters, and newer ones warn without one."""
-    with tarfile.open(packed) as archive:
+    with tarfile.open(required(packed)) as archive:
         archive.extraction_filter = getattr(tarfile, "data_filter", None)
         archive.extractall(folder)  # noqa: S202  (our own archive; Debian 12's Python takes no filter here)
 
@@ -129,7 +138,7 @@ def failure_at(migration):
 
 def restore_sqlite(stored, name, folder):
     database = folder / f"{name}.sqlite3"
-    database.write_bytes(gzip.decompress((stored / f"{name}.sqlite3.gz").read_bytes()))
+    database.write_bytes(gzip.decompress(required(stored / f"{name}.sqlite3.gz").read_bytes()))
     return database
 
 
@@ -139,7 +148,7 @@ def restore_postgresql(stored, name, folder):
     with connection._nodb_cursor() as cursor:
         cursor.execute(f'DROP DATABASE IF EXISTS "{database}"')
         cursor.execute(f'CREATE DATABASE "{database}"')
-    text = gzip.decompress((stored / f"{name}.postgresql.sql.gz").read_bytes()).decode()
+    text = gzip.decompress(required(stored / f"{name}.postgresql.sql.gz").read_bytes()).decode()
     prepared_databases.use(database)
     connection.ensure_connection()
     lines = [line for line in text.split("\n") if not line.startswith("\\")]
