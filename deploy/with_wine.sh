@@ -34,7 +34,7 @@ fi
 # pip evaluates markers for the system that it runs on, so the Windows-only libraries are named.
 .venv/bin/python -m pip download --quiet --quiet --dest "$bench/wheels" \
     --platform win_amd64 --python-version $version --only-binary :all: \
-    -r requirements.in -r deploy/smoke_requirements.txt hatchling colorama tzdata
+    -r requirements.in -r deploy/smoke_requirements.txt hatchling certifi colorama tzdata
 
 echo "== Starting Wine"
 rm -rf "$WINEPREFIX"

@@ -7,7 +7,7 @@ from django.conf import settings
 from packaging.requirements import Requirement
 from packaging.version import Version
 
-OPEN = {"Pillow", "cryptography", "holidays"}  # their fixes and dates come in new versions
+OPEN = {"certifi", "Pillow", "cryptography", "holidays"}  # their roots, fixes and dates come in new versions
 
 
 def requirements_in(name):

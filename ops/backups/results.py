@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from django.conf import settings
 
+from core.system import create_private_folder
 from ops.backups.folders import give_name, private_file
 
 PREFIX = ".result-"
@@ -30,7 +31,7 @@ def record(name: str, values: Sequence[object]) -> None:
     path = Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"
     unfinished = path.with_name(f"{path.name}.new")
     with suppress(OSError):
-        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        create_private_folder(path.parent, parents=True)
         with private_file(unfinished) as file:
             file.write(json.dumps(values).encode())
         give_name(unfinished, path)

@@ -7,7 +7,7 @@ from urllib.error import HTTPError
 from urllib.parse import unquote_to_bytes, urlsplit
 from urllib.request import Request, build_opener
 
-from post.gateways.transport import NoRedirect
+from post.gateways.transport import NoRedirect, is_certificate_error
 
 logger = logging.getLogger(__name__)
 ANSWER_WITHIN = 10  # seconds
@@ -26,7 +26,10 @@ def call(url: str, text: str | None = None) -> bool:
         error.close()
         logger.warning("a webhook answered with status %d", error.code)
     except (OSError, ValueError, HTTPException) as error:
-        logger.warning("a webhook did not respond: %s", type(error).__name__)
+        if is_certificate_error(error):
+            logger.warning("a webhook's TLS certificate could not be verified")
+        else:
+            logger.warning("a webhook did not respond: %s", type(error).__name__)
     return False
 
 

@@ -37,7 +37,7 @@ def try_folder(folder: Path, backups: Path) -> str:
     """Write a test file there. Only the folder itself is created, so that a drive that is unplugged is noticed."""
     names = {"folder": folder, "mark": folder / OWNER}
     try:
-        system.create_portable_folder(folder)
+        system.create_private_folder(folder)
         write_test_file(folder)
         is_claimed = is_claimed_by_another(folder, backups)
     except FileNotFoundError:

@@ -30,6 +30,10 @@ class AccountClosed(NeedsStaff, ConnectionError):  # noqa: N818
 
 SENTENCES = (
     SILENT := _("The SMS provider did not answer."),
+    UNTRUSTED := _(
+        "This computer could not verify the TLS certificate of the SMS provider's site. Check the computer's date, "
+        "its root certificates and any antivirus or proxy."
+    ),
     UNREADABLE := _("The SMS provider's answer cannot be read."),
     BUSY := _("The SMS provider takes nothing at present."),
     TOO_MANY := _("The SMS provider's limit for this time is reached."),

@@ -1,6 +1,7 @@
 """HTTPS requests to SMS providers."""
 
 import json
+import ssl
 from http.client import HTTPException
 from typing import Any
 from urllib.error import HTTPError
@@ -9,7 +10,7 @@ from urllib.request import HTTPRedirectHandler, Request, build_opener
 
 from django.conf import settings
 
-from post.gateways.responses import SILENT, UNREADABLE, Busy
+from post.gateways.responses import SILENT, UNREADABLE, UNTRUSTED, Busy
 
 LONGEST = 2**20  # bytes per response
 
@@ -28,8 +29,8 @@ def ask(url: str, fields: dict[str, Any]) -> dict[str, Any]:
     """
     try:
         text = fetch(url, fields)
-    except (OSError, HTTPException, ValueError):
-        raise Busy(SILENT) from None
+    except (OSError, HTTPException, ValueError) as error:
+        raise Busy(UNTRUSTED if is_certificate_error(error) else SILENT) from None
     try:
         answer = json.loads(text)
     except (ValueError, RecursionError):
@@ -37,6 +38,11 @@ def ask(url: str, fields: dict[str, Any]) -> dict[str, Any]:
     if not isinstance(answer, dict):
         raise Busy(UNREADABLE)
     return answer
+
+
+def is_certificate_error(error: Exception) -> bool:
+    """urllib wraps it in a ``URLError``."""
+    return isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError)
 
 
 def fetch(url: str, fields: dict[str, Any]) -> bytes:

@@ -18,6 +18,8 @@ from cluster_portal.storage import BundlingStorage
 from core import maintenance, system
 from filing.storage import FolderStorage
 from ops.backups.folders import own_folder
+from ops.backups.results import record_result
+from ops.monitoring import shared_state
 
 # Path.replace() has one argument, and str.replace() two.
 BARE_CALL = re.compile(r"\.unlink\(|\.rename\(|rmtree\(|os\.(remove|replace)\(|\.replace\([\w.]+(\([^(),]*\))?\)(?!,)")
@@ -114,12 +116,29 @@ def test_one_module_replaces_and_deletes():
 
 def test_usb_folder_inherits_permissions(windows, tmp_path):
     (tmp_path / "usual").mkdir()
-    system.create_portable_folder(tmp_path / "portal")
+    system.create_private_folder(tmp_path / "portal")
     assert (tmp_path / "portal").stat().st_mode == (tmp_path / "usual").stat().st_mode
 
 
+@pytest.mark.parametrize("is_windows", [True, False])
+def test_own_folders_inherit_only_on_windows(settings, monkeypatch, tmp_path, is_windows):
+    monkeypatch.setattr(system, "IS_WINDOWS", is_windows)
+    settings.BACKUP_ROOT = tmp_path / "results"
+    settings.MEDIA_ROOT = tmp_path / "media"
+    usual = tmp_path / "usual"
+    usual.mkdir()
+
+    record_result("backup", "")
+    shared_state.Note("note", 10).read()
+    with own_folder(tmp_path / "backups") as work:
+        folders = [work, work.parent, settings.BACKUP_ROOT, settings.MEDIA_ROOT / shared_state.FOLDER]
+        modes = {stat.S_IMODE(folder.stat().st_mode) for folder in folders}
+
+    assert modes == {stat.S_IMODE(usual.stat().st_mode) if is_windows else 0o700}
+
+
 def test_usb_folder_is_private_on_linux(tmp_path):
-    system.create_portable_folder(tmp_path / "portal")
+    system.create_private_folder(tmp_path / "portal")
     assert stat.S_IMODE((tmp_path / "portal").stat().st_mode) == 0o700
 
 

@@ -58,6 +58,12 @@ with open("C:/opened.txt", "a") as file:
     print(sys.argv[1], file=file)
 threading.Event().wait()
 """
+ROOTS = """
+import certifi, ssl
+trusted = set(ssl.create_default_context().get_ca_certs(binary_form=True))
+public = set(ssl.create_default_context(cafile=certifi.where()).get_ca_certs(binary_form=True))
+print("has all public roots:", len(public) > 100 and public <= trusted)
+"""
 REGISTER_BROWSER = r'reg add HKCR\http\shell\open\command /ve /f /d "C:\Python\pythonw.exe C:\browser.py %%1"'
 MIGRATION = """
 from pathlib import Path
@@ -181,6 +187,14 @@ def test_setup():
     assert "double-click" in window.text
     assert "Warning" not in window.text
     assert column("SELECT name FROM council_cluster") == [CLUSTER]
+
+
+def test_public_roots_are_trusted():
+    """Run through ``python -m``, as the manual advises under Smart App Control."""
+    (DRIVE_C / "roots.py").write_text(ROOTS)
+    command = "python -P -m cluster_portal_program shell -c \"exec(open('C:/roots.py').read(), {})\""
+
+    assert "has all public roots: True" in run(ACTIVATE + command, FOLDER)
 
 
 def test_error_keeps_the_window_open():
