@@ -14,35 +14,29 @@ from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from actionplans.admin.planning.asking import zero_weights
 from actionplans.domain.defaults import plan_weights
-from actionplans.forms.scan_form import ScanForm
+from actionplans.forms.paper_form import PaperDecisionForm
 from actionplans.importing.undo import UndoPlans
 from actionplans.models import Funding, PlanProposal
 from actionplans.services import earlier_approval
 from core.admin.pages import REFUSED, for_who_may, frame
 from core.forms.errors import refusal_in
 from core.governance import gettext as _
-from core.governance import gettext_lazy
 from core.office import is_office
 from council.models import Cluster, Decision, PaperMinutes, ProgramYear
 from council.services.paper_decisions import PERMISSION, Paper, release_scan
 from filing.models import ImportBatch
 from handover.services import earlier_handover
 from persian.digits import localised, sent_number
-from persian.forms import JalaliDateField, NormalisedCharField
 
 HANDOVER = "handover"
 
 
-class PaperForm(ScanForm):
-    decided_on = JalaliDateField(label=gettext_lazy("Date of the decision"))
-    number = NormalisedCharField(label=gettext_lazy("Number of the paper minutes"), max_length=40)
-    is_public = forms.BooleanField(label=gettext_lazy("Show the scan to the public"), required=False)
+class PaperForm(PaperDecisionForm):
     fieldsets = [(None, {"fields": [("decided_on", "number"), "scan", "saved_scan", "zero_weights", "is_public"]})]
 
     def __init__(self, *args: Any, year: ProgramYear | None, user: User) -> None:
         super().__init__(*args)
-        hint = _("A PDF or a photo. Council members can always open it.")
-        self.add_scan_field(user, label=_("Scan of the minutes"), help_text=hint)
+        self.add_paper_fields(user)
         self.year = year if year and not earlier_approval.obstacle(year) else None
         self.problems = earlier_approval.approval_problems(self.year) if self.year else []
         if self.year and (zeros := zero_weights(list(self.year.plans.order_by("number")))):
@@ -56,10 +50,6 @@ class PaperForm(ScanForm):
         for problem in self.problems:
             self.add_error(None, problem)
         return self.cleaned_data
-
-    @property
-    def paper(self) -> Paper:
-        return Paper(*(self.cleaned_data[name] for name in ("decided_on", "number", "scan", "is_public")))
 
 
 def open_subjects(cluster: Cluster) -> dict[str, str]:

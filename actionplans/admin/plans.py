@@ -19,6 +19,7 @@ from actionplans.admin.detail.verified import plan_verified
 from actionplans.admin.editing import views as editing
 from actionplans.admin.importing import views as importing
 from actionplans.admin.paper import views as paper
+from actionplans.admin.paper.amendments import stop_from_paper
 from actionplans.admin.plan_list import PlanList, ProgressFilter, StageFilter
 from actionplans.admin.planning import views as planning
 from actionplans.admin.planning.removal_page import draft_delete
@@ -63,6 +64,7 @@ class ActionPlanAdmin(ListedAdmin):
         path("<int:pk>/predecessor/", plan_predecessor, name="actionplans_predecessor"),
         path("<int:pk>/verified/", plan_verified, name="actionplans_plan_verified"),
         path("<int:pk>/paper/", paper.add_or_strike, name="actionplans_paper_plan"),
+        path("<int:pk>/paper/stop/", stop_from_paper, name="actionplans_paper_stop"),
         path("paper/<int:year>/", paper.corrections_page, name="actionplans_paper"),
         path("paper/<int:year>/date/", paper.correct_date, name="actionplans_paper_date"),
         path("stale-indicators/", stale_list, name="actionplans_stale_indicators"),

@@ -18,7 +18,7 @@ COLUMNS = ("decision", "plan__number", "plan", "plan__title", "plan__title_en")
 def paper_links(decisions: Sequence[Decision], user: User) -> Iterator[tuple[int, str, str]]:
     """The corrections page, for paper entries that approved or corrected plans."""
     for decision in decisions:
-        proposal = decision.plan_proposals.first() if decision.paper else None
+        proposal = decision.plan_proposals.first() if decision.is_paper_approval else None
         if proposal and may_correct_year(proposal.plan.year, user):
             url = reverse("admin:actionplans_paper", args=[proposal.plan.year.year])
             yield decision.pk, _("Correct the paper entry"), url

@@ -84,5 +84,10 @@ class PaperCorrection(models.Model):
         return f"{self.get_kind_display()}: {self.plan or self.year}"
 
     @property
+    def revokes_amendment(self) -> bool:
+        """Every other correction has the year's approval as its ``original``."""
+        return bool(self.original.is_paper_amendment)
+
+    @property
     def key(self) -> str:
         return f"{self.year.year}/c{self.pk}"

@@ -64,8 +64,12 @@ def submit_correction(
     payload: Row | None = None,
     weights: Mapping[ActionPlan, Decimal] | None = None,
     scan: StoredFile | None = None,
+    amendment: Decision | None = None,
 ) -> PaperCorrection:
-    """Apply it at once, or leave it for the supervisor. Raises ValidationError if it could not be applied now."""
+    """Apply it at once, or leave it for the supervisor. Raises ValidationError if it could not be applied now.
+
+    ``amendment``: the paper amendment that a revocation is about, in place of the year's approval.
+    """
     if not by.has_perm(PERMISSION):
         raise PermissionDenied
     original = hold_approval(year)
@@ -74,7 +78,7 @@ def submit_correction(
         raise ValidationError(_("A correction is awaiting confirmation. Withdraw it first."), code="pending")
     correction = PaperCorrection(
         year=year,
-        original=original,
+        original=amendment or original,
         kind=kind,
         plan_id=plan.pk if plan else None,
         payload=payload or {},
@@ -159,6 +163,7 @@ def check(correction: PaperCorrection) -> None:
     if plan is None:
         day = dt.date.fromisoformat(correction.payload["decided_on"])
         check_paper_date(correction.year, day)
+        rules.require_before_amendments(correction.year, day)
         if day == correction.original.adopted_on:
             raise ValidationError({"decided_on": _("You have not changed anything.")})
     elif correction.kind == Kind.AMEND:

@@ -34,6 +34,7 @@ from actionplans.models import (
 )
 from actionplans.models.plan import right_word
 from actionplans.services.baselines import WORDS, save_changed
+from actionplans.services.dropping import drop_row
 from actionplans.services.funding import APPROVED, PLEDGED, held_all
 from actionplans.services.redating import redate
 from actionplans.services.reductions import undo_reductions
@@ -99,7 +100,18 @@ def undo_approval(plan: ActionPlan, decision: Decision, by: User, why: str) -> N
     refuse_records(ProgressEntry.objects.not_undone().filter(activity__plan=plan), text)
     refuse_records(IndicatorReading.objects.not_undone().filter(indicator__plan=plan), text)
     refuse_records(plan.visits.all(), text)
+    for activity in find_revoked_additions(plan, decision):
+        drop_row(activity, by)
     return_to_draft(plan, by=by, why=why)
+
+
+def find_revoked_additions(plan: ActionPlan, approval: Decision) -> list[Activity]:
+    """Activities that only revoked amendments had. They must not come back when the plan is a draft again."""
+    versions = Baseline.ever.filter(plan=plan)
+    approved = versions.filter(Q(decision=approval) | Q(decision__in=Decision.objects.paper_approvals()))
+    amended = versions.filter(version__gt=versions.filter(decision=approval).values("version")[:1])
+    added = plan.activities.filter(baseline_rows__baseline__in=amended)
+    return list(added.exclude(baseline_rows__baseline__in=approved).distinct())
 
 
 def return_to_draft(plan: ActionPlan, *, by: User, why: str) -> None:

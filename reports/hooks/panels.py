@@ -56,7 +56,7 @@ def decision_plans(decision, user):
 
 
 def plans_heading(decision, act, count, words):
-    if decision.paper or decision.is_revoked:  # a paper entry can be corrected, so its count may be out of date
+    if decision.is_paper_approval or decision.is_revoked:  # a correction may have outdated the count
         return _("Action plans")
     texts = {
         PlanProposal.Act.APPROVE: ngettext("%(count)s action plan approved", "%(count)s action plans approved", count),

@@ -16,7 +16,8 @@
     });
   }
 
-  for (const box of document.querySelectorAll("#review-form :is([name=review-meaning], [name=review-paper])")) {
+  const routes = "[name=review-meaning], [name=review-paper], [name=review-earlier]";
+  for (const box of document.querySelectorAll(`#review-form :is(${routes})`)) {
     box.addEventListener("change", () => box.form.submit());
   }
 })();

@@ -1,7 +1,8 @@
-"""The form that proposes stopping a plan."""
+"""The forms that stop a plan."""
 
 from decimal import Decimal
 
+from django import forms
 from django.core.exceptions import ValidationError
 
 from actionplans.admin.editing.agenda import AgendaForm
@@ -19,37 +20,22 @@ from persian.numbers import number
 FULL = Decimal(100)
 
 
-class StopForm(AgendaForm):
+class StopTermsForm(forms.Form):
     """From which day one plan stops; its weight stays unless the others take it over in the same decision."""
 
     stopped_on = JalaliDateField(
         label=_("Stop date"), required=False, help_text=_("Leave blank to use the date of the decision.")
     )
 
-    reason = reason_field(
-        _("Reason"),
-        max_length=2000,
-        required=False,
-        help_text=_("Published with the decision. The minutes show it even if the proposal is not adopted."),
-    )
-
-    def __init__(self, *args, plan, user, decision, **kwargs):
+    def __init__(self, *args, plan, **kwargs):
         super().__init__(*args, **kwargs)
         self.plan = plan
-        self.add_agenda_fields(user, decision)
-        if f"decision-{decision}" in dict(self.fields["agenda"].choices):
-            self.fields["reason"].help_text = _("Published with a new decision. An existing proposal keeps its text.")
-        self.ask_about_deferred([plan])
         others = plan.year.plans.approved().exclude(state=ActionPlan.State.COMPLETED).order_by("number")
         self.plans = list(others)
         for one in self.plans:
             self.fields[f"weight-{one.pk}"] = PercentField(
                 label=str(one), required=False, initial=one.weight, widget=FigureInput
             )
-
-    def can_join(self, decision: Decision) -> bool:
-        """A stop has its own motion: a new one, or one that somebody wrote and that acts on nothing else."""
-        return not subjects.snapshot(decision) and not subjects.has_outdated_text(decision)
 
     def boxes(self):
         """Each plan of the year with the box of its weight."""
@@ -80,5 +66,32 @@ class StopForm(AgendaForm):
         if self.plan in changed:
             self.payload["weight"] = str(changed.pop(self.plan))
         self.weights = changed
-        self.require_consent([self.plan, *changed])
+        return cleaned
+
+
+class StopForm(StopTermsForm, AgendaForm):
+    """Proposes the stop to the council."""
+
+    reason = reason_field(
+        _("Reason"),
+        max_length=2000,
+        required=False,
+        help_text=_("Published with the decision. The minutes show it even if the proposal is not adopted."),
+    )
+
+    def __init__(self, *args, plan, user, decision, **kwargs):
+        super().__init__(*args, plan=plan, **kwargs)
+        self.add_agenda_fields(user, decision)
+        if f"decision-{decision}" in dict(self.fields["agenda"].choices):
+            self.fields["reason"].help_text = _("Published with a new decision. An existing proposal keeps its text.")
+        self.ask_about_deferred([plan])
+
+    def can_join(self, decision: Decision) -> bool:
+        """A stop has its own motion: a new one, or one that somebody wrote and that acts on nothing else."""
+        return not subjects.snapshot(decision) and not subjects.has_outdated_text(decision)
+
+    def clean(self):
+        cleaned = super().clean()
+        if not self.errors:
+            self.require_consent([self.plan, *self.weights])
         return cleaned

@@ -162,6 +162,8 @@ def format_adoption_note(decision: Decision, proposal: PlanProposal | None, base
         day = proposal.payload.get("stopped_on")
         stops_on = dt.date.fromisoformat(day) if day else decision.adopted_on
         notes.append(_("Stops on %(day)s") % {"day": format_day(stops_on)})
+    if decision.is_paper_amendment:
+        notes.append(decision.paper_note)
     return " · ".join(notes)
 
 

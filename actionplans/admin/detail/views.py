@@ -70,6 +70,7 @@ def actions(plan: ActionPlan, proposal: Any, user: User) -> dict[str, Any]:
         "correct_paper": may_correct(plan, user),
         "propose": may_propose and plan.is_draft and not pending and plan.year.is_plannable,
         "stop": mode == Mode.AMEND and not pending and not plan.stopped_on and council_can_amend(plan),
+        "stop_from_paper": may_correct(plan, user) and plan.is_in_progress and not pending and not plan.stopped_on,
         "withdraw": user.has_perm("actionplans.propose_plan") and not plan.is_under_ballot,
         "copy_to": copy_target(plan.year, user) if plan.approved_by_id else None,
     }

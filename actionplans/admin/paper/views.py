@@ -20,11 +20,12 @@ from actionplans.services import paper as services
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may, framed
 from core.governance import gettext as _
-from council.models import PaperMinutes, ProgramYear
+from council.models import Decision, PaperMinutes, ProgramYear
 from council.services.paper_decisions import PERMISSION
 from filing.models import StoredFile
 from filing.withholding.views import PublicReasonForm
 from persian.digits import localised, sent_number
+from persian.direction import reference
 
 REVOKE = PaperCorrection.Kind.REVOKE
 
@@ -59,7 +60,10 @@ def described(correction: PaperCorrection) -> dict[str, Any]:
 
 @for_who_may(["actionplans.view_actionplan", "council.view_decision"])
 def corrections_page(request: HttpRequest, year: int) -> HttpResponse:
-    """``?confirm=``, ``?reject=`` and ``?withdraw=`` open that step for one correction; ``?revoke`` enters one."""
+    """``?confirm=``, ``?reject=`` and ``?withdraw=`` open that step for one correction.
+
+    ``?revoke`` asks to revoke the year's approval, and ``?revoke=`` one of its amendments.
+    """
     of_year = get_object_or_404(ProgramYear, year=year)
     user = signed_in_user(request)
     rows = of_year.paper_corrections.visible_to(user).select_related(
@@ -68,6 +72,9 @@ def corrections_page(request: HttpRequest, year: int) -> HttpResponse:
     for step in ("confirm", "reject", "withdraw"):
         if step in request.GET:
             return review(request, get_object_or_404(rows, pk=sent_number(request.GET[step][:18])), step)
+    amendments = rules.paper_amendments(of_year)
+    if key := request.GET.get("revoke"):
+        return revoke_amendment(request, get_object_or_404(amendments, pk=sent_number(key[:18])))
     if "revoke" in request.GET:
         return revoke_entry(request, of_year)
     original = rules.paper_approval(of_year)
@@ -76,6 +83,7 @@ def corrections_page(request: HttpRequest, year: int) -> HttpResponse:
         title=_("Paper minutes for %(year)s") % {"year": localised(year)},
         year=of_year,
         original=original,
+        amendments=amendments,
         scans=scans_of(of_year),
         rows=[described(row) for row in rows.order_by("-pk")],
         confirmable=set(rules.confirmable_by(user).values_list("pk", flat=True)),
@@ -101,7 +109,29 @@ def revoke_entry(request: HttpRequest, year: ProgramYear) -> HttpResponse:
     )
 
 
-def revocation_effect() -> str:
+@for_who_may(PERMISSION)
+def revoke_amendment(request: HttpRequest, amendment: Decision) -> HttpResponse:
+    year = amendment.agenda_item.meeting.year
+    user = signed_in_user(request)
+    return confirm_step(
+        request,
+        model=ActionPlan,
+        title=_("Revoke a decision"),
+        subject=f"{reference(amendment.number)}: {amendment.shown_text}",
+        consequences=[revocation_effect(amendment), *effects_of(year)],
+        form_class=PublicReasonForm,
+        perform=partial(services.submit_correction, year=year, kind=REVOKE, amendment=amendment, by=user),
+        back=page_url(year),
+        done=outcome(year),
+    )
+
+
+def revocation_effect(original: Decision | None = None) -> str:
+    if original and original.is_paper_amendment:
+        return _(
+            "The plans return to what they were before this decision. In a year with reports and a supervisor, "
+            "entering it again takes a meeting with its real date."
+        )
     return _("All plans of the year become drafts, which the office can change and enter from the paper again.")
 
 
@@ -117,12 +147,14 @@ def review(request: HttpRequest, correction: PaperCorrection, step: str) -> Http
         "withdraw": (_("Withdraw the correction"), services.withdraw_correction, ReasonForm, unchanged),
     }
     title, service, form_class, consequence = steps[step]
+    if step == "confirm" and correction.kind == REVOKE:
+        consequence = revocation_effect(correction.original)
     return confirm_step(
         request,
         model=ActionPlan,
         title=title,
         subject=correction.get_kind_display(),
-        consequences=[revocation_effect() if (step, correction.kind) == ("confirm", REVOKE) else consequence],
+        consequences=[consequence],
         check=partial(services.require_pending, correction),
         form_class=form_class,
         perform=partial(service, correction=correction, by=user),

@@ -30,6 +30,7 @@ from actionplans.domain.amendments.snapshots import (
 )
 from actionplans.domain.paper.history import corrected_plan
 from actionplans.models import ActionPlan, PaperCorrection
+from council.models import Decision
 from council.registries.subjects import ShownDifference
 from council.registries.subjects.values import LANGUAGES
 from persian.digits import localised
@@ -41,6 +42,8 @@ Kind = PaperCorrection.Kind
 
 def changes_of(correction: PaperCorrection) -> list[Row]:
     """What applying the correction now would change."""
+    if correction.revokes_amendment:
+        return [revoked_amendment_part(correction.original)]
     if correction.kind == Kind.REVOKE:
         plans = correction.year.plans.exclude(approved_by=None).order_by("number")
         return [whole_part(plan, Kind.REVOKE) for plan in plans]
@@ -90,6 +93,16 @@ def whole_part(plan: ActionPlan, kind: PaperCorrection.Kind) -> Row:
     return part(plan, [plan.pk], [own, values_in(changes)], lines)
 
 
+def revoked_amendment_part(amendment: Decision) -> Row:
+    plans = list(amendment.plan_proposals.order_by("plan").values_list("plan", flat=True))
+    return part(
+        amendment,
+        plans,
+        amendment.number,
+        lambda: [ShownDifference(str(Kind.REVOKE.label), "", amendment.shown_text, DASH)],
+    )
+
+
 def date_part(correction: PaperCorrection) -> Row:
     old, new = correction.original.decided_on, dt.date.fromisoformat(correction.payload["decided_on"])
     plans = correction.year.plans.filter(approved_by__paper_minutes__isnull=False).values_list("pk", flat=True)
@@ -114,7 +127,9 @@ def wording(correction: PaperCorrection) -> str:
     sentences = [f"{one.title}: {in_full(one.lines)}." for one in parts]
     if correction.kind in (Kind.ADD, Kind.STRIKE):
         sentences[0] = f"{correction.get_kind_display()}: {parts[0].title}."
-    if correction.kind == Kind.REVOKE:
+    if correction.revokes_amendment:
+        sentences = [f"{correction.get_kind_display()}: {parts[0].lines[0].before}"]
+    elif correction.kind == Kind.REVOKE:
         sentences = [f"{one.title}: {one.lines[0].before}. {in_full(one.lines[1:])}." for one in parts]
         sentences.insert(0, f"{correction.get_kind_display()}.")
     if correction.kind == Kind.STRIKE:

@@ -47,6 +47,7 @@ def struck_plans(year: ProgramYear) -> list[CorrectedPlan]:
     kinds = PaperCorrection.Kind
     rows = PaperCorrection.objects.in_force().filter(year=year, kind__in=[kinds.STRIKE, kinds.REVOKE])
     rows = rows.filter(plan__approved_by__paper_minutes=None).select_related("decision")
+    rows = rows.exclude(original__in=Decision.objects.paper_amendments())  # their plans stay, and say so themselves
     newest = {row.changes[0]["plans"][0]: row for row in rows if row.kind == kinds.STRIKE}
     revoked = [row for row in rows if row.kind == kinds.REVOKE]
     return [

@@ -87,7 +87,7 @@ class BaselineFacts:
     weight: Decimal
     activities: tuple[ActivityFacts, ...]
     decision_number: str = ""
-    is_paper: bool = False  # entered from paper minutes, or a correction of such an entry
+    is_paper: bool = False  # an approval from paper minutes or its correction, but not an amendment from paper
 
     @cached_property
     def terms(self) -> Hashable:

@@ -78,7 +78,7 @@ def _decisions(row: PlanRow, formatter: Formatter) -> Iterator[Cell]:
         }
         yield beside(sentences[effect] % values, formatter.sample(decision))
         yield quiet(decision.paper_note)
-        if decision.paper and row.corrected_on:
+        if decision.is_paper_approval and row.corrected_on:
             text = _("The office corrected its copy of the paper minutes on %(day)s")
             yield quiet(text % {"day": formatter.words.day(row.corrected_on)})
 

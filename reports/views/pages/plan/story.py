@@ -11,6 +11,7 @@ from django.utils.html import format_html
 
 from actionplans.domain.progress.figures import default_day
 from core.governance import gettext as _
+from council.models import Decision
 from reports.domain.wording.addresses import decision_url, meeting_url, minutes_url
 from reports.views.pages.plan.differences import baseline_changes
 from reports.views.pages.plan.visits import visit_events
@@ -106,7 +107,8 @@ def decision_events(rows, words):
                     _(
                         "Reported and verified progress are fixed at that date. The weight and planned progress are "
                         "unchanged."
-                    )
+                    ),
+                    *([minutes_link(plan.stopped_by, words)] if plan.stopped_by.paper else []),
                 ],
                 "icon": "s-stop",
                 "tone": "warn",
@@ -141,6 +143,7 @@ def baseline_events(rows, words):
     events, targets = [], defaultdict(dict)
     for target in rows.targets:
         targets[target.version][target.indicator_id] = target
+    from_paper = paper_amendment_links(rows, words)
     for before, now in pairwise(rows.progress.facts.versions):
         if rows.day < min(now.in_force_on, default_day(rows.plan.year)):
             break
@@ -151,12 +154,25 @@ def baseline_events(rows, words):
                 "date": now.in_force_on,
                 "rank": 2,
                 "title": _("The council approved a new version of the plan."),
-                "lines": [*changes, decision_line(now.decision_number, words)],
+                "lines": [
+                    *changes,
+                    decision_line(now.decision_number, words),
+                    *from_paper.get(now.decision_number, []),
+                ],
                 "icon": "i-lock",
                 "anchor": f"baseline-{now.version}",
             }
         )
     return events
+
+
+def paper_amendment_links(rows, words):
+    """By decision number, the label of each version from paper. No query for a plan that cannot have one."""
+    numbers = [version.decision_number for version in rows.progress.facts.versions[1:]]
+    if not numbers or not rows.plan.approved_by.paper:
+        return {}
+    decisions = Decision.objects.paper_amendments().filter(number__in=numbers).select_related("agenda_item__meeting")
+    return {decision.number: [minutes_link(decision, words)] for decision in decisions}
 
 
 def correction_events(rows, words):
