@@ -5,6 +5,7 @@ from typing import Any
 
 from actionplans.models import ActionPlan, Activity, Funding, Indicator
 from council.importing.institutions import Institutions, names_of
+from council.importing.sectors import ADD_SECTOR
 from council.models import Section
 from persian.wording import as_released
 from persian.wording import gettext_lazy as _
@@ -34,7 +35,7 @@ class Words:
 
     def sections(self, line: Line) -> list[Section]:
         choices = tuple((key, str(one)) for key, one in self.all_sections.items())
-        keys = line.several("sections", self.section_words, choices)
+        keys = line.several("sections", self.section_words, choices, add_link=ADD_SECTOR)
         return [self.all_sections[key] for key in keys if key in self.all_sections]
 
     def pillar(self, line: Line) -> str:

@@ -15,7 +15,7 @@ from django.utils.translation import pgettext_lazy
 from accounts.domain.current_user import AnyUser
 from core.db.constraints import always, once
 from core.db.periods import in_force
-from dues.models.schedule import MONTHS, MOST_RIALS, FeeSchedule
+from dues.models.schedule import MONTHS, MOST_RIALS, FeeSchedule, rated_size
 from filing.append_only import AppendOnlyQuerySet
 from filing.models import StoredFile
 from members.models import Firm, Representative
@@ -84,6 +84,7 @@ def in_arrears() -> Q:
 class Charge(models.Model):
     """One member's dues for one year.
 
+    ``size``: the member's when it was charged; empty if it was not recorded.
     ``amount``: the fee as charged. A row that was created without one follows the schedule.
     ``months``: how many twelfths of the yearly fee that is; empty if the treasurer typed the amount, and 0 if the
     firm turned out not to have been a member.
@@ -93,7 +94,7 @@ class Charge(models.Model):
 
     schedule = models.ForeignKey(FeeSchedule, models.PROTECT, related_name="charges", verbose_name=_("year"))
     firm = models.ForeignKey(Firm, models.PROTECT, related_name="+", verbose_name=_("member"))
-    size = models.CharField(_("size"), max_length=6, choices=Firm.Size.choices)
+    size = models.CharField(_("size"), max_length=6, choices=Firm.Size.choices, blank=True)
     amount = models.BigIntegerField(null=True, editable=False)
     months = models.PositiveSmallIntegerField(null=True, default=MONTHS, db_default=MONTHS, editable=False)
     charged_on = models.DateField(_("charged on"))
@@ -118,6 +119,16 @@ class Charge(models.Model):
     @property
     def due_on(self) -> dt.date:
         return max(self.schedule.due_on, self.charged_on + TIME_TO_PAY)
+
+    @property
+    def has_assumed_size(self) -> bool:
+        """Whether the fee is that of the smallest size because none was recorded. A typed fee follows no size."""
+        return bool(self.months) and not self.size
+
+    @property
+    def has_outdated_size(self) -> bool:
+        """Whether the member's record now puts it under another fee."""
+        return rated_size(self.size) != rated_size(self.firm.size)
 
 
 class PaymentQuerySet(AppendOnlyQuerySet):

@@ -32,6 +32,11 @@ class FeeScheduleQuerySet(models.QuerySet["FeeSchedule"]):
         return self
 
 
+def rated_size(size: str) -> str:
+    """The size whose fee a member pays: the smallest, if its own is not recorded."""
+    return size or Firm.Size.MICRO
+
+
 class FeeSchedule(models.Model):
     """The dues of one Jalali year, by size of member. It needs no programme year: the network outlives those."""
 
@@ -85,7 +90,7 @@ class FeeSchedule(models.Model):
 
     def fee_for(self, size: str, months: int = MONTHS) -> int:
         """Rounded down to a whole rial."""
-        return int(getattr(self, size)) * months // MONTHS
+        return int(getattr(self, rated_size(size))) * months // MONTHS
 
     def months_from(self, joined_on: dt.date | None) -> int:
         """For how many months a firm pays if it joins on that day."""

@@ -81,10 +81,9 @@ def set_months(charge: Charge, months: int, by: User | None) -> None:
 
 
 def new_charge(schedule: FeeSchedule, firm: Firm) -> Charge:
-    size = firm.size or "micro"
     months = schedule.months_from(joined_on(firm, schedule))
-    amount = schedule.fee_for(size, months)
-    return Charge(schedule=schedule, firm=firm, size=size, months=months, amount=amount, charged_on=today())
+    amount = schedule.fee_for(firm.size, months)
+    return Charge(schedule=schedule, firm=firm, size=firm.size, months=months, amount=amount, charged_on=today())
 
 
 def liable_members(schedule: FeeSchedule) -> QuerySet[Firm]:
@@ -180,7 +179,7 @@ def change_charge(*, charge: Charge, amount: int, reason: str, by: User) -> None
 def use_current_size(*, charge: Charge, by: User) -> None:
     """Charge the fee for the size that the member's record has now. Idempotent."""
     charge = locked_account(charge).subject
-    if charge.firm.size and charge.size != charge.firm.size:
+    if charge.has_outdated_size:
         months = charge.months or charge.schedule.months_from(joined_on(charge.firm, charge.schedule))
         charge.size = charge.firm.size
         charge.months = months

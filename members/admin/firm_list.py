@@ -53,8 +53,21 @@ class TypeFilter(admin.ChoicesFieldListFilter):
 
 
 class SizeFilter(admin.ChoicesFieldListFilter):
+    UNRECORDED = "unrecorded"  # an empty parameter would mean any size
+
     def choices(self, changelist: Any) -> Any:
-        return ({**choice, "display": size_name(choice["display"])} for choice in super().choices(changelist))
+        for choice in super().choices(changelist):
+            yield {**choice, "display": size_name(choice["display"])}
+        yield {
+            "selected": self.lookup_val == [self.UNRECORDED],
+            "query_string": changelist.get_query_string({self.lookup_kwarg: self.UNRECORDED}),
+            "display": _("Not recorded"),
+        }
+
+    def queryset(self, request: Any, queryset: Any) -> Any:
+        if self.lookup_val == [self.UNRECORDED]:
+            return queryset.filter(size="")
+        return super().queryset(request, queryset)
 
 
 class FirmList(DeclaredList):

@@ -1,4 +1,4 @@
-"""A later list fills in the city or number that a member lacks. Nothing else of a member is changed by a file."""
+"""A later list fills in the city, size or number that a member lacks. Nothing else of a member is changed by a file."""
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
@@ -20,7 +20,8 @@ def fillable_fields(row: Row, firm: Firm, by: User | None) -> set[str]:
     """The fields of the row's firm that this user's file may fill in. An application gains only a number."""
     if firm.state not in STANDING or by is None or not by.has_perm(EDIT) or is_barred(firm, by):
         return set()
-    names = set() if firm.city or firm.state not in Firm.MEMBER_STATES else {"city"}
+    is_member = firm.state in Firm.MEMBER_STATES
+    names = {name for name in ("city", "size") if is_member and not getattr(firm, name)}
     number = NUMBER_OF_KIND.get(row.legal_kind, [""])[0]
     loses_guild = firm.guild and firm.legal_kind == Firm.LegalKind.GUILD and number == "national_id"
     if number in row.values and not (firm.official_number or firm.is_producer or loses_guild):

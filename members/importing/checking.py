@@ -1,8 +1,8 @@
 """A file's rows against everything that is true of a firm: each mistake with its row and column, none written.
 
 ``answers`` is what the person said about this file: ``columns`` {key of a head: column, '' for none}; ``words``
-{column: {word of the file: what it means, '' for nothing}}; ``values`` {column: value of all new firms that have none},
-with the answers about the file's layout;
+{column: {word of the file: what it means, '' for nothing}}; ``values``: the ``legal_kind`` of all new firms that have
+none, with the answers about the file's layout;
 ``alike`` {question, or * for the rest: "same" or "other"}; ``digits`` of a licence number; ``empties``: the blank
 cells that empty what is there, as "row:column", or True for all.
 """
@@ -33,7 +33,7 @@ from spreadsheets.importing import spec
 from spreadsheets.importing.contacts import usable_by
 from spreadsheets.importing.inspection import shown_heads, survey
 from spreadsheets.reading.cells import is_merged, says_nothing, unmerged
-from spreadsheets.reading.columns import FILE_ANSWER, LAST_NAME, PASSED
+from spreadsheets.reading.columns import LAST_NAME, PASSED
 from spreadsheets.reading.limits import MAX_ROWS, too_many_rows
 from spreadsheets.reading.sheets import Sheet, read_sheets
 
@@ -54,6 +54,7 @@ NAME_KEPT = gettext_lazy("The file has a different name for an existing firm. Th
 ONLY_A_NAME = gettext_lazy("The row has only a name: “%(name)s”. If this is a note, delete it from the file.")
 FILLS_BLANKS = gettext_lazy("A member’s missing details are filled in. The member is notified, if it can be reached.")
 PUBLIC_CITY = gettext_lazy("The member is listed in the directory, so its city becomes public.")
+PUBLIC_SIZE = gettext_lazy("The member is listed in the directory, so its size becomes public.")
 MERGED_CELLS = gettext_lazy("The row has merged cells. A value that spans several rows is imported for each of them.")
 
 
@@ -214,7 +215,7 @@ def fill_missing(new: list[Row], checked: Checked, found: set[str], values: dict
 
     ``found``: the file's columns. ``values``: None while the person was asked nothing.
     """
-    said = {name: text for name, text in (values or {}).items() if not name.startswith(FILE_ANSWER)}
+    said = {name: text for name, text in (values or {}).items() if name in REQUIRED}
     common = {name: checked.columns.kinds[name].read(text) for name, text in said.items()}
     for row in new:
         row.values = common | row.values
@@ -223,22 +224,19 @@ def fill_missing(new: list[Row], checked: Checked, found: set[str], values: dict
     producers = [row for row in new if row.legal_kind == Firm.LegalKind.PRODUCER]
     names |= {"name"} if producers else set()
     checked.given = tuple(name for name in COLUMNS if name in names and name not in GIVEN_ONLY)
-    return [name for name in REQUIRED if any(is_open(row, name, found) for row in new)]
+    return ["name"] if any(needs_name_column(row, found) for row in new) else []
 
 
-def is_open(row: Row, name: str, found: set[str]) -> bool:
-    """A firm's kind follows from its number; its name is nothing to say once for all."""
-    if name == "legal_kind" or (name == "name" and name in found):
-        return False
-    if row.legal_kind == Firm.LegalKind.PRODUCER and (name != "name" or found & {"contact_person", LAST_NAME.name}):
-        return False
-    return name not in row.values and name not in row.bad
+def needs_name_column(row: Row, found: set[str]) -> bool:
+    """A producer's name may be in the columns of the contact person."""
+    is_named_as_person = row.legal_kind == Firm.LegalKind.PRODUCER and found & {"contact_person", LAST_NAME.name}
+    return not (is_named_as_person or "name" in found or "name" in row.values)
 
 
 def emptied_by(row: Row, checked: Checked, empties: Any) -> list[str]:
-    """The blank cells that empty what is there. A member's desk does that itself; a file never removes a number."""
+    """The blank cells that empty what is there. A member's desk does that itself; a file removes no number or size."""
     emptied = []
-    for name in row.blank.difference(REQUIRED, NUMBERS):
+    for name in row.blank.difference(REQUIRED, NUMBERS, ["size"]):
         value = getattr(row.there, name)
         if not is_untouched(row.there) or not (value.all() if name in LISTS else value):
             continue
@@ -330,5 +328,7 @@ def check_fills(row: Row, checked: Checked) -> None:
     checked.layout.warnings.add(FILLS_BLANKS, row.sheet, row.number)
     if "city" in row.fills and firm.is_listed and firm.shows_city:
         checked.layout.warnings.add(PUBLIC_CITY, row.sheet, row.number)
+    if "size" in row.fills and firm.is_listed and firm.shows_size:
+        checked.layout.warnings.add(PUBLIC_SIZE, row.sheet, row.number)
     for other in by_number([row.identifier]).values() if name in row.fills else ():
         checked.refuse(row, name, ValidationError(_("“%(firm)s” already has this number.") % {"firm": other}))

@@ -132,7 +132,7 @@ def _lock_unreviewed(keys: list[int], by: User) -> list[Firm]:
 
 
 def _list(firm: Firm, channel: str) -> None:
-    """With the details that the file says are public, if it names any. Otherwise all but the size, often a guess."""
+    """With the details that the file says are public, if it names any. Otherwise all but the size."""
     if channel:
         implied = () if has_chosen(firm) else Firm.BY_ONE_CHOICE
         names = ["is_listed", *(name for name in implied if name != "shows_size")]

@@ -200,6 +200,8 @@ def write_firm(firm, values):
     firm.drop_other_identifiers()
     firm.set_match_keys()
     firm.full_clean()
+    if not (firm.size or firm.is_producer):  # only staff may leave a firm's size unrecorded
+        raise ValidationError({"size": ValidationError(_("Choose the number of employees."), code="blank")})
     save_firm(firm)
     firm.sections.set(values["sections"])
     firm.capabilities.set(values["capabilities"])

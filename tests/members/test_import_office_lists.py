@@ -75,10 +75,10 @@ def test_web_page_is_read(client, staff, name):
     assert Wizard(client, "firms", table, name).accept() == [("Looms", None, "", "")]
 
 
-def test_approval_publishes_no_invented_size(client, staff):
+def test_approval_keeps_the_size_private(client, staff):
     client.force_login(staff)
-    wizard = Wizard(client, "firms", [["Company", "City"], ["Looms", "Yazd"]])
-    wizard.choose("small").write()
+    wizard = Wizard(client, "firms", [["Company", "City", "Size"], ["Looms", "Yazd", "small"]])
+    wizard.write()
     assert "The size stays private" in client.get(wizard.address).text
     submit_form(client, wizard.address, {"channel": "phone"}, button="Approve all")
     assert DirectoryEntry.objects.values_list("city", "size").get() == ("Yazd", "")

@@ -60,24 +60,23 @@ def test_missing_columns_are_asked_once_and_the_answer_is_remembered(client, fac
     rows = [["عنوان واحد", "نوع حقوقی", "شناسه ملی"], ["آوای کارون", "شرکت سهامی خاص", COMPANY]]
     job = sent(xlsx(rows), by=facilitator)
     path = f"/admin/members/importjob/{job.pk}/change/"
-    assert (job.state, job.findings["questions"]) == (State.MATCHING, {"missing": ["name", "size"]})
+    assert (job.state, job.findings["questions"]) == (State.MATCHING, {"missing": ["name"]})
     page = client.get(path).content.decode()
     assert "عنوان واحد" in page
-    assert 'name="value-size"' in page
 
     data = {"act": "answer", "column-0-0": "name", "column-0-1": "legal_kind", "column-0-2": "national_id"}
-    client.post(path, data | {"value-size": "micro"})
+    client.post(path, data)
 
     assert again(job).state == State.READY, job.problems
     assert "آوای کارون" in client.get(path).content.decode()
     client.post(path, {"act": "write"})
     again(job)
-    assert list(Firm.objects.values_list("name", "city", "size")) == [("آوای کارون", "", "micro")]
+    assert list(Firm.objects.values_list("name", "city", "size")) == [("آوای کارون", "", "")]
     assert sent(xlsx(rows)).counts == {"new": 0, "changed": 0, "unchanged": 1}  # what is there needs no answer
     rows[1][2] = build_firms.entity_id(710_002)
     assert sent(xlsx(rows)).findings["questions"]["alike"][0]["there"] == "آوای کارون"
     rows[1][0] = "فناوران دز"
-    assert sent(xlsx(rows)).findings["questions"] == {"missing": ["size"]}
+    assert sent(xlsx(rows)).counts == {"new": 1, "changed": 0, "unchanged": 0}
 
 
 def test_two_columns_cannot_be_the_same(client, facilitator):
@@ -180,16 +179,15 @@ def test_unknown_words_are_asked_once_for_the_whole_list_and_remembered(client, 
     assert sent(xlsx([[*HEADS, "حوزه فعالیت"], *rows]), by=facilitator).counts["changed"] == 2
 
 
-def test_a_blank_size_is_asked_for_new_firms_only(client, facilitator):
+def test_blank_size_is_not_asked(client, facilitator):
     client.force_login(facilitator)
     heads = ["Company Name", "Staff"]
     written(client, sent(xlsx([heads, ["Karoon", 12]]), by=facilitator))
 
     job = sent(xlsx([heads, ["Karoon", ""], ["Dez", "نامشخص"]]), by=facilitator)
-    assert job.findings["questions"] == {"missing": ["size"]}
-    written(client, answered(client, job, **{"value-size": "micro"}))
+    written(client, job)
 
-    assert list(Firm.objects.order_by("pk").values_list("size", flat=True)) == ["small", "micro"]
+    assert list(Firm.objects.order_by("pk").values_list("size", flat=True)) == ["small", ""]
 
 
 def test_a_licence_that_came_as_a_number_is_asked_about_though_no_firm_is_there(client, facilitator):

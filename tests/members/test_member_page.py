@@ -30,7 +30,7 @@ def test_a_name_and_a_mobile_number_make_a_member_who_is_told_and_not_listed(off
 
     firm = Firm.objects.get()
     assert page.url == url("admin:members_firm_change", firm.pk)
-    assert (firm.legal_kind, firm.state, firm.active_since, firm.size) == ("producer", "active", today(), "micro")
+    assert (firm.legal_kind, firm.state, firm.active_since, firm.size) == ("producer", "active", today(), "")
     assert (acts_of(firm), DirectoryEntry.objects.count()) == (["added"], 0)
     assert [to for to, _body in messages_of()] == ["+989131112233"]
 
@@ -50,7 +50,7 @@ def test_what_each_type_of_member_lacks_is_said_and_nothing_typed_is_lost(office
         ({}, "needs a mobile number"),
         ({"contact_phone": "03533334444"}, "needs a mobile number"),
         ({"contact_phone": "twelve"}, "digits"),
-        (company | {"size": ""}, "Select an option for “Size”"),
+        (company | {"size": "huge"}, "Select a valid choice"),
         (company | {"national_id": taken, "is_different": "on"}, "Another active firm has this national ID"),
     ]:
         with case(error=error):

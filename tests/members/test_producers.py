@@ -71,7 +71,7 @@ def approve(page, **values):
 def test_a_producer_registers_by_mobile_number_alone_and_is_approved(client, staff):
     firm = registering.applied(client, "09131112233", **PRODUCER)
 
-    assert (firm.legal_kind, firm.national_id, firm.size, firm.is_listed) == ("producer", None, "micro", False)
+    assert (firm.legal_kind, firm.national_id, firm.size, firm.is_listed) == ("producer", None, "", False)
     assert firm.slug == firm.tracking_code.lower()
     browser_of(staff).post(url("admin:members_review", firm.pk), build_review.posted(firm, "approve")).accepted()
     assert [to for to, _body in messages_of()] == ["+989131112233"]

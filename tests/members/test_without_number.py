@@ -40,10 +40,10 @@ def test_name_and_size_are_enough(client, staff, kind):
     assert Firm.objects.values_list("national_id", "licence_number", "city").get() == (None, None, "")
 
 
-def test_size_and_a_valid_number_are_checked(client, staff):
+def test_invalid_number_is_refused(client, staff):
     client.force_login(staff)
     page = submit_form(client, ADD, {"name": "Looms", "national_id": "12345678901"})
-    assert set(page.response.context["form"].errors) == {"size", "national_id"}
+    assert set(page.response.context["form"].errors) == {"national_id"}
 
 
 def test_firm_changes_details_without_number(client):
@@ -77,8 +77,8 @@ def test_public_page_needs_no_city(client):
     assert "PostalAddress" not in page.text
 
 
-def test_import_asks_only_for_size():
-    assert check(["Looms", "Reza"], heads=["Company", "Manager"]).questions == {"missing": ["size"]}
+def test_import_needs_only_a_name():
+    assert check(["Looms", "Reza"], heads=["Company", "Manager"]).questions == {}
 
 
 def test_one_number_may_be_missing():

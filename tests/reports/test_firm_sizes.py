@@ -10,12 +10,13 @@ from tests.members import build_firms
 
 
 @pytest.mark.django_db
-def test_a_firm_that_hides_its_size_is_counted_without_it():
+def test_hidden_and_unrecorded_share_a_row():
     build_firms.firm(size="small")
     build_firms.firm(size="medium", shows_size=False)
+    build_firms.firm(size="")
 
     with translation.override("en"):
         rows = of_sizes(None, today(), today())[1]
         small = str(Firm.Size.SMALL.label)
 
-    assert rows == [["hidden", 1], [small, 1]]
+    assert rows == [["hidden or not recorded", 2], [small, 1]]

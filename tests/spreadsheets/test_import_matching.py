@@ -133,12 +133,12 @@ def test_word_file_gets_advice(desk):
 
 def test_members_keep_refused_answers(desk):
     Wizard(desk, "firms", [["Empresa", "Codi"], ["Karun", "10380284790"]])
-    answers = {"column-0-0": "name", "column-0-1": "name", "value-size": "medium"}
+    answers = {"column-0-0": "name", "column-0-1": "name", "value-legal_kind": "guild"}
     page = desk.post(f"/en/admin/members/importjob/{ImportJob.objects.get().pk}/change/", answers | {"act": "answer"})
 
     assert "Two columns cannot" in page.text
     assert page.text.count('value="name" selected') == 2
-    assert 'value="medium" selected' in page.text
+    assert 'value="guild" selected' in page.text
 
 
 def test_range_as_target_is_done_when(desk):
