@@ -54,7 +54,7 @@ class DrawnField(BoundField):
         widget: Any = unwrapped(self.field.widget)
         if not isinstance(getattr(widget, "choices", None), ModelChoiceIterator):
             return False
-        if not isinstance(widget, forms.widgets.ChoiceWidget):
+        if not isinstance(widget, forms.widgets.ChoiceWidget) or getattr(widget, "takes_new_option", False):
             return False
         if isinstance(widget, AutocompleteMixin):  # it loads no rows to render
             return not self.value() and not widget.choices.queryset.exists()

@@ -32,6 +32,8 @@ class TypedName:
 class InstitutionSelect(forms.Select):
     """The list with a text input, ``<name>_new``, below it; only the input while the list is empty."""
 
+    takes_new_option = True  # so an optional field is asked even then
+
     def value_from_datadict(self, data: Any, files: Any, name: str) -> Any:
         text = data.get(f"{name}_new", "").strip()
         return TypedName(text) if text else super().value_from_datadict(data, files, name)

@@ -90,6 +90,8 @@ class Editor:
         self.start = values or opened.snapshot
         self.token = opened.to_token(plan)
         self.form = PlanForm(data, plan=plan, row=self.start[PLAN], mode=opened.mode)
+        if may_add_funder:
+            self.form.offer_new_institution()
         self.form.is_valid()  # the rows are checked against the chosen year
         self.can_add = opened.mode in (Mode.DRAFT, Mode.AMEND)
         self.rows = {kind: list(self.build_row_forms(kind)) for kind in opened.kinds}
