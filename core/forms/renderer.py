@@ -48,6 +48,14 @@ class DrawnField(BoundField):
         unwrapped(self.field.widget).is_required = self.field.required  # a form may have changed it
         return super().as_widget(widget, attrs, only_initial)
 
+    def build_widget_attrs(self, attrs: dict[str, Any], widget: Any = None) -> dict[str, Any]:
+        """A browser silently cuts a paste at ``maxlength``, so a text area leaves its limit to the field's error."""
+        attrs = super().build_widget_attrs(attrs, widget)
+        is_text_area = isinstance(unwrapped(widget or self.field.widget), forms.Textarea)
+        if is_text_area and getattr(self.field, "max_length", None):
+            attrs["maxlength"] = False
+        return attrs
+
     @cached_property
     def has_no_options(self) -> bool:
         """Whether this is a choice of rows of which there are none. Rendering reuses the query."""

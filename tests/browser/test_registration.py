@@ -23,6 +23,12 @@ SMALL = """() => [...document.querySelectorAll('main :is(button, .btn, input, se
     .map(e => [e, (e.closest('label') || e).getBoundingClientRect()])
     .filter(([e, box]) => box.height < 43.5)
     .map(([e, box]) => e.outerHTML.slice(0, 80) + ' ' + box.height)"""
+STEP_LINES = """() => [...document.querySelectorAll('.stepper li')].map(step => {
+    const name = step.querySelector('a') || [...step.childNodes].find(node => node.nodeValue?.trim());
+    const range = document.createRange();
+    range.selectNodeContents(name);
+    return new Set([...range.getClientRects()].map(box => box.top)).size;
+})"""
 
 
 @pytest.fixture(autouse=True)
@@ -226,3 +232,27 @@ def start(browser):
     page.wait_for_url(re.compile("/who/$"))
     assert Message.objects.count() == 1
     return page
+
+
+def test_step_names_stay_whole(visit):
+    page = visit(360, 740).page
+    page.goto("/en/members/register/")
+    page.fill("#id_contact", "applicant@example.org")
+    page.locator("form .btn").first.click()
+    page.wait_for_url(re.compile("/who/$"))
+
+    for url in (page.url, page.url.replace("/who/", "/check/")):
+        page.goto(url)
+        assert page.evaluate(STEP_LINES) == [1] * 5
+
+
+def test_long_paste_is_not_cut(visit, client):
+    firm = build_firms.firm(about="")
+    browser = visit()
+    browser.sign_in(client, build_firms.representative(firm).user)
+    browser.page.goto(build_firms.account_url(firm, "desk_profile"))
+
+    browser.page.focus("#id_about")
+    browser.page.keyboard.insert_text("x" * 1600)
+
+    assert len(browser.page.input_value("#id_about")) == 1600

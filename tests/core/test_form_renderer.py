@@ -26,6 +26,17 @@ class TownForm(forms.Form):
     note = forms.CharField(label="note", required=False)
 
 
+class LimitedForm(forms.Form):
+    title = forms.CharField(max_length=5)
+    text = forms.CharField(max_length=5, widget=forms.Textarea)
+    unchecked = forms.CharField(widget=forms.Textarea({"maxlength": 5}))
+
+
+@pytest.mark.parametrize(("name", "is_limited"), [("title", True), ("text", False), ("unchecked", True)])
+def test_checked_text_area_has_no_maxlength(name, is_limited):
+    assert ("maxlength" in str(LimitedForm()[name])) == is_limited
+
+
 def drawn(source, **context):
     return engines["django"].from_string(source).render(context)
 

@@ -67,12 +67,9 @@ class DayForm(forms.Form):
 
 
 def row_text(label, rows=1):
-    """The browser cuts nothing off: what is too long is refused with its cause."""
-    text = NormalisedCharField(
+    return NormalisedCharField(
         label=label, required=False, max_length=TEXT_LENGTH, widget=forms.Textarea({"rows": rows})
     )
-    del text.widget.attrs["maxlength"]
-    return text
 
 
 def figure_box(length):

@@ -223,7 +223,8 @@ def readable(form, name):
     value = values[-1] if values else ""
     if isinstance(field, forms.ChoiceField):
         return str(dict(field.choices).get(value, value))
-    return localised(value) if value.isascii() and value.isdecimal() else value
+    is_number = not any(character.isalpha() for character in value)  # in any digits, perhaps with spaces or dashes
+    return localised(value) if is_number else value
 
 
 def summary_of(forms_by_step, token):
