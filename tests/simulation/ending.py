@@ -5,9 +5,10 @@ import datetime as dt
 from django.urls import reverse
 
 from actionplans.models import ActionPlan
+from actionplans.services import propose_plans
 from council import services
 from council.models import Cluster, Decision, Meeting, ProgramYear
-from persian.jalali import year_of
+from persian.jalali import year_bounds, year_of
 from tests.conftest import make_person
 from tests.simulation.machine import Simulation, action, invariant
 from tests.support import build
@@ -15,6 +16,7 @@ from tests.support.ending import (
     approve_plan,
     morning,
     profile_url,
+    proposal_today,
     propose_plan,
     sign_off,
 )
@@ -23,7 +25,13 @@ from tests.support.ending import (
 class Ending(Simulation):
     starts_at = morning(1403, 12, 1)
     language = "en"
-    follow_ups = {"hand_over": ["propose", "revoke_handover"], "propose": ["revoke_handover", "change_length", "adopt"]}
+    follow_ups = {
+        "hand_over": ["propose", "revoke_handover", "propose_draft"],
+        "propose": ["revoke_handover", "change_length", "adopt"],
+        "open_for_drafts": ["add_draft"],
+        "add_draft": ["propose_draft", "hand_over", "change_length"],
+        "propose_draft": ["revoke_handover", "change_length", "adopt"],
+    }
     history_length = 50
     seeds = (1, 2, 3)
 
@@ -72,12 +80,37 @@ class Ending(Simulation):
     def propose(self):
         propose_plan(self.staff)
 
+    def opening_page(self):
+        return self.browser(self.staff).open(reverse("admin:actionplans_planning"), {"open": 1})
+
+    def draft_years(self):
+        """The unopened years after the programme that are under way, or begin within 90 days."""
+        later = range(max(1401 + self.length, year_of(self.today)), year_of(self.today) + 2)
+        near = {year for year in later if (year_bounds(year)[0] - self.today).days <= 90}
+        return [] if self.signed else sorted(near - set(ProgramYear.objects.values_list("year", flat=True)))
+
+    @action(weight=6)
+    def open_for_drafts(self):
+        year = str(self.pick(self.draft_years()))
+        self.opening_page().form(button=("year", year)).submit({"year": year}, twice=self.chance(0.25)).accepted()
+        self.reach("opened for drafts")
+
+    @action()
+    def add_draft(self):
+        build.plan(year=self.pick(ProgramYear.objects.filter(year__gt=1400 + self.length, end__gte=self.today)))
+
+    @action()
+    def propose_draft(self):
+        plan = self.pick(ActionPlan.objects.proposable().filter(year__end__gte=self.today))
+        propose_plans(decision=proposal_today(), plans=[plan], by=self.staff)
+        assert self.signed or plan.year.year <= 1400 + self.length, "A draft of a later year was proposed"
+
     @action(weight=2)
     def adopt(self):
         decision = self.pick(Decision.objects.filter(state="proposed", plan_proposals__isnull=False))
         services.adopt_decision(decision=decision, by=self.staff)
         if self.signed is None:
-            self.programmes_own.add(decision.agenda_item.meeting.year.year)
+            self.programmes_own.update(decision.plan_proposals.values_list("plan__year__year", flat=True))
 
     @action(weight=2)
     def change_length(self):
@@ -95,6 +128,11 @@ class Ending(Simulation):
     @invariant()
     def later_plans_need_a_sign_off(self):
         assert self.signed or not ActionPlan.objects.approved().filter(year__year__gt=1400 + self.length).exists()
+
+    @invariant(every=3)
+    def later_years_are_offered_for_drafts(self):
+        offered = self.opening_page().tree.xpath("//*[@id='draft-years']//button/@value")
+        assert offered == [str(year) for year in self.draft_years()]
 
     @invariant(every=3)
     def later_years_are_labelled(self):

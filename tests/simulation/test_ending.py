@@ -11,4 +11,4 @@ pytestmark = pytest.mark.release
 @pytest.mark.simulation
 def test_ending_keeps_its_invariants(db):
     statistics = simulate(Ending)
-    assert {"after the programme", "revoked"} <= set(statistics.reached)
+    assert {"after the programme", "revoked", "opened for drafts"} <= set(statistics.reached)

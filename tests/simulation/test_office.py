@@ -8,6 +8,7 @@ from tests.simulation.office.dues import MOST_REMINDERS, Dues
 from tests.simulation.office.hires import Hires
 from tests.simulation.office.money import Money
 from tests.simulation.office.settlement import Settlement
+from tests.simulation.office.sizes import Sizes
 from tests.simulation.office.verdict import Verdict
 from tests.simulation.office.visits import Visits
 from tests.simulation.running import simulate
@@ -86,6 +87,14 @@ def test_ledger_holds_through_ways_back(db):
             assert machine.perform(name, 1), name
             machine.check_all()
         assert machine.statistics.done.total() == machine.statistics.steps
+
+
+@pytest.mark.release
+@pytest.mark.simulation
+def test_sizes(db):
+    statistics = simulate(Sizes)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert {"a size was assumed", "a fee was recalculated"} <= set(statistics.reached)
 
 
 @pytest.mark.release

@@ -15,6 +15,7 @@ from tests.simulation.machine import Simulation, action
 from tests.support import build
 
 FEWEST_FIRMS, MOST_FIRMS = 3, 7
+SIZES = (*Firm.Size.values, "")  # staff may leave it unrecorded
 
 
 def url(name, *args):
@@ -46,7 +47,7 @@ class Office(Simulation):
             self.add_member(dt.date(2023, 1, 1))
 
     def add_member(self, since):
-        row = build_firms.firm(self.unique("Firm"), active_since=since, size=self.pick(Firm.Size.values))
+        row = build_firms.firm(self.unique("Firm"), active_since=since, size=self.pick(SIZES))
         person = build.user(email=f"{self.unique('mail')}@example.org")
         build_firms.representative(row, person)
         self.firms.append(Member(row, [person], periods=[(since, dt.date.max)]))
@@ -97,6 +98,7 @@ class Office(Simulation):
         keep.people += duplicate.people
         keep.periods += duplicate.periods
         keep.is_active |= duplicate.is_active
+        keep.row.size = keep.row.size or duplicate.row.size
         self.on_merged(keep, duplicate)
 
     @action(weight=6)

@@ -114,7 +114,7 @@ class Debts(Money):
         self.require(len(self.firms) < MOST_FIRMS)
         name, since = self.unique("Firm"), self.today - dt.timedelta(days=self.pick([40, 900]))
         values = {"name": name, "legal_kind": "guild", "licence_number": 7_000_000 + self.serial, "guild": "IT"}
-        values |= {"city": "اهواز", "size": "small", "contact_phone": "06133330001", "is_different": "on"}
+        values |= {"city": "اهواز", "size": "", "contact_phone": "06133330001", "is_different": "on"}
         self.send(self.staff_page("admin:members_firm_add").form("joined_on"), values | {"joined_on": since})
         row, person = Firm.objects.get(name=name), build.user(email=f"{self.unique('mail')}@example.org")
         build_firms.representative(row, person)

@@ -18,6 +18,10 @@ from tests.simulation.office.base import Office, url
 MOST_REMINDERS = 3
 
 
+def rate_for(size):
+    return size or "micro"
+
+
 @dataclass(eq=False)
 class Line:
     """A payment, a refund (negative), a waiver, or a receipt that awaits an answer.
@@ -89,7 +93,7 @@ class Dues(Office):
         if not joined:
             return None
         months = 13 - to_jalali(min(joined))[1] if fees["newcomers_pay"] == "months" else 12
-        return Account(year, fees[firm.row.size] * months // 12, firm.row.size, months)
+        return Account(year, fees[rate_for(firm.row.size)] * months // 12, firm.row.size, months)
 
     def run_scheduler(self):
         super().run_scheduler()
@@ -173,7 +177,7 @@ class Dues(Office):
         self.send(form, change | {"due_on": due_on})
         if change["fee_applies_to"] == "all" and fee != self.fees[self.year][size]:
             for account in (firm.accounts.get(self.year) for firm in self.firms):
-                if account and account.months and account.size == size:
+                if account and account.months and rate_for(account.size) == size:
                     account.fee = fee * account.months // 12
         self.fees[self.year][size] = fee
         self.charge_members()
