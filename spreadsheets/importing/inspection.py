@@ -17,7 +17,7 @@ from spreadsheets.importing.money import factors_in
 from spreadsheets.importing.parts import ALL, may_be_parts, place_parts, split
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
-from spreadsheets.reading.columns import FIRST, PASSED, column_letter, head_key, question_key
+from spreadsheets.reading.columns import FIRST, LETTERED, PASSED, Columns, column_letter, head_key, question_key
 from spreadsheets.reading.extra_rows import LONGEST_TITLE, is_nothing
 from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
 from spreadsheets.reading.skipped_rows import without_skipped
@@ -31,6 +31,7 @@ DITTO = re.compile(
     "|(?:مانند|همانند|مثل|همان|مشابه|به ?شرح) (?:ردیف )?(?:بالا|قبلی?|فوق)|(?:same )?as above"
 )
 LONGEST_DITTO = 20
+LONGEST_QUOTED = 200
 DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|table|برگه?|کاربرگ|ورق|شیت|جدول) ?\d*|(?:سال )?1[34]\d\d")
 
 
@@ -66,6 +67,7 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         if kind.grouping:
             has_twins = sum(other.kind == sheet.kind for other in sheets) > 1
             assign_groups(copy, kind.grouping, first_group(sheet, kind.grouping, has_twins=has_twins))
+        warn_of_unknown_headings(copy, checked)
         account_for_rows(copy, checked)
         taken.extend(split(copy, parts, checked) if parts else [copy])
     if len(taken) > 1:
@@ -193,6 +195,20 @@ def leave_out_hidden(sheet: Sheet, answers: Answers, checked: Checked) -> None:
         choices = ((OMIT, _("Import only the visible rows")), (INCLUDE, _("Import the hidden rows too")))
         title = _("Some rows are hidden or filtered out. Should they be imported?")
         checked.ask(Missing(key, title, choices, place_of(sheet.name, hidden)))
+
+
+def warn_of_unknown_headings(sheet: Sheet, checked: Checked) -> None:
+    """A list without headings would lose its first row. Matches by hand prove nothing: that row gets matched too."""
+    table = sheet.table
+    heads = [head for head in table.heads if head and not LETTERED.fullmatch(head)]
+    built_in = Columns(table.columns.columns.values())
+    if not heads or any(map(built_in.named, heads)):
+        return
+    text = _(
+        "“%(text)s” is read as the headings and will not be imported. If the list has no headings, press “Match "
+        "columns and rows” and choose “No heading row”."
+    )
+    checked.warnings.add(text % {"text": _(", ").join(heads)[:LONGEST_QUOTED]}, sheet.name, table.head_row)
 
 
 def account_for_rows(sheet: Sheet, checked: Checked) -> None:
