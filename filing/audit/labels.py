@@ -142,6 +142,10 @@ WORDS: dict[str, Any] = {
     "withdrawn": _("withdrawn"),
     "address corrected": _("contact details corrected"),
     "address": _("contact details"),
+    "address added": _("contact details added"),
+    "address removed": _("contact details removed"),
+    "firm added": _("firm added"),
+    "firm removed": _("firm removed"),
     "lists loaded": _("lists loaded"),
     "not released": _("not released"),
 }

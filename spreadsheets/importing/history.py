@@ -58,10 +58,11 @@ def undo_page(request: HttpRequest, undo: Undo, template: str, context: dict[str
             raise ValidationError(obstacles)
 
     origin = format_html("{} · <bdi>{}</bdi>", format_moment(batch.at), batch.by or DASH)
+    count = localised(len(set(batch.row_ids)))
     return confirm_step(
         request,
         subject=batch.file_name,
-        consequences=[origin, format_html("{}: {}. {}", _("Records"), localised(len(batch.row_ids)), undo.effect)],
+        consequences=[origin, format_html("{}: {}. {}", _("Records"), count, undo.effect_of(batch))],
         form_class=UndoForm,
         button=_("Undo import"),
         check=check,

@@ -42,6 +42,10 @@ class Undo(Generic[UserT]):
         """The imports that this person sees on the importer's page."""
         return ImportBatch.objects.filter(kind=self.kind, subject=self.subject).select_related("by", "undone_by")
 
+    def effect_of(self, batch: ImportBatch) -> Any:
+        """Override it where ``effect`` depends on what the import did."""
+        return self.effect
+
     def lock(self, batch: ImportBatch) -> None:
         """Lock the rows, so that nothing comes to rest on them between the check and the undoing."""
 

@@ -31,6 +31,17 @@ def accounts_for(enrolments: Iterable[Enrolment]) -> dict[int, Any]:
     return {account.subject.pk: account for account in accounts if account.fee or account.payments}
 
 
+def with_payments(enrolments: Iterable[Enrolment]) -> set[int]:
+    """The IDs of those that have an entry in the ledger, even while dues are switched off."""
+    rows = list(enrolments)
+    return {account.subject.pk for _order, lookup in _ledgers for account in lookup(rows) if account.payments}
+
+
+def records_fees(course: Course) -> bool:
+    """Whether the portal keeps accounts of this course's fees."""
+    return course.records_fees and modules.is_on("dues")
+
+
 def paid_for(enrolments: Iterable[Enrolment]) -> dict[int, int]:
     """Rials by enrolment ID, net of refunds. Empty while dues are switched off."""
     found = (lookup(list(enrolments)) for lookup in modules.active(_lookups))

@@ -1,5 +1,7 @@
 """Correct a learner's address. Places and waiting order are unchanged, and both addresses are notified."""
 
+from collections.abc import Collection
+
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.db.models import F, Q
@@ -10,7 +12,7 @@ from accounts.models import User, canonical
 from accounts.registries import affiliations
 from accounts.registries.address_changes import AddressChange
 from filing.services import record_change
-from trainings.models import EnrolmentRequest, Learner
+from trainings.models import Enrolment, EnrolmentRequest, Learner
 from trainings.notifications.addresses import tell_old_address
 from trainings.notifications.places import tell
 from trainings.services.enrolment_rules import needs_messages
@@ -51,11 +53,16 @@ def correct_address(*, learner: Learner, contact: str, by: User) -> Learner:
     now = timezone.now()
     if old:
         tell_old_address(learner, old, now)
-    for enrolment in learner.enrolments.live().select_related("course", "enrolled_by").order_by("pk"):
-        if enrolment.course.is_open and needs_messages(enrolment.course):
-            enrolment.learner = learner
-            tell(enrolment, at=now.isoformat())
+    for enrolment in enrolments_to_tell([learner.pk]):
+        tell(enrolment, at=now.isoformat())
     return learner
+
+
+def enrolments_to_tell(learners: Collection[int]) -> list[Enrolment]:
+    """The enrolments whose status goes to a new address of these learners."""
+    live = Enrolment.objects.live().filter(learner__in=learners)
+    rows = live.select_related("course", "learner", "firm", "enrolled_by").order_by("pk")
+    return [row for row in rows if row.course.is_open and needs_messages(row.course)]
 
 
 def follow_address(change: AddressChange) -> None:

@@ -19,7 +19,8 @@ class EnrolmentRefused(ValidationError):  # noqa: N818  (what happened, not a fa
 
 
 def has_ended(course: Course) -> bool:
-    return course.ends_on is not None and course.ends_on < today()
+    is_past = course.ends_on is not None and course.ends_on < today()
+    return is_past or course.state == Course.State.CLOSED  # it can be ended on its last day
 
 
 def needs_messages(course: Course) -> bool:

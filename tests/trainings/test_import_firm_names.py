@@ -1,0 +1,150 @@
+"""A course's list names each person's firm."""
+
+import datetime as dt
+
+import pytest
+
+from members.services.leaving import leave_cluster
+from persian.jalali import today
+from tests.dues.build_dues import switch_on
+from tests.members import build_firms
+from tests.trainings import build_trainings
+from tests.trainings.course_lists import ALI, EMAIL, SARA, Upload, entry, listed, row
+from trainings.models import Learner
+
+pytestmark = pytest.mark.usefixtures("english", "cluster")
+
+
+@pytest.fixture
+def course():
+    return build_trainings.course()
+
+
+@pytest.fixture
+def firm():
+    return build_firms.firm("کاشی نگار", name_en="Negar Tile", active_since=build_firms.LONG_AGO)
+
+
+@pytest.mark.parametrize("name", ["کاشی نگار", "شركت كاشي‌نگار (سهامی خاص)", "negar tile co."])
+def test_whole_name_gives_the_firm(staff_client, course, firm, name):
+    upload = Upload(staff_client, course, [1, ALI, name], heads=["ردیف", "نام و نام خانوادگی", "نام شرکت"])
+    assert "representatives will see" in upload.text()
+    upload.write()
+    assert listed(course) == [(ALI, "", "", firm)]
+
+
+@pytest.mark.parametrize("name", ["نگار", "دانشجو", "***"])
+def test_unknown_name_gives_no_firm(staff_client, course, firm, name):
+    build_firms.firm()  # its English name is empty, as is the key of “***”
+    upload = Upload(staff_client, course, row(firm=name))
+    assert f"No member is named “{name}”" in upload.warnings
+    assert "representatives will see" not in upload.text()
+    upload.write()
+    assert listed(course) == [(ALI, "", "", None)]
+
+
+def test_shared_name_gives_no_firm(staff_client, course, firm):
+    build_firms.firm("شرکت کاشی نگار")
+    upload = Upload(staff_client, course, row(firm=firm.name))
+    assert "Several members" in upload.warnings
+    upload.write()
+    assert listed(course) == [(ALI, "", "", None)]
+
+
+def test_applicant_is_no_member(staff_client, course, firm):
+    build_firms.firm(firm.name, state="applied")
+    Upload(staff_client, course, row(firm=firm.name)).write()
+    assert listed(course) == [(ALI, "", "", firm)]
+
+
+def test_firm_that_left_later_counts(staff_client, staff, firm):
+    course = build_trainings.course("running", days=(-30,))
+    leave_cluster(firm=firm, by=staff, left_on=today() - dt.timedelta(days=9))
+    Upload(staff_client, course, row(firm=firm.name)).write()
+    assert listed(course) == [(ALI, "", "", firm)]
+
+
+def test_code_outranks_name(staff_client, course, firm):
+    other = build_firms.firm()
+    Upload(staff_client, course, row(firm=firm.name, code=other.tracking_code)).write()
+    assert listed(course) == [(ALI, "", "", other)]
+
+
+def test_firm_without_person_is_skipped(staff_client, course, firm):
+    upload = Upload(staff_client, course, row(), row("", firm=firm.name))
+    assert "Row 3: The row names a firm but no person." in upload.items("skipped")
+    upload.write()
+    assert listed(course) == [(ALI, "", "", None)]
+
+
+def test_members_course_explains_its_refusal(staff_client):
+    course = build_trainings.course(eligibility="members")
+    upload = Upload(staff_client, course, row(firm="Student"))
+    assert upload.problems[0] == (2, "Company", "No member is named “Student”, so no firm will be recorded.")
+
+
+@pytest.mark.parametrize("fee", [0, 5_000_000])
+def test_second_upload_adds_nobody(staff_client, firm, fee):
+    switch_on()
+    course = build_trainings.course(fee=fee)
+    rows = [row(firm=firm.name), row(firm=build_firms.firm().name), row(SARA, firm="Student")]
+    first = Upload(staff_client, course, *rows)
+    (first.choose("no") if fee else first).write()
+
+    Upload(staff_client, course, *rows).write()
+
+    assert len(listed(course)) == 3
+
+
+def test_recorded_fee_needs_the_code(staff_client, firm):
+    switch_on()
+    course = build_trainings.course(fee=5_000_000)
+    upload = Upload(staff_client, course, row(firm=firm.name), row(SARA, code=firm.tracking_code))
+    assert "Row 2: A firm pays its people’s fees" in upload.warnings
+    upload.write()
+    assert listed(course) == [(ALI, "", "", None), (SARA, "", "", firm)]
+
+
+def test_dropped_firm_identifies_nobody(staff_client, firm):
+    switch_on()
+    known = entry(build_trainings.course(), firm=firm, added_by_firm=firm).learner
+    course = build_trainings.course(fee=5_000_000)
+    Upload(staff_client, course, row(firm=firm.name)).choose(str(known.pk)).write()
+    assert course.enrolments.get().learner == known
+
+
+@pytest.mark.parametrize("is_dues_on", [True, False])
+def test_unrecorded_fee_takes_the_name(staff_client, firm, is_dues_on):
+    if is_dues_on:
+        switch_on()
+    course = build_trainings.course(fee=5_000_000, records_fees=not is_dues_on)
+    Upload(staff_client, course, row(firm=firm.name)).write()
+    assert listed(course) == [(ALI, "", "", firm)]
+
+
+@pytest.mark.parametrize("is_same", [True, False])
+@pytest.mark.parametrize("contact", ["", EMAIL])
+def test_namesake_elsewhere_is_asked_about(staff_client, course, firm, contact, is_same):
+    known = entry(build_trainings.course()).learner
+    details = row(contact=contact, firm=firm.name)
+
+    Upload(staff_client, course, details).choose(str(known.pk) if is_same else "no").write()
+    Upload(staff_client, course, details).write()
+
+    assert listed(course) == [(ALI, contact, "", firm)]
+    assert Learner.objects.count() == (1 if is_same else 2)
+
+
+def test_different_namesakes_raise_no_question(staff_client, course, firm):
+    earlier = build_trainings.course()
+    entry(earlier, firm=build_firms.firm())
+    entry(earlier, SARA, email="sara@example.org")
+    Upload(staff_client, course, row(firm=firm.name), row(SARA, "nik@example.org")).write()
+    assert Learner.objects.count() == 4
+
+
+def test_known_learner_fits_one_row(staff_client, course):
+    entry(build_trainings.course())
+    Upload(staff_client, course, row(contact=EMAIL), row(contact="karimi@example.org")).choose("yes").write()
+    assert listed(course) == [(ALI, EMAIL, "", None), (ALI, "karimi@example.org", "", None)]
+    assert Learner.objects.count() == 2

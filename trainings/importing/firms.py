@@ -1,0 +1,65 @@
+"""Find the firm of each row: by its tracking code or national ID, or else by its whole name."""
+
+from collections import defaultdict
+
+from django.db.models import Q
+
+from members.domain.matching import match_key
+from members.domain.past_standing import active_now_or_on
+from members.models import Firm
+from persian.identifiers import canonical_code
+from persian.wording import gettext as _
+from trainings.importing.person import Person
+from trainings.models import Course
+
+LONGEST_QUOTED = 80
+
+
+def find_firms(people: list[Person], course: Course) -> None:
+    """Two queries. An unknown code is an error; an unknown name only leaves the row without a firm."""
+    find_by_code([one for one in people if one.code], course)
+    find_by_name([one for one in people if one.firm_name and not one.code], course)
+
+
+def find_by_code(people: list[Person], course: Course) -> None:
+    """Among the members, now or when the course began, and the firms with people in it."""
+    wanted = {one.code for one in people}
+    named = Q(tracking_code__in=wanted | {dashed(code) for code in wanted}) | Q(national_id__in=wanted)
+    of_course = Q(pk__in=course.enrolments.filter(firm__isnull=False).values("firm_id"))
+    was_member = active_now_or_on(course.starts_on)
+    firms = list(Firm.objects.filter(named, was_member | of_course)) if wanted else []
+    firms.sort(key=lambda firm: firm.state == Firm.State.ACTIVE)
+    found = {firm.national_id: firm for firm in firms if firm.national_id}
+    found |= {(canonical_code(firm.tracking_code) or "").upper(): firm for firm in firms}
+    for one in people:
+        one.firm = found.get(one.code)
+        if one.firm is None:
+            one.line.refuse("firm_code", _("No active firm has this tracking code or national ID."))
+
+
+def dashed(code: str) -> str:
+    """A tracking code in its stored form, with dashes."""
+    return "-".join(code[at : at + 4] for at in range(0, len(code), 4))
+
+
+def find_by_name(people: list[Person], course: Course) -> None:
+    """Among the members, now or when the course began. Spelling and legal form do not matter."""
+    keys = {one.firm_name: match_key(one.firm_name) for one in people}
+    wanted = set(keys.values()) - {""}
+    named = Q(match_key__in=wanted) | Q(match_key_en__in=wanted)
+    members = Firm.objects.filter(named, active_now_or_on(course.starts_on), merged_into=None) if wanted else []
+    by_key = defaultdict(list)
+    for firm in members:
+        for key in {firm.match_key, firm.match_key_en} & wanted:
+            by_key[key].append(firm)
+    for one in people:
+        found = by_key[keys[one.firm_name]]
+        if len(found) == 1:
+            one.firm = found[0]
+        elif found:
+            one.firm_warning = _(
+                "Several members are named “%(name)s”, so no firm will be recorded. Give the firm’s tracking code."
+            ) % {"name": one.firm_name[:LONGEST_QUOTED]}
+        else:
+            text = _("No member is named “%(name)s”, so no firm will be recorded.")
+            one.firm_warning = text % {"name": one.firm_name[:LONGEST_QUOTED]}
