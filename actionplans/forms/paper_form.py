@@ -21,7 +21,10 @@ class PaperDecisionForm(ScanForm):
     def add_amendment_fields(self, user: User) -> None:
         self.add_paper_fields(user)
         self.fields["paper_reason"] = reason_field(
-            _("Reason given in the minutes (public)"), max_length=2000, required=False
+            _("Reason given in the minutes (public)"),
+            help_text=_("Leave blank if they give none."),
+            max_length=2000,
+            required=False,
         )
 
     @property

@@ -7,7 +7,7 @@ from django.db import transaction
 
 from accounts.models import User
 from actionplans import services
-from actionplans.domain.amendments.amendment_texts import proposal_texts, stop_texts
+from actionplans.domain.amendments.amendment_texts import proposal_texts, stop_texts, with_reason
 from actionplans.domain.amendments.snapshots import Row
 from actionplans.domain.editing.workspace import get_last_amendment_day
 from actionplans.domain.paper.amendments import check_date, require_amendable
@@ -49,6 +49,10 @@ def record_earlier_amendment(
     check_date(paper.decided_on, touched, last_day=get_last_amendment_day(plan))
     texts = stop_texts(plan, reason) if act == Act.STOP else proposal_texts(plan, act)
 
+    def wording() -> str:
+        text: str = in_language(texts["text"], texts["text_en"])
+        return text if act == Act.STOP else with_reason(text, reason)
+
     def link(decision: Decision) -> None:
         if act == Act.STOP:
             services.propose_plans(decision=decision, plans=[plan], act=act, payload=payload, reason=reason, by=by)
@@ -61,7 +65,7 @@ def record_earlier_amendment(
         paper=paper,
         year=year,
         title=lambda: in_language(texts["title"], texts["title_en"]),
-        wording=lambda: in_language(texts["text"], texts["text_en"]),
+        wording=wording,
         link=link,
         by=by,
         is_amendment=True,

@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.test import Client
 
 from actionplans.models import ActionPlan
 from council.models import Decision
@@ -60,7 +61,7 @@ def test_review_records_the_amendment(plan, office):
     assert decision.adopted_on == AMENDMENT_DAY
     assert decision.paper["number"] == "77/8"
     assert decision.paper_minutes.is_public
-    assert decision.plan_proposals.get().reason == "Hall closed"
+    assert "Hall closed" in Client().get(f"/en/council/decisions/{decision.slug}/").text
 
 
 def test_ticking_saves_nothing_yet(plan, office):

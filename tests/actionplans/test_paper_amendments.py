@@ -67,7 +67,7 @@ def correct(plan, by, payload, kind="amend"):
 
 
 def words_of_document():
-    return readable(Client().get(reverse("editions:plans_docx", args=[1403])).getvalue())
+    return readable(Client().get(reverse("editions:plans_word", args=[1403])).getvalue())
 
 
 def call_meeting_on(plan, by):
@@ -100,7 +100,10 @@ def test_budget_cut_has_its_date(plan, staff):
     assert len(reductions_of([line])[line.pk]) == 1
 
 
-def test_decision_names_the_change(amendment):
+def test_decision_names_the_change(plan, staff):
+    amendment = amend_on_paper(plan, staff, DEADLINE, reason="Hall closed")
+    assert amendment.text_en.endswith("Reason: Hall closed")
+    assert "Hall closed" in amendment.text
     assert amendment.agenda_item.title_en == "Amendment of plan 1: Plan 1"
     assert "20 December 2024" in amendment.text_en
 
@@ -165,6 +168,13 @@ def test_year_is_entered_afresh(plan, staff):
     revoke_decision(decision=plan.approved_by, by=staff, why="Wrong paper")
     approve_on_paper(ProgramYear.objects.get(), staff)
     assert [row.title for row in plan.activities.in_newest_baseline()] == ["Plan 1"]
+
+
+def test_revoked_stop_resumes_the_plan(plan, staff):
+    stop = amend_on_paper(plan, staff, {}, act="stop")
+    revoke_decision(decision=stop, by=staff, why="Wrong plan")
+    assert numbered(1).state == "running"
+    assert numbered(1).stopped_on is None
 
 
 def test_supervisor_confirms_a_late_revocation(plan, amendment, staff, staff_client, supervisor):
@@ -251,7 +261,7 @@ def test_refused_once_put_to_council(plan, staff):
 
 def test_refused_for_a_reweighted_plan(plan, staff):
     call_meeting_on(numbered(2), staff)
-    with pytest.raises(ValidationError, match="Plan 2.* has been put to the council"):
+    with pytest.raises(ValidationError, match=r"Plan 2.* has been put to the council"):
         amend_on_paper(plan, staff, {"weight": "60"}, weights={numbered(2): 20})
     assert amend_on_paper(plan, staff, {"weight": "60"}, weights={numbered(2): 30, numbered(3): 10})
 

@@ -25,19 +25,22 @@ from persian.jalali import format_day
 
 
 class PaperStopForm(StopTermsForm, PaperDecisionForm):
+    hides_optional = True
+
     def __init__(self, *, plan: ActionPlan, user: User, **kwargs: Any) -> None:
         super().__init__(plan=plan, **kwargs)
         self.add_amendment_fields(user)
 
 
 def describe_effects() -> list[str]:
-    return [
-        _("It counts from the date of the decision. Earlier days keep their figures."),
-        _(
-            "The decision is public at once, with its changes, reason, date and number, and is labelled as entered "
-            "from paper minutes. No message is sent."
-        ),
-    ]
+    return [_("It counts from the date of the decision. Earlier days keep their figures."), describe_publication()]
+
+
+def describe_publication() -> str:
+    return _(
+        "The decision is public at once, with its changes, reason, date and number, and is labelled as entered "
+        "from paper minutes. No message is sent."
+    )
 
 
 def describe_outcome(decision: Decision) -> str:
@@ -66,7 +69,7 @@ def stop_from_paper(request: HttpRequest, pk: int) -> HttpResponse:
         model=ActionPlan,
         title=_("Record an earlier stop"),
         subject=plan,
-        consequences=describe_effects(),
+        consequences=[describe_publication()],
         check=partial(require_stoppable, plan),
         form_class=partial(PaperStopForm, plan=plan, user=user),
         button=_("Record the decision"),
