@@ -1,4 +1,4 @@
-"""A year that a hurried clerk copies from paper minutes, and then keeps correcting."""
+"""A year that a hurried clerk copies from paper minutes, and then keeps correcting and amending."""
 
 import datetime as dt
 from decimal import Decimal
@@ -7,7 +7,7 @@ from django.db.models import Sum
 from django.urls import reverse
 
 from actionplans import services
-from actionplans.domain.paper.rules import paper_approval
+from actionplans.domain.paper.rules import paper_amendments, paper_approval
 from actionplans.domain.progress.figures import plan_progress
 from actionplans.models import ActionPlan, Activity, Funding, PaperCorrection, ProgressEntry
 from actionplans.services.returns import withdraw_report
@@ -18,7 +18,7 @@ from tests.actionplans import build_plans
 from tests.conftest import make_person
 from tests.simulation.machine import Simulation, action, invariant
 from tests.support import build
-from tests.support.paper import approve_on_paper, drafts
+from tests.support.paper import approve_on_paper, drafts, scan
 
 APPROVED, DRAFTS = ActionPlan.objects.approved(), ActionPlan.objects.filter(state="draft")
 
@@ -36,7 +36,7 @@ class PaperYear(Simulation):
         "withdraw_reports": ["revoke_paper"],
     }
     history_length = 60
-    seeds = (1,)
+    seeds = (2,)
 
     def set_up(self):
         self.staff, self.supervisor = make_person("staff"), make_person("supervisor")
@@ -46,6 +46,7 @@ class PaperYear(Simulation):
         Cluster.objects.update(set_up_on=self.today)
         approve_on_paper(self.year, self.staff)
         self.typed = {}  # by reason: (plan, term, value)
+        self.amended = {}  # by decision: (plan, deadline, the deadline before it)
 
     @property
     def year(self):
@@ -76,6 +77,9 @@ class PaperYear(Simulation):
 
     def check_applied(self, correction):
         self.reach(correction.kind)
+        if correction.revokes_amendment:
+            assert correction.original.is_revoked
+            return
         if self.typed[correction.reason]:
             plan, term, value = self.typed[correction.reason]
             assert self.terms()[plan][term] == value
@@ -130,6 +134,62 @@ class PaperYear(Simulation):
         page = review.form("review-paper").submit({"review-paper": "on"})
         self.send(page, "review-paper_reason", {"step": "save"}, (plan.pk, term, value))
 
+    def minutes(self):
+        """Some dates are before the approval or after setup."""
+        day = self.pick(["1403/01/10", "1403/05/01", "1403/06/01", "1403/06/01", "1403/08/01", "1403/10/01"])
+        return {"decided_on": day, "number": self.unique("No"), "scan": scan()}
+
+    def send_minutes(self, form, values):
+        """Submit a decision from later minutes. It must leave the year's first day as it was."""
+        before = self.terms()
+        known = set(paper_amendments(self.year))
+        page = form.submit(values, twice=self.chance(0.25))
+        recorded = set(paper_amendments(self.year)) - known
+        if not recorded:
+            page.accepted()
+        [decision] = recorded
+        assert not ProgressEntry.objects.exists()
+        assert self.terms() == before
+        return decision
+
+    @action(weight=5)
+    def amend_from_paper(self):
+        plan = self.pick(APPROVED)
+        finish = self.year.end - dt.timedelta(days=self.pick(range(90)))
+        values = {f"review-{name}": value for name, value in self.minutes().items()}
+        former = plan.activities.get().finish
+        form = self.browser(self.staff).open(admin_url("edit", plan.pk)).form("seen")
+        self.require("activities-0-finish" in form.names)
+        review = form.submit({"activities-0-finish": format_day(finish, "numeric", "fa")}).accepted()
+        self.require(review.find_form("review-earlier"))
+        page = review.form("review-earlier").submit({"review-earlier": "on"})
+        decision = self.send_minutes(page.form("review-decided_on"), values | {"step": "save"})
+        self.amended[decision.pk] = (plan.pk, finish, former)
+        self.reach("paper amendment")
+
+    @action(weight=1)
+    def stop_from_paper(self):
+        plan = self.pick(APPROVED)
+        values = self.minutes()
+        page = self.browser(self.staff).open(admin_url("paper_stop", plan.pk))
+        self.require(page.find_form("decided_on"))
+        decision = self.send_minutes(page.form("decided_on"), values)
+        assert APPROVED.get(pk=plan.pk).stopped_on == decision.adopted_on
+
+    @action(weight=4)
+    def revoke_amendment(self):
+        decision = self.pick(paper_amendments(self.year))
+        if ProgressEntry.objects.exists():
+            self.send(self.browser(self.staff).open(f"{admin_url('paper', 1403)}?revoke={decision.pk}"), "reason", {})
+            return
+        before = self.terms()
+        revoke_decision(decision=decision, by=self.staff, why="Wrong date")
+        assert self.terms() == before
+        assert self.year.state == "running"
+        if decision.pk in self.amended:
+            plan, _finish, former = self.amended[decision.pk]
+            assert Activity.objects.get(plan=plan).finish == former
+
     @action(weight=5)
     def add_or_strike(self):
         plan = self.pick(DRAFTS if self.chance(0.5) else APPROVED)
@@ -180,10 +240,21 @@ class PaperYear(Simulation):
 
     @invariant()
     def paper_has_one_date(self):
-        entries = (
-            Decision.objects.adopted().filter(paper_minutes__isnull=False).exclude(paper_correction__kind="revoke")
-        )
+        entries = Decision.objects.adopted().paper_approvals().exclude(paper_correction__kind="revoke")
         assert {entry.adopted_on for entry in entries} == {self.year.approved_on} - {None}
+
+    @invariant()
+    def amendments_count_from_their_date(self):
+        deadlines = {}
+        for decision in paper_amendments(self.year):
+            assert self.year.approved_on < decision.adopted_on <= Cluster.objects.get().set_up_on
+            if decision.pk in self.amended:
+                plan, finish, former = self.amended[decision.pk]
+                deadlines.setdefault((plan, decision.adopted_on - dt.timedelta(days=1)), former)
+                deadlines[plan, decision.adopted_on] = finish
+        for (plan, day), finish in deadlines.items():
+            [activity] = plan_progress(APPROVED.get(pk=plan), day=day).figures.activities
+            assert activity.facts.finish == finish
 
     @invariant()
     def what_counts_is_approved(self):

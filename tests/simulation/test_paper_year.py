@@ -13,7 +13,7 @@ pytestmark = pytest.mark.release
 @pytest.mark.simulation
 def test_paper_year_keeps_its_invariants(db):
     statistics = simulate(PaperYear)
-    assert {"amend", "add", "strike", "date", "confirm"} <= set(statistics.reached)
+    assert {"amend", "add", "strike", "date", "confirm", "paper amendment"} <= set(statistics.reached)
 
 
 @pytest.mark.simulation
@@ -33,3 +33,14 @@ def test_form_error_counts_as_refusal(db):
             assert machine.perform(name, number), name
         [reason] = machine.statistics.refused["retype"]
         assert "would total 10" in reason
+
+
+@pytest.mark.simulation
+def test_amendment_is_revoked_after_a_report(db):
+    with closing(PaperYear()) as machine:
+        for name in ["stop_from_paper", "revoke_amendment", "amend_from_paper", "report", "revoke_amendment"]:
+            assert machine.perform(name, 3), name
+            machine.check_all()
+        assert machine.perform("review_correction", 2)
+        machine.check_all()
+        assert {"paper amendment", "revoke"} <= set(machine.statistics.reached)
