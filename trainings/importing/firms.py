@@ -47,7 +47,7 @@ def find_by_name(people: list[Person], course: Course) -> None:
     keys = {one.firm_name: match_key(one.firm_name) for one in people}
     wanted = set(keys.values()) - {""}
     named = Q(match_key__in=wanted) | Q(match_key_en__in=wanted)
-    members = Firm.objects.filter(named, active_now_or_on(course.starts_on), merged_into=None) if wanted else []
+    members = Firm.objects.filter(named, active_now_or_on(course.starts_on)) if wanted else []
     by_key = defaultdict(list)
     for firm in members:
         for key in {firm.match_key, firm.match_key_en} & wanted:
