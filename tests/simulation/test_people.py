@@ -6,6 +6,7 @@ import pytest
 
 from tests.simulation.people.base import Cluster
 from tests.simulation.people.caching import CacheChecks
+from tests.simulation.people.course_lists import CourseListActions
 from tests.simulation.people.courses import CourseActions, JobActions
 from tests.simulation.people.erasure import Erasure
 from tests.simulation.people.interruptions import Interruptions
@@ -27,6 +28,7 @@ class People(
     NoticeActions,
     MarketActions,
     CourseActions,
+    CourseListActions,
     JobActions,
     ModuleActions,
     Erasure,
@@ -51,6 +53,18 @@ def test_people(db):
 @pytest.mark.simulation
 def test_each_module_can_be_switched_off_in_a_history(db):
     replay(People, [("switch_a_module_off_for_a_while", number) for number in range(6)])
+
+
+@pytest.mark.simulation
+def test_fuller_lists_are_uploaded(db):
+    with closing(People()) as machine:
+        machine.focus = "CourseActions"
+        for number, name in enumerate(["announce_course", *["upload_fuller_list"] * 3]):
+            machine.perform(name, number)
+        for name in machine.marked("every"):
+            machine.check(name, 0)
+
+        assert machine.statistics.done["upload_fuller_list"] == 3
 
 
 @pytest.mark.simulation
