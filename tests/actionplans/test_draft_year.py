@@ -124,7 +124,7 @@ def test_posted_proposal_leaves_nothing(draft, staff):
 def test_paper_cannot_approve_drafts(draft, staff, time_machine):
     time_machine.move_to(morning(1404, 3, 1))
     Cluster.objects.update(set_up_on=today())
-    paper = Paper(morning(1404, 1, 20).date(), "7", None, False)
+    paper = Paper(morning(1404, 1, 20).date(), "7", None, is_public=False)
 
     with pytest.raises(ValidationError, match=REFUSAL):
         earlier_approval.record_earlier_approval(year=draft.year, paper=paper, by=staff)
