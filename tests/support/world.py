@@ -145,6 +145,7 @@ def make_world(cast):
         "admin:actionplans_predecessor pk": plan.pk,
         "admin:actionplans_stop pk": plan.pk,
         "admin:actionplans_paper_plan pk": plan.pk,
+        "admin:actionplans_paper_stop pk": plan.pk,
         "admin:actionplans_withdraw pk": plan.pk,
         "mfa_edit_webauthn pk": passkey.pk,
         "mfa_remove_webauthn pk": passkey.pk,
