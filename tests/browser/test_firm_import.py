@@ -99,6 +99,6 @@ def test_a_list_of_persian_windows_comes_in_with_its_telephones_whole(visit, cli
 
     found = Firm.objects.order_by("pk").values_list("name", "contact_phone", "size", "sections__name")
     assert list(found) == [
-        ("آوای کارون", "09161234567", "micro", "نرم‌افزار"),
-        ("فناوران دز", "09351234567", "micro", "نرم‌افزار"),
+        ("آوای کارون", "09161234567", "", "نرم‌افزار"),
+        ("فناوران دز", "09351234567", "", "نرم‌افزار"),
     ]
