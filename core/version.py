@@ -1,4 +1,4 @@
-"""The version of the portal, as ``pyproject.toml`` has it; CONTRIBUTING.md says when it changes."""
+"""The version of the portal, as ``pyproject.toml`` has it; docs/development/releasing.md says when it changes."""
 
 import tomllib
 from pathlib import Path

@@ -26,7 +26,7 @@ def test_migrations_that_a_release_had_stay_as_they_are(release):
 @pytest.mark.parametrize("release", sorted(folder.name for folder in RELEASES.iterdir() if folder.is_dir()))
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
 def test_the_public_names_of_a_release_still_exist(release):
-    """CONTRIBUTING.md says which names are public."""
+    """docs/development/releasing.md says which names are public."""
     then = json.loads((RELEASES / release / "names.json").read_text(encoding="utf-8"))
     imported = (RELEASES / release / "imported.txt").read_text(encoding="utf-8").split()
 
