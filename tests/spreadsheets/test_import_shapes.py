@@ -314,8 +314,8 @@ def test_a_known_person_keeps_their_name_and_the_preview_says_so(desk):
     assert len(Wizard(desk, "people", [["نام", "موبایل"], ["سارا", "09161112233"]]).items("warnings")) == 1
 
 
-def test_a_closed_course_or_year_is_refused_by_the_preview(desk):
-    Course.objects.update(state=Course.State.CLOSED)
+def test_a_cancelled_course_or_closed_year_is_refused_by_the_preview(desk):
+    Course.objects.update(state=Course.State.CANCELLED, cancelled_because="No teacher")
     ProgramYear.objects.filter(year=1404).update(state=ProgramYear.State.CLOSED, approved_on=dt.date(2025, 4, 1))
 
     assert len(Wizard(desk, "people", [["نام", "موبایل"], ["سارا", "09161112233"]]).problems) == 1
