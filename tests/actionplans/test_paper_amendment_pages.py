@@ -177,6 +177,11 @@ def test_stop_is_recorded(plan, office):
     assert weights(ActionPlan.objects) == [0, 100]
 
 
+def test_stop_follows_the_approval(plan, office):
+    page = office.post(url(plan, "paper_stop"), minutes(stopped_on="1403/01/05"))
+    assert list(page.context["form"].errors) == ["stopped_on"]
+
+
 def test_stop_sent_twice_says_so(plan, office):
     office.post(url(plan, "paper_stop"), minutes())
     assert "has already stopped this plan" in office.post(url(plan, "paper_stop"), minutes()).text

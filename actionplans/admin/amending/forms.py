@@ -15,6 +15,7 @@ from council.models import Decision
 from council.registries import subjects
 from persian.digits import localised
 from persian.forms import JalaliDateField
+from persian.jalali import format_day
 from persian.numbers import number
 
 FULL = Decimal(100)
@@ -45,6 +46,9 @@ class StopTermsForm(forms.Form):
         day, year = self.cleaned_data["stopped_on"], self.plan.year
         if day and not year.start <= day <= year.end:
             raise ValidationError(_("The date is outside programme year %(year)s.") % {"year": localised(year.year)})
+        if day and self.plan.approved_by and day < self.plan.approved_by.decided_on:
+            text = _("The stop date must not be before the plan’s approval on %(day)s.")
+            raise ValidationError(text % {"day": format_day(self.plan.approved_by.decided_on)})
         return day
 
     def clean(self):
