@@ -40,6 +40,22 @@ def firm():
     return build_firms.firm("Negar Tile")
 
 
+def test_firm_tells_namesakes_apart(staff_client, course, firm):
+    other = build_firms.firm("Pars Kilim")
+    entry(course, firm=firm)
+    entry(course, firm=other)
+
+    Upload(staff_client, course, row(ALI, MOBILE, other.name), row(ALI, EMAIL, firm.name)).write()
+
+    assert listed(course) == [(ALI, EMAIL, "", firm), (ALI, "", MOBILE, other)]
+
+
+def test_namesakes_of_one_firm_get_advice(staff_client, course, firm):
+    upload = Upload(staff_client, course, row(firm=firm.name), row(firm=firm.name))
+
+    assert "If they are two people" in upload.text()
+
+
 def test_row_fills_the_blanks(staff_client, course, firm):
     entry(course)
     details = row("ali  karimi", EMAIL, firm.name)

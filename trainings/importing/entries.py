@@ -75,10 +75,16 @@ def match_by_contact(people: list[Person], unmatched: dict[int, Enrolment], hold
 
 
 def match_by_firm(people: list[Person], unmatched: dict[int, Enrolment]) -> None:
-    """Rows without a contact whose name and firm an entry has already."""
+    """Rows whose name and firm an entry has already. To add a contact, that pair must be unique on both sides."""
     groups = group_entries(unmatched, lambda entry: (entry_name(entry), entry.firm_id))
-    for one in people:
-        if one.firm and not one.contact and (same := groups[name_key(one.full_name), one.firm.pk]):
+    with_firm = [(one, (name_key(one.full_name), one.firm.pk)) for one in people if one.firm]
+    times = Counter(pair for _one, pair in with_firm)
+    for one, pair in with_firm:
+        same = groups[pair]
+        if one.entry or not same:
+            continue
+        is_unique = times[pair] == len(same) == 1
+        if not one.contact or (is_unique and not contradicts(one, same[0])):
             claim(one, same.pop(), unmatched)
 
 
