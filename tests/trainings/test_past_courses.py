@@ -6,9 +6,11 @@ from decimal import Decimal
 import pytest
 from django.contrib.auth.models import Permission
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from actionplans.models import Indicator
 from actionplans.registries.measures import find, with_live
+from council.models import ProgramYear
 from post.models import Message
 from reports.domain.reading.courses_kept import KEPT
 from reports.domain.reading.people_counts import OF_COURSES
@@ -94,7 +96,7 @@ def test_one_form_records_the_course(facilitator):
 
 
 def test_form_shows_what_will_be_published(facilitator):
-    build.plan()
+    build.approve(build.plan())
     form = add_form(facilitator)
 
     folded = set(form.page.tree.xpath("//details//*[@name]/@name"))
@@ -111,6 +113,7 @@ def test_form_shows_what_will_be_published(facilitator):
         ({"hours": ""}, "Fill in"),
         ({"first_day": ""}, "Fill in"),
         ({"last_day": FIRST - dt.timedelta(days=1)}, "must not be before the first day"),
+        ({"first_day": FIRST.replace(year=1924)}, "over three years"),
         ({"last_day": "today"}, "must be before today"),
     ],
 )
@@ -122,6 +125,48 @@ def test_refusal_keeps_the_form(facilitator, typed, error):
     assert error in " ".join(page.errors)
     assert page.form("last_day").values["title"] == ["Dyeing"]
     assert not Course.objects.exists()
+
+
+def test_plan_must_be_of_its_year(facilitator):
+    plan = build.plan()
+    build.approve(plan)
+    earlier = {"first_day": dt.date(2023, 6, 1), "last_day": dt.date(2023, 6, 2), "plan": plan.pk}
+
+    page = add_form(facilitator).submit(FACTS | earlier)
+
+    assert "This plan belongs to 1403" in " ".join(page.errors)
+
+
+def test_plans_of_closed_years_are_offered(facilitator):
+    plan = build.plan()
+    build.approve(plan)
+    build.plan()  # a draft
+    ProgramYear.objects.update(state=ProgramYear.State.CLOSED)
+
+    options = add_form(facilitator).page.tree.xpath("//select[@name='plan']/option[@value!='']/text()")
+
+    assert options == [f"{plan} (1403)"]
+
+
+def test_empty_list_is_not_zero_people(facilitator):
+    add_form(facilitator).submit(FACTS).accepted()
+    course = Course.objects.get()
+
+    assert "Enter the people who completed" in admin(facilitator, "act", course, "end").text
+    assert refusal_to_end(course, facilitator) == "lists"
+
+
+def test_firm_only_reads_a_past_course(facilitator, spanned):
+    firm = build_firms.firm(active_since=build_firms.LONG_AGO)
+    row = enrol(spanned, facilitator, "Ali", firm)
+    page = open_page(build_firms.representative(firm).user, "trainings:firm_course", firm.tracking_code, spanned.slug)
+
+    page.browser.post(reverse("trainings:firm_withdraw", args=[firm.tracking_code, spanned.slug, row.number]))
+
+    assert "Ali" in page.text
+    for text in ("enrol by", "Payment", "Give up the place"):
+        assert text not in page.text
+    assert set(states(spanned)) == {"confirmed"}
 
 
 def test_publishing_needs_its_permission():
@@ -283,6 +328,7 @@ def test_no_certificate_is_promised(facilitator, ended):
     assert not certificates_owed().exists()
     assert NO_CERTIFICATES in public.text
     assert "Certificate when you pass" not in public.text
+    assert "Learner feedback" not in public.text
     assert "Certificate" not in admin(facilitator, "desk", ended).text
     assert admin(facilitator, "certificates", ended).find_form(action="/certificate/") is None
     assert str(ended) in listing.text
@@ -320,6 +366,7 @@ def test_reopening_clears_the_choice(facilitator, with_sessions):
 def test_counted_but_not_in_the_rate(facilitator):
     """A course with sheets has one completion and one failure."""
     plan = build.plan()
+    build.approve(plan)
     add_form(facilitator).submit(FACTS | {"plan": plan.pk}).accepted()
     course = Course.objects.get()
     enrol(course, facilitator, "Sara", build_firms.firm(active_since=build_firms.LONG_AGO))
@@ -338,6 +385,9 @@ def test_counted_but_not_in_the_rate(facilitator):
     assert {row.measure: row.live for row in queried} == right
     assert {measure: OF_COURSES[measure](cached) for measure in right} == right
     assert [line[0] for line in lines[:]] == [marked.slug]
+    page = open_page(None, "reports:year_trainings", 1403)
+    assert "left out of the completion rate" in page.text
+    assert "attendance requirement" not in page.text
 
 
 def test_api_says_what_is_unknown(client, facilitator, spanned):

@@ -11,6 +11,8 @@ def feedback_panel(course, user):
     if course.state != Course.State.CLOSED:
         return None
     read = read_distributions([course.pk])
+    if course.is_retrospective and not any(read.values()):  # its learners are not asked
+        return None
     after, later = (shown(read[kind].get(course.pk)) for kind in (Kind.AFTER, Kind.FOLLOW_UP))
     kinds = [kind for kind, sums in ((Kind.AFTER, after), (Kind.FOLLOW_UP, later)) if sums]
     context = panel_context(after, later) | {"comments": comments_of(course, user, kinds)}

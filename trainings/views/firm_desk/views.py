@@ -82,7 +82,8 @@ class Standing:
     @property
     def may_withdraw(self):
         going = (Course.State.OPEN, Course.State.RUNNING)
-        return self.state in Enrolment.LIVE and self.enrolment.course.state in going
+        course = self.enrolment.course
+        return self.state in Enrolment.LIVE and course.state in going and not course.is_retrospective
 
 
 def standings(enrolments):
@@ -252,6 +253,7 @@ def words(refusal, full_name):
 @require_POST
 @active_firm
 def firm_withdraw(request, firm, slug, number):
+    get_object_or_404(Course, slug=slug, is_retrospective=False)  # only the office says who took a past course
     return act(request, firm, slug, number, withdraw, _("%(person)s was withdrawn from the course."))
 
 
