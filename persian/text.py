@@ -13,6 +13,14 @@ from persian.digits import ARABIC, PERSIAN, to_latin
 
 ZWNJ = "\u200c"
 WORD_BULLET = "\uf0b7"  # pasted from Word's lists; only its Symbol font can draw it
+# Word pastes the bullets of Symbol and Wingdings as private-use characters, which no other font can draw.
+_BULLETS = str.maketrans(
+    WORD_BULLET + "\uf076\uf09f\uf0a7\uf0a8\uf0d8\uf0df\uf0e0\uf0e7\uf0e8\uf0ef\uf0f0\uf0fb\uf0fc\uf0fd\uf0fe\uf02d",
+    "•❖•▪□➢←→⬅➔⇦⇨✗✓☒☑-",
+)
+# In Symbol these are Greek letters, so they count as bullets only where a list item begins.
+_LEADING_BULLETS = {"\uf06c": "●", "\uf06e": "■", "\uf06f": "□", "\uf071": "❑", "\uf075": "◆", "\uf077": "⬥"}
+_LIST_ITEM = re.compile(rf"^((?:[^\S\n]|{ZWNJ})*)([{''.join(_LEADING_BULLETS)}])(?={ZWNJ}*+\s)", re.MULTILINE)
 # Arabic letters and digits that look like Persian ones but are others to a computer (NFKC does not map them), and ۀ,
 # which keyboards write in two ways.
 _LETTERS = str.maketrans(dict(zip("يىك" + ARABIC, "ییک" + PERSIAN, strict=True)) | {"\u06c0": "ه\u0654"})
@@ -50,6 +58,11 @@ def remembered(read):
     return reader
 
 
+def replace_symbol_bullets(text: str) -> str:
+    """Replace Word's private-use bullets with the Unicode signs that they show."""
+    return _LIST_ITEM.sub(lambda item: item[1] + _LEADING_BULLETS[item[2]], text.translate(_BULLETS))
+
+
 @remembered
 def normalise(text, *, one_line=False):
     """Text as we keep it: Persian letters, NFC, no controls, no direction marks, single spaces; ZWNJ stays.
@@ -61,7 +74,8 @@ def normalise(text, *, one_line=False):
         return text.strip()
     text = _REMOVED.sub("", _BREAKS.sub("\n", text))
     if not text.isascii():
-        text = _SHAPES.sub(lambda shapes: unicodedata.normalize("NFKC", shapes[0]), text).replace(WORD_BULLET, "•")
+        text = _SHAPES.sub(lambda shapes: unicodedata.normalize("NFKC", shapes[0]), text)
+        text = replace_symbol_bullets(text)
         text = unicodedata.normalize("NFC", text).translate(_LETTERS)  # letters first, which may part from their marks
         text = unicodedata.normalize("NFC", text).replace("ی\u0654", "ئ")
         if ZWNJ in text:

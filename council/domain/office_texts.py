@@ -12,7 +12,7 @@ from django.utils.html import format_html, strip_tags
 from django.utils.safestring import SafeString, mark_safe
 
 from council.models import Cluster
-from persian.text import WORD_BULLET
+from persian.text import replace_symbol_bullets
 
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt
@@ -33,7 +33,7 @@ def _reader() -> "MarkdownIt":
 
 def as_html(text: str) -> SafeString:
     """Its headings begin at the second level, below the title of the page."""
-    tokens = _reader().parse(text.replace(WORD_BULLET, "•"))  # earlier releases stored it
+    tokens = _reader().parse(replace_symbol_bullets(text))  # earlier releases stored them
     for token in tokens:
         if token.type in ("heading_open", "heading_close"):
             token.tag = f"h{min(int(token.tag[1]) + 1, 6)}"
