@@ -1,6 +1,6 @@
 """Setting our PDFs with typst: accessible (PDF/UA-1), in the portal's own font, with the same bytes made again.
 
-PDF/UA allows no sign that the font lacks, and a name may hold any sign there is.
+PDF/UA allows no sign that the fonts lack, and a name may hold any sign there is.
 """
 
 import json
@@ -10,6 +10,8 @@ from functools import cache
 from django.conf import settings
 
 from documents.brand import BRAND_TEMPLATE, DEFAULT_BRAND
+from documents.signs import FALLBACK_SIGNS, replace_with_look_alikes
+from documents.typography import is_legacy_typography
 
 FONTS = settings.BASE_DIR / "static" / "vendor" / "vazirmatn-33.0.3" / "ttf"
 TURNING = "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
@@ -17,10 +19,14 @@ MISSING = "\ufffd"
 
 
 def known_signs(text):
-    """The text with «\ufffd» for each sign that the font cannot draw; else setting the PDF would stop with an error."""
+    """The text with «\ufffd» for each sign that has no glyph and no look-alike; else the PDF would fail."""
     if text.isascii() and text.isprintable():
         return text
-    known = glyphs()
+    if is_legacy_typography():
+        known = glyphs()
+    else:
+        known = glyphs_with_fallback()
+        text = replace_with_look_alikes(text)
     return "".join(sign if ord(sign) in known or sign in TURNING else MISSING for sign in text)
 
 
@@ -74,6 +80,11 @@ def glyphs():
     found = [set(character_map((FONTS / name).read_bytes())) for name in FACES]
     drawn = {sign for sign in set.intersection(*found) if chr(sign).isprintable() or chr(sign).isspace()}
     return drawn - set(range(32)) | {ord(sign) for sign in "\n\u200b\u200c\u200d"}
+
+
+@cache
+def glyphs_with_fallback() -> frozenset[int]:
+    return FALLBACK_SIGNS | frozenset(glyphs())
 
 
 FACES = ("Vazirmatn-Regular.ttf", "Vazirmatn-Bold.ttf")

@@ -8,8 +8,8 @@ docs/development/decisions/0022-editions.md says what binds.
 - One reading transaction builds the document, the files are made without any, a short one writes all. When the chain
   or a note moved on meanwhile, the document is read anew.
 - PDF and XLSX carry the edition's day in place of the clock, and the workbook's archive is not compressed, because
-  libraries compress differently. Only the address of the check page is not of the document. A sign that the font
-  lacks is printed as «�», since PDF/UA refuses it.
+  libraries compress differently. Only the address of the check page is not of the document. A sign that the fonts
+  lack is printed as «�», since PDF/UA refuses it.
 - An edition of the sample year is some 180 kB in one row: lists of editions must defer it.
 """
 

@@ -116,9 +116,9 @@ class WordFile:
     def keep_with_next(self) -> None:
         """Keep the last paragraph or table row on the same page as what is written next."""
         last = self.last.getprevious()
-        for tie in last.xpath("self::*[not(w:r)]/preceding-sibling::*[1]/w:tr[position() > 1]//w:keepNext"):
+        for tie in last.xpath("self::*[not(w:r | w:dir)]/preceding-sibling::*[1]/w:tr[position() > 1]//w:keepNext"):
             tie.getparent().remove(tie)  # more rows might not fit on that page
-        for paragraph in (last, *last.xpath("self::*[not(w:r)]/preceding-sibling::*[1]/w:tr[last()]//w:p")):
+        for paragraph in (last, *last.xpath("self::*[not(w:r | w:dir)]/preceding-sibling::*[1]/w:tr[last()]//w:p")):
             paragraph.get_or_add_pPr().keepNext_val = True
 
     def facts(self, rows: Iterable[Sequence[Cell]]) -> None:
@@ -182,7 +182,7 @@ class WordFile:
         tighten_styles(self.document, is_rtl=self.is_rtl)
         for table in self.document.element.body.findall(qn("w:tbl")):
             spacer = table.getnext()
-            if spacer.xpath("self::w:p[not(w:r)]") and spacer.getnext().tag == qn("w:p"):
+            if spacer.xpath("self::w:p[not(w:r | w:dir)]") and spacer.getnext().tag == qn("w:p"):
                 spacer.getparent().remove(spacer)
 
     def content(self) -> bytes:

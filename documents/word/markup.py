@@ -4,6 +4,8 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
 
+from documents.typography import is_legacy_typography
+from documents.word.phrases import split_by_direction, split_by_font
 from documents.word.texts import PERSIAN, Line, Run
 
 Element = BaseOxmlElement
@@ -38,7 +40,21 @@ def paragraph(
         facts.append(made("w:bidi"))
     if is_at_end or (turns and is_cell):
         facts.append(made("w:jc", val="right"))  # Word mirrors alignment in right-to-left paragraphs
-    return made("w:p", facts, *(run_of(run) for run in line))
+    if is_legacy_typography():
+        return made("w:p", facts, *map(run_of, line))
+    return made("w:p", facts, *(element for run in line for element in directed_runs(run, in_rtl=is_rtl or turns)))
+
+
+def directed_runs(run: Run, *, in_rtl: bool) -> list[Element]:
+    """Runs of one direction each. ``in_rtl``: the direction of the text around them."""
+    parts = split_by_direction(run)
+    if len(parts) == 1:
+        return [run_of(part) for part in split_by_font(parts[0])]
+    elements = [element for part in parts for element in directed_runs(part, in_rtl=run.is_rtl)]
+    if run.is_rtl == in_rtl:
+        return elements
+    # Without an embedding, the parts would follow each other in the direction of the text around them.
+    return [made("w:dir", *elements, val="rtl" if run.is_rtl else "ltr")]
 
 
 def run_of(run: Run) -> Element:

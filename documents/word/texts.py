@@ -8,6 +8,8 @@ import re
 from dataclasses import dataclass, replace
 
 from documents.cells import Cell
+from documents.typography import is_legacy_typography
+from persian.text import replace_symbol_bullets
 
 STYLES = {"m": "Quiet", "b": "Strong", "s": "Strong", "k": "Mark"}
 # Unicode isolates: left to right, right to left, and by first strong character.
@@ -46,12 +48,26 @@ def lines_of(cell: Cell, *, is_rtl: bool) -> list[Line]:
         return [joined(rest[0], is_rtl=is_rtl)]
     if kind == "bar":
         return [[]]
+    if kind == "p" and not is_legacy_typography():
+        return persian_lines(rest[-1], is_rtl=is_rtl)
     if kind in ("c", "n"):
         return [[replace(held_run(rest[0], is_rtl=False, page_is_rtl=is_rtl), is_figure=kind == "n")]]
     return [
         [replace(run, style=run.style or STYLES.get(kind, "")) for run in line]
         for line in lines_of(rest[-1], is_rtl=is_rtl)
     ]
+
+
+def persian_lines(cell: Cell, *, is_rtl: bool) -> list[Line]:
+    """A line with a Persian letter is right to left, even if it begins with a Latin word."""
+    return [[as_persian(run, page_is_rtl=is_rtl) for run in line] for line in lines_of(cell, is_rtl=is_rtl)]
+
+
+def as_persian(run: Run, *, page_is_rtl: bool) -> Run:
+    has_persian_letter = any(not letter[1] for letter in LETTER.finditer(run.text))
+    if run.is_rtl or not has_persian_letter:
+        return run
+    return replace(run, text=held_run(run.text, is_rtl=True, page_is_rtl=page_is_rtl).text, is_rtl=True)
 
 
 def joined(cells: list[Cell], *, is_rtl: bool) -> Line:
@@ -96,5 +112,6 @@ def held_run(text: str, *, is_rtl: bool, page_is_rtl: bool) -> Run:
 
 
 def written(text: str) -> str:
-    """Strip invisible characters and those invalid in XML."""
-    return UNWRITABLE.sub("", text)
+    """Strip invisible characters and those invalid in XML, and replace bullets that need a symbol font."""
+    text = UNWRITABLE.sub("", text)
+    return text if is_legacy_typography() else replace_symbol_bullets(text)

@@ -25,13 +25,20 @@ class Word:
 
     def headings(self):
         return [
-            (paragraph.style.name, INVISIBLE.sub("", paragraph.text))
+            (paragraph.style.name, texts(paragraph._p)[0])
             for paragraph in self.document.paragraphs
             if paragraph.style.name.startswith(("Title", "Heading"))
         ]
 
     def each(self, name):
         return [found for part in self.parts for found in part.iter(qn(name))]
+
+    def runs(self):
+        """Each run's text, and whether it is right to left."""
+        return [(INVISIBLE.sub("", run.text), bool(run.xpath("w:rPr/w:rtl"))) for run in self.each("w:r")]
+
+    def latin_in_rtl_runs(self):
+        return [text for text, is_rtl in self.runs() if is_rtl and re.search("[A-Za-z]", text)]
 
     def wrong_directions(self):
         """Persian that is not set as such, by paragraph, run and table; only of a Persian file."""

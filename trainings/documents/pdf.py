@@ -10,6 +10,7 @@ from django.utils.translation import get_language
 from core.office import is_office
 from documents.brand import DEFAULT_BRAND
 from documents.typesetting import FONTS, as_input, sources
+from documents.typography import legacy_typography
 from persian.wording import gettext as _
 from persian.wording import pgettext, released
 from trainings.services.certifying.checking import certificate_words, check_address
@@ -20,7 +21,8 @@ QR_MASK = 2  # any is read as well; trying all eight for the prettiest costs 20 
 
 def certificate_pdf(payload, sha256, compiler=None, brand=DEFAULT_BRAND):
     """The bytes in the language that is active, accessible (PDF/UA-1). ``compiler`` from ``make_compiler`` for many."""
-    with released(when=payload.get("format", 1) < 2):
+    format_number = payload.get("format", 1)
+    with released(when=format_number < 2), legacy_typography(when=format_number < 3):
         made, data = compiler or make_compiler(), as_input(pdf_data(payload, sha256))
     inputs = {"data": data, "brand": brand.as_input()}
     # A compiler forgets in-memory sources after one use, so they are given each time.

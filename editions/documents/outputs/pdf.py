@@ -12,6 +12,7 @@ from editions.documents.outputs.report.cells import report_text
 from editions.documents.outputs.report.pruning import pruned
 from editions.documents.outputs.report.results import results
 from editions.documents.outputs.report.summary import summary
+from editions.documents.outputs.typography import report_typography
 from editions.domain.labels import is_before_schema_11, names_of
 from editions.domain.told import date_of
 from persian.wording import earlier_reports
@@ -23,7 +24,8 @@ BLOCKS = TEMPLATE.with_name("blocks.typ")
 
 def report_pdf(document, sha256, seal, language, brand=DEFAULT_BRAND):
     """The bytes; its language is active."""
-    data = report_data(Reader(printable(document, report_text), language), sha256, seal)
+    with report_typography(document):
+        data = report_data(Reader(printable(document, report_text), language), sha256, seal)
     return set_pdf(TEMPLATE, data, text=str, parts=[BLOCKS], brand=brand)
 
 

@@ -16,6 +16,7 @@ from editions.documents.outputs.checking import has_address
 from editions.documents.outputs.pdf import BLOCKS, report_data
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import legacy
+from editions.documents.outputs.typography import report_typography
 from editions.domain.labels import is_before_schema_5
 from editions.domain.told import date_of
 from persian.wording import gettext as _
@@ -27,7 +28,7 @@ Block = dict[str, Any]
 
 def report_word(document: dict[str, Any], sha256: str, language: str, brand: Brand = DEFAULT_BRAND) -> bytes:
     """The bytes; its language is active."""
-    with released(when=is_before_schema_5(document)):
+    with released(when=is_before_schema_5(document)), report_typography(document):
         return write_report(document, sha256, language, brand)
 
 

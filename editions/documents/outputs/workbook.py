@@ -2,6 +2,7 @@
 
 import datetime as dt
 from io import BytesIO
+from typing import Any
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from openpyxl import Workbook
@@ -11,11 +12,13 @@ from openpyxl.utils import get_column_letter
 from openpyxl.writer.excel import ExcelWriter
 
 from core.reproducible_zip import fixed_archive
+from documents.typography import is_legacy_typography
 from editions.documents.outputs.checking import check_lines, title_of
 from editions.documents.outputs.mark import mark_of
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.tables import tables_of
 from editions.documents.outputs.tables.columns import AMOUNT, ANY, DAY, SHARE, TEXT, WHOLE, YEAR
+from editions.documents.outputs.typography import report_typography
 from editions.domain.downloads import with_blanks
 from editions.domain.told import date_of
 from persian.wording import gettext as _
@@ -24,6 +27,7 @@ from spreadsheets.export.spreadsheets import FORMULA_STARTS
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 FORMATS = {TEXT: "@", SHARE: "0.00##", AMOUNT: "#,##0.##", WHOLE: "#,##0", YEAR: "0", DAY: "yyyy-mm-dd"}
+FRACTION = "#,##0.0#"
 LONGEST = 32767  # characters of a cell
 WIDEST_WRAPPED = 40
 
@@ -33,7 +37,8 @@ def workbook(document, sha256, seal, language):
     """The bytes of the workbook; its language is active. The same document gives the same bytes."""
     reader = Reader(with_blanks(document), language)
     marks = {"keywords": mark_of(document, sha256), "identifier": document["edition"]["key"]}
-    return written(reader, tables_of(reader, check_lines(reader, sha256, seal)), title=title_of(reader), **marks)
+    with report_typography(document):
+        return written(reader, tables_of(reader, check_lines(reader, sha256, seal)), title=title_of(reader), **marks)
 
 
 def written(reader, tables, **properties):
@@ -75,13 +80,20 @@ def write_cell(sheet, line, place, kind, value):
     if value is None or value == "":
         return cell
     if kind != TEXT:
-        cell.value, cell.number_format = value, FORMATS[kind]
+        cell.value, cell.number_format = value, number_format(kind, value)
         return cell
     cell.value = fitting(str(value))
     cell.data_type, cell.number_format = "s", FORMATS[TEXT]
     if cell.value.startswith(FORMULA_STARTS):
         cell.quotePrefix = True
     return cell
+
+
+def number_format(kind: str, value: Any) -> str:
+    """Excel prints a format's decimal point even if no digit follows it."""
+    if kind != AMOUNT or is_legacy_typography():
+        return FORMATS[kind]
+    return FORMATS[WHOLE] if value == int(value) else FRACTION
 
 
 def fitting(text):
