@@ -48,14 +48,11 @@ def lines_of(cell: Cell, *, is_rtl: bool) -> list[Line]:
         return [joined(rest[0], is_rtl=is_rtl)]
     if kind == "bar":
         return [[]]
-    if kind == "p" and not is_legacy_typography():
-        return persian_lines(rest[-1], is_rtl=is_rtl)
     if kind in ("c", "n"):
         return [[replace(held_run(rest[0], is_rtl=False, page_is_rtl=is_rtl), is_figure=kind == "n")]]
-    return [
-        [replace(run, style=run.style or STYLES.get(kind, "")) for run in line]
-        for line in lines_of(rest[-1], is_rtl=is_rtl)
-    ]
+    read = persian_lines if kind == "p" and not is_legacy_typography() else lines_of
+    lines = read(rest[-1], is_rtl=is_rtl)
+    return [[replace(run, style=run.style or STYLES.get(kind, "")) for run in line] for line in lines]
 
 
 def persian_lines(cell: Cell, *, is_rtl: bool) -> list[Line]:
