@@ -77,6 +77,12 @@ _REPLACEMENTS = (
     | CIRCLED_NUMBERS
     | dict.fromkeys(INVISIBLE, "")
 )
+_TRAILING_SIGN = re.compile(r"(?<=[A-Za-z])(#|\+\+)(?![\w#+\u200e])")
+
+
+def keep_trailing_signs(text: str) -> str:
+    """Add a left-to-right mark after “C#” and “C++”, or Persian text would put the sign on their other side."""
+    return _TRAILING_SIGN.sub("\\1\u200e", text)
 
 
 def replace_with_look_alikes(text: str) -> str:

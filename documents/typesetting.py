@@ -10,7 +10,7 @@ from functools import cache
 from django.conf import settings
 
 from documents.brand import BRAND_TEMPLATE, DEFAULT_BRAND
-from documents.signs import FALLBACK_SIGNS, replace_with_look_alikes
+from documents.signs import FALLBACK_SIGNS, keep_trailing_signs, replace_with_look_alikes
 from documents.typography import is_legacy_typography
 
 FONTS = settings.BASE_DIR / "static" / "vendor" / "vazirmatn-33.0.3" / "ttf"
@@ -20,9 +20,12 @@ MISSING = "\ufffd"
 
 def known_signs(text):
     """The text with «\ufffd» for each sign that has no glyph and no look-alike; else the PDF would fail."""
+    is_legacy = is_legacy_typography()
+    if not is_legacy:
+        text = keep_trailing_signs(text)
     if text.isascii() and text.isprintable():
         return text
-    if is_legacy_typography():
+    if is_legacy:
         known = glyphs()
     else:
         known = glyphs_with_fallback()

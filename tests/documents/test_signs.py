@@ -38,6 +38,17 @@ def test_unknown_sign_is_marked(text):
     assert MISSING in known_signs(text)
 
 
+@pytest.mark.parametrize(
+    ("text", "printed"),
+    [("C#", "C#\u200e"), ("دوره C++ و C#.", "دوره C++\u200e و C#\u200e."), ("page#top a+b", "page#top a+b")],
+)
+def test_trailing_sign_keeps_its_side(text, printed):
+    assert known_signs(text) == printed
+    assert known_signs(printed) == printed
+    with legacy_typography(when=True):
+        assert known_signs(text) == text
+
+
 @pytest.fixture
 def template(tmp_path):
     path = tmp_path / "signs.typ"
