@@ -31,8 +31,7 @@ class AccountClosed(NeedsStaff, ConnectionError):  # noqa: N818
 SENTENCES = (
     SILENT := _("The SMS provider did not answer."),
     UNTRUSTED := _(
-        "This computer could not verify the TLS certificate of the SMS provider's site. Check the computer's date, "
-        "its root certificates and any antivirus or proxy."
+        "The SMS provider's TLS certificate could not be verified: check this computer's date and root certificates."
     ),
     UNREADABLE := _("The SMS provider's answer cannot be read."),
     BUSY := _("The SMS provider takes nothing at present."),
