@@ -17,6 +17,7 @@ HEADING = re.compile(r"<h2[^>]*>(.*?)</h2>", re.DOTALL)
 KEYWORDS = {
     "applications": "ثبت‌نام تقاضا قبول تأیید عضو جدید new member register accept admit",
     "backups": "بکاپ بک‌آپ کامپیوتر لپ‌تاپ فلش بازیابی recover laptop",
+    "changes": "اصلاحیه amendment",
     "courses": "کلاس کارگاه مدرک چاپ class workshop print",
     "leaving": "استعفا اخراج جانشین resign quit",
     "members": "عضو اضافه اکسل Excel",
