@@ -87,6 +87,7 @@ def test_all_questions_lead_to_a_portal_that_serves(tmp_path):
     assert served.stdout == "200 True right None\n", served.stderr
 
 
+@pytest.mark.long
 def test_at_a_terminal_secrets_are_not_shown_and_ctrl_c_loses_nothing(tmp_path):
     database = f"sqlite:///{quote(str(tmp_path / 'db.sqlite3'))}"
     with MailServer() as mail:

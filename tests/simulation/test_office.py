@@ -113,6 +113,7 @@ def test_verdict(db):
     assert {"a question was counted", "a firm with waiting answers was merged"} <= set(statistics.reached)
 
 
+@pytest.mark.long
 def test_a_merge_with_a_newer_record_does_not_start_the_reminders_again(db, english):
     with closing(VisitsAndDues()) as machine:
         for days in (50, 15, 30):

@@ -62,9 +62,16 @@ def lost_cells(file, heads, checked, year):
                 yield number, name
 
 
-@pytest.mark.parametrize(
-    "seeds", [range(40), pytest.param(range(40, 250), marks=[pytest.mark.long, pytest.mark.release])]
-)
+def seed_ranges(*, in_ci, in_release):
+    """The first seed is an ordinary test."""
+    return [
+        range(1),
+        pytest.param(range(1, in_ci), marks=pytest.mark.long),
+        pytest.param(range(in_ci, in_release), marks=[pytest.mark.long, pytest.mark.release]),
+    ]
+
+
+@pytest.mark.parametrize("seeds", seed_ranges(in_ci=40, in_release=250))
 def test_no_cell_is_lost_silently(staff, case, seeds):
     year = build.year(1404, state="planning")
     funder = build.institution(name="شرکت نمونه")
@@ -77,9 +84,7 @@ def test_no_cell_is_lost_silently(staff, case, seeds):
             assert list(lost_cells(file, page.rows[0], steps.checked, year)) == []
 
 
-@pytest.mark.parametrize(
-    "seeds", [range(20), pytest.param(range(20, 120), marks=[pytest.mark.long, pytest.mark.release])]
-)
+@pytest.mark.parametrize("seeds", seed_ranges(in_ci=20, in_release=120))
 def test_restated_budget_keeps_the_total(staff, case, seeds):
     year = build.year(1404, state="planning")
     funder = build.institution(name="شرکت نمونه")
