@@ -96,7 +96,7 @@ class PastCourses(Simulation):
 
     @action(weight=3)
     def end(self):
-        course = self.pick_course(is_ended=False)
+        course = self.pick([course for course in self.courses if course.people and not course.is_ended])
         self.submit(url("admin:trainings_course_act", course.pk, "end"), without_attendance="on")
         course.is_ended = True
 
