@@ -19,6 +19,7 @@ from tests.members import build_firms
 from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.course_forms import day
+from trainings.domain.links import learner_token
 from trainings.hooks.queues import certificates_owed
 from trainings.models import Course, Enrolment
 from trainings.services import attendance, certificates, courses, results, teachers, undo
@@ -167,6 +168,16 @@ def test_firm_only_reads_a_past_course(facilitator, spanned):
     for text in ("enrol by", "Payment", "Give up the place"):
         assert text not in page.text
     assert set(states(spanned)) == {"confirmed"}
+
+
+def test_learner_cannot_withdraw_from_a_past_course(client, with_sessions):
+    row = with_sessions.enrolments.get()
+    url = reverse("trainings:mine_open", args=[learner_token(row.learner)])
+
+    assert client.get(url).status_code == 200
+    assert client.get(url, {"withdraw": row.pk}).status_code == 404
+    assert client.post(url, {"do": "withdraw", "enrolment": row.pk}).status_code == 404
+    assert states(with_sessions) == ["confirmed"]
 
 
 def test_publishing_needs_its_permission():

@@ -76,8 +76,9 @@ def with_words(enrolments):
 
 
 def live_of(learners):
-    """Enrolments that a person can still act on."""
-    return Enrolment.objects.filter(Q(learner__in=learners)).select_related("course", "learner", "firm")
+    """Enrolments that a person can still act on. Only the office says who took a past course."""
+    own = Enrolment.objects.filter(Q(learner__in=learners), course__is_retrospective=False)
+    return own.select_related("course", "learner", "firm")
 
 
 DONE = ("restored", "withdrawn", "left", "accepted", "stopped", "resumed", "jobs", "no-jobs", "sent")
