@@ -13,6 +13,11 @@ from council.models import ProgramYear
 from persian.digits import localised
 
 
+def label_with_year(plan: ActionPlan) -> str:
+    """A plan that continues has the same number and title in every year."""
+    return f"{plan} ({localised(plan.year.year)})"
+
+
 class PlanField(forms.ModelChoiceField):
     """Offers the approved plans of years that are not closed."""
 
@@ -25,7 +30,7 @@ class PlanField(forms.ModelChoiceField):
         return ActionPlan.objects.approved().filter(is_offered).select_related("year")
 
     def label_from_instance(self, obj: Any) -> str:
-        return f"{obj} ({localised(obj.year.year)})"
+        return label_with_year(obj)
 
 
 def offer_current_plan(form: Any) -> None:

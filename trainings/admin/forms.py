@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.forms.same_person import UnaskedInput
 from accounts.forms.sign_in_fields import AnyAddressField
+from actionplans.forms.plan_field import label_with_year
 from core.forms.reasons import reason_form
 from council.forms import WholeNumberField
 from filing.versions import FIELD, RowChanged, VersionedInlineFormSet, VersionedModelForm
@@ -64,6 +65,9 @@ class CourseForm(TeacherForm, FeeChangeForm, VersionedModelForm):
         if self.closes_automatically and "closes_on" in fields:
             self.initial["closes_on"], fields["closes_on"].required = None, False
             fields["closes_on"].widget.attrs["placeholder"] = _("The day before it starts")
+        if "plan" in fields:
+            fields["plan"].queryset = fields["plan"].queryset.select_related("year")
+            fields["plan"].label_from_instance = label_with_year
 
     def clean(self):
         data = super().clean()
