@@ -22,7 +22,7 @@ from tests.trainings.course_forms import day
 from trainings.domain.links import learner_token
 from trainings.hooks.queues import certificates_owed
 from trainings.models import Course, Enrolment
-from trainings.services import attendance, certificates, courses, results, teachers, undo
+from trainings.services import attendance, certificates, courses, places, results, teachers, undo
 from trainings.services.certifying.jobs import begin_issue
 from trainings.services.enrolling import enrol_person
 from trainings.services.series import add_series
@@ -178,6 +178,21 @@ def test_learner_cannot_withdraw_from_a_past_course(client, with_sessions):
     assert client.get(url, {"withdraw": row.pk}).status_code == 404
     assert client.post(url, {"do": "withdraw", "enrolment": row.pk}).status_code == 404
     assert states(with_sessions) == ["confirmed"]
+
+
+def test_firm_cannot_undo_a_withdrawal_from_a_past_course(facilitator, spanned):
+    firm = build_firms.firm(active_since=build_firms.LONG_AGO)
+    row = enrol(spanned, facilitator, "Ali", firm)
+    build_firms.representative(firm, user=facilitator)  # so the office's withdrawal also counts as the firm's own
+    places.withdraw(enrolment=row, by=facilitator)
+    restore = reverse("trainings:firm_restore", args=[firm.tracking_code, spanned.slug, row.number])
+    page = open_page(build_firms.representative(firm).user, "trainings:firm_course", firm.tracking_code, spanned.slug)
+
+    page.browser.post(restore)
+
+    assert "Ali" in page.text
+    assert restore not in page.source
+    assert Enrolment.objects.get(pk=row.pk).state == "withdrawn"
 
 
 def test_publishing_needs_its_permission():
