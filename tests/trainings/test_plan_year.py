@@ -43,6 +43,18 @@ def test_course_warns_while_it_ends_outside_the_year_of_its_plan(facilitator, pl
     assert warnings == [True, False, False, True]
 
 
+@pytest.mark.parametrize(("state", "must_reopen"), [("running", False), ("closed", True)])
+def test_warning_says_when_the_course_must_be_reopened(facilitator, plan, state, must_reopen):
+    course = make.course(state, days=(-9, -8), plan=plan)
+
+    text = open_page(facilitator, "admin:trainings_course_desk", course.pk).text
+    form = open_page(facilitator, "admin:trainings_course_change", course.pk)
+
+    assert WARNING in text
+    assert ("To change its plan, reopen the course." in text) == must_reopen
+    assert bool(form.tree.xpath("//select[@name='plan']")) != must_reopen
+
+
 @pytest.mark.parametrize(
     "facts",
     [{"plan": None}, {"starts_on": None, "ends_on": None}, {"state": "cancelled", "cancelled_because": "No teacher"}],
