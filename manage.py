@@ -12,6 +12,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management import execute_from_command_line
 from django.utils import translation
 
+from core import system
 from core.terminal import command_language
 from core.version import portal_version
 
@@ -54,6 +55,7 @@ def main():
 
 
 if __name__ == "__main__":
+    system.hide_interrupt_traceback()
     try:
         main()
     except ImproperlyConfigured as error:
