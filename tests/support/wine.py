@@ -18,7 +18,13 @@ PROFILE = DRIVE_C / "users" / "Office clerk"
 ESCAPES = re.compile(r"\x1b\[[?\d;]*[A-Za-z]|\r")
 # A batch file, unlike a typed command, goes on after another batch file only with "call".
 BATCH_FILES = re.compile(r"(^|&& )(?=py |\.venv\\Scripts\\activate|\"Start portal)", re.MULTILINE)
-AT_TERMINAL = "import os, sys; os.login_tty(0); os.execvp(sys.argv[1], sys.argv[1:])"
+# Wine's cmd exits at Ctrl-C. The SIGHUP that follows would kill the programs before they stop by themselves.
+AT_TERMINAL = """
+import os, signal, sys
+signal.signal(signal.SIGHUP, signal.SIG_IGN)
+os.login_tty(0)
+os.execvp(sys.argv[1], sys.argv[1:])
+"""
 NUMBERS = count(1)
 
 

@@ -175,6 +175,7 @@ def test_demo():
     assert "خوشه فناوری اطلاعات خوزستان" in get("/").decode()
     assert "2024/25" in report.pages[0].extract_text()
     stop(window)
+    assert "The demo has stopped." in window.text
 
 
 def test_setup():
