@@ -5,6 +5,7 @@ On PostgreSQL the same database says whether its pages are compiled: nobody has 
 
 import datetime as dt
 import hashlib
+import re
 
 import pytest
 from django.conf import settings
@@ -21,7 +22,7 @@ from council.models import Decision, Seat
 from council.services import adopt_decision, move_meeting
 from council.services.decisions import VOTES
 from filing.models import StateChange
-from members.models import Firm
+from members.models import DirectoryCell, Firm
 from notices.models import Notice
 from tests.releases import stored
 from tests.reports.shown import section
@@ -41,6 +42,7 @@ COMMITS = [
     "c4d5b7cb",
     "f92ed8ed",
     "9b8d6ee2",
+    "7cdbb238",
 ]
 WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb"}  # they added no table or column, and changed no row
 if connection.vendor == "postgresql":
@@ -69,6 +71,14 @@ UNPAID_SHA256 = {
 }
 # A default office that was set up late in its third year, and entered that year afterwards.
 LATE_OFFICE = "9b8d6ee2", "used"
+# A default office that has just been handed over. Texts that begin with “Zq” are private.
+HANDED_OVER_OFFICE = "7cdbb238", "used"
+HANDED_OVER_SHA256 = {
+    "snapshot.json": "7ca3640b8fd123c2378510b03a1f535c0b162fe4982a57727803b61b2a738cf0",
+    "report.pdf": "e2ecc08ae105568e2609bece443d6102b1f66c0f99c77132bf7806e30596114c",
+    "report.xlsx": "cfd5594188268b60bbdabcb067439397a57e323481a633455c1eff7b8232a5c5",
+    "report.csv": "8026781f7bcb696fe5d0f1cebd7d45936f6bf5f52249f9014485413267981230",
+}
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -176,6 +186,9 @@ def test_it_opens_whole(release):
         now["auth_group"]["id"] -= Group.objects.get(name=roles.TREASURER).pk
     if (release.commit, STORED[connection.vendor]) in (ENDED_OFFICE, PLANNING_OFFICE):
         now["members_directoryentry"]["is_stale"] -= 3  # its firms last confirmed their details over a year ago
+    if (release.commit, STORED[connection.vendor]) == HANDED_OVER_OFFICE:  # no firm is listed, so it had no counts
+        assert list(DirectoryCell.objects.values_list("count", flat=True)) == [0]
+        now["members_directorycell"] = release.stood["members_directorycell"]
     lost = {
         f"{table}.{column}": (value, now.get(table, {}).get(column))
         for table, sums in release.stood.items()
@@ -198,6 +211,8 @@ def test_it_opens_whole(release):
         check_planning_office(visitor)
     elif (release.commit, STORED[connection.vendor]) == LATE_OFFICE:
         check_late_office(visitor)
+    elif (release.commit, STORED[connection.vendor]) == HANDED_OVER_OFFICE:
+        check_handed_over_office(visitor)
     else:
         check_sample(visitor)
 
@@ -296,6 +311,22 @@ def check_late_office(visitor):
     assert Firm.objects.get(state="left").left_on == dt.date(2026, 8, 6)
     assert Notice.objects.get(is_retrospective=True).held_on == dt.date(2026, 11, 11)
     assert "آرش آموزنده" in Client().get("/certificates/D6AA-F6PP-7PYT-DMKC-CRJB/").text
+
+
+def check_handed_over_office(visitor):
+    assert len(visitor.met) > 90
+    check_desks(User.objects.get(email="clerk@cluster.example"), DESKS["admin"])
+    check_files("/progress/1405/editions/1/", HANDED_OVER_SHA256)
+    states = ActionPlan.objects.filter(year__year=1405).order_by("number").values_list("state", flat=True)
+    assert list(states) == ["closed", "closed", "stopped", "closed"]
+    assert ActionPlan.objects.filter(year__year=1406, state="draft").count() == 5
+    assert Firm.objects.filter(state="active", size="").count() == 9
+    assert "Sara Naderi" in Client().get("/certificates/E8GK-F3FE-FPTK-RJFV-35DC/").text
+    assert Client().get("/progress/closing-report.pdf").status_code == 200
+    for page in ("/council/meetings/1405-01/", "/progress/1405/plans/1/", "/open-data/payments.csv", "/members/"):
+        response = Client().get(page)
+        assert response.status_code == 200
+        assert not re.search(rb"Zq(confidential|paynote|responsible|hiddenfirm)", response.getvalue()), page
 
 
 def check_files(address, digests):
