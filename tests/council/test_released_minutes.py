@@ -1,7 +1,8 @@
-"""Minutes of format 3 print what release 0.11.0 printed.
+"""Minutes of formats 3 and 4 print what releases 0.11.0 and 0.12.0 printed.
 
 “office” has an amendment by an uncounted majority, and the address of localhost. “board” has an opening line, a renamed
-governing body, an alternate and a confidential decision. The others are the sample's.
+governing body, an alternate and a confidential decision. “office-1405-01” and “office-1406-01” are an office's, with a
+confidential decision and an annual report. The others are the sample's.
 """
 
 import datetime as dt
@@ -13,18 +14,18 @@ from tests.reports.shown import section
 from tests.support import build
 from tests.support.released_files import LAYOUTS, PREFIXES, TEXTS, stored_layout, stored_paper
 
-COMMIT = "9b8d6ee2"
-NAMES = ["office", "board", "1403-02", "1403-03", "1403-04", "1403-05"]
+COMMITS = dict.fromkeys(["office", "board", "1403-02", "1403-03", "1403-04", "1403-05"], "9b8d6ee2")
+COMMITS |= dict.fromkeys(["office-1405-01", "office-1406-01", "sample-1403-02", "sample-1403-04"], "7cdbb238")
 pytestmark = [
     pytest.mark.django_db,
     pytest.mark.parametrize("language", ["fa", "en"]),
-    pytest.mark.parametrize("name", NAMES),
+    pytest.mark.parametrize("name", COMMITS),
 ]
 
 
 @pytest.fixture
 def stored(settings, time_machine, name):
-    minutes = stored_paper(COMMIT, "minutes", name)
+    minutes = stored_paper(COMMITS[name], "minutes", name)
     settings.SITE_URL = minutes["site_url"]
     settings.PLAIN_HTTP = settings.SITE_URL.startswith("http://localhost")
     time_machine.move_to(dt.datetime(2027, 1, 12, 8, tzinfo=dt.UTC))  # a decision is confidential until some day
@@ -48,4 +49,4 @@ def test_file_is_unchanged(client, stored, address, name, language, kind):
     content = client.get(f"{address}minutes.{kind}").content
 
     assert TEXTS[kind](content) == stored[language][kind]
-    assert LAYOUTS[kind](content) == stored_layout(COMMIT, "minutes", name, kind, language)
+    assert LAYOUTS[kind](content) == stored_layout(COMMITS[name], "minutes", name, kind, language)

@@ -1,4 +1,4 @@
-"""Released formats keep their runs, signs and number formats. Only later formats get today's."""
+"""Released formats keep their runs, signs and number formats."""
 
 import datetime as dt
 import json
@@ -12,7 +12,10 @@ from django.utils import translation
 from tests.documents.papers import PAPERS
 from tests.support.released_files import DATA, LAYOUTS
 
-RELEASED = {"annual": 11, "closing": 6, "minutes": 3, "certificate": 2}
+RELEASED = {  # the formats of each file of digests
+    "layouts-pasted-text.json": {"annual": 11, "closing": 6, "minutes": 3, "certificate": 2},
+    "layouts-pasted-text-7cdbb238.json": {"annual": 12, "closing": 7, "minutes": 4, "certificate": 3},
+}
 FILES = [("annual", "xlsx"), *((name, "pdf") for name in PAPERS), *((name, "docx") for name in list(PAPERS)[:3])]
 pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("language", ["fa", "en"])]
 
@@ -33,9 +36,10 @@ def workbook_layout(content):
 
 
 @pytest.mark.parametrize(("name", "kind"), FILES)
-def test_released_file_is_unchanged(name, kind, language):
-    digests = json.loads((DATA / "layouts-pasted-text.json").read_bytes())
+@pytest.mark.parametrize("stored", RELEASED)
+def test_released_file_is_unchanged(stored, name, kind, language):
+    digests = json.loads((DATA / stored).read_bytes())
 
-    content = PAPERS[name](kind, RELEASED[name])
+    content = PAPERS[name](kind, RELEASED[stored][name])
 
     assert LAYOUTS.get(kind, workbook_layout)(content) == digests[f"{name} {kind} {language}"]

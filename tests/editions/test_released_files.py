@@ -1,4 +1,4 @@
-"""Annual schema 11 keeps its layout, and the files of closing format 6 their text and layout."""
+"""Annual schemas 11 and 12 keep their layout, and the files of closing formats 6 and 7 their text and layout."""
 
 import datetime as dt
 import json
@@ -11,19 +11,18 @@ from editions.documents.outputs.word import report_word
 from editions.models import ClosingReport, ClosingVersion, YearEdition
 from tests.support import build
 from tests.support.released_files import LAYOUTS, PREFIXES, TEXTS, page_layout, pdf_layout, stored_layout, word_layout
-from tests.support.report_outputs import SCHEMA_11_REPORTS, SHA256, page_markup, stored_report
+from tests.support.report_outputs import SHA256, WITH_LAYOUT, page_markup, stored_report
 
-COMMIT = "9b8d6ee2"
 pytestmark = [
     pytest.mark.django_db,
     pytest.mark.parametrize("language", ["fa", "en"]),
-    pytest.mark.parametrize("name", SCHEMA_11_REPORTS),
+    pytest.mark.parametrize("name", WITH_LAYOUT),
 ]
 
 
 @pytest.fixture
 def stored(settings, name, language):
-    report = stored_report(COMMIT, name)
+    report = stored_report(WITH_LAYOUT[name], name)
     settings.SITE_URL = report["site_url"]
     settings.PLAIN_HTTP = settings.SITE_URL.startswith("http://localhost")
     with translation.override(language):
@@ -54,21 +53,21 @@ def store_closing_report(stored):
 def test_annual_page_keeps_its_charts(stored, name, language):
     markup = page_markup(stored["document"])
 
-    assert page_layout(markup) == stored_layout(COMMIT, "annual", name, "page", language)
+    assert page_layout(markup) == stored_layout(WITH_LAYOUT[name], "annual", name, "page", language)
 
 
 @pytest.mark.long
 def test_annual_pdf_keeps_its_layout(stored, name, language):
     content = report_pdf(stored["document"], SHA256, "", language)
 
-    assert pdf_layout(content) == stored_layout(COMMIT, "annual", name, "pdf", language)
+    assert pdf_layout(content) == stored_layout(WITH_LAYOUT[name], "annual", name, "pdf", language)
 
 
 @pytest.mark.long
 def test_annual_word_file_keeps_its_layout(stored, name, language):
     content = report_word(stored["document"], SHA256, language)
 
-    assert word_layout(content) == stored_layout(COMMIT, "annual", name, "docx", language)
+    assert word_layout(content) == stored_layout(WITH_LAYOUT[name], "annual", name, "docx", language)
 
 
 @pytest.mark.long
@@ -79,4 +78,4 @@ def test_closing_file_is_unchanged(client, stored, name, language, kind):
     content = client.get(f"{PREFIXES[language]}/progress/closing-report.{kind}").content
 
     assert TEXTS[kind](content) == stored[language][f"closing.{kind}"]
-    assert LAYOUTS[kind](content) == stored_layout(COMMIT, "closing", name, kind, language)
+    assert LAYOUTS[kind](content) == stored_layout(WITH_LAYOUT[name], "closing", name, kind, language)

@@ -1,17 +1,17 @@
-"""Annual schemas 9 to 11, and closing formats 4 to 6, print what their releases printed.
+"""Annual schemas 9 to 12, and closing formats 4 to 7, print what their releases printed.
 
 Each year of c4d5b7cb has the same eight plans: two stopped, one of them never verified, and others with waiting reports
 and readings. In the year named “unverified”, nothing was verified. The two years of f92ed8ed differ in one payment.
-``tests/data/README.md`` describes the years of 9b8d6ee2.
+``tests/data/README.md`` describes the years of later commits.
 """
 
 import pytest
 
-from tests.support.report_outputs import OUTPUTS, SCHEMA_11_REPORTS, annual_output, closing_output, stored_report
+from tests.support.report_outputs import OUTPUTS, WITH_LAYOUT, annual_output, closing_output, stored_report
 
 COMMITS = dict.fromkeys(["closed", "running", "awaiting", "unverified"], "c4d5b7cb")
 COMMITS |= dict.fromkeys(["unpaid", "paid"], "f92ed8ed")
-COMMITS |= dict.fromkeys(SCHEMA_11_REPORTS, "9b8d6ee2")
+COMMITS |= WITH_LAYOUT
 pytestmark = [
     pytest.mark.django_db,
     pytest.mark.parametrize("language", ["fa", "en"]),

@@ -1,6 +1,7 @@
-"""Certificates of format 2 print what release 0.11.0 printed.
+"""Certificates of formats 2 and 3 print what releases 0.11.0 and 0.12.0 printed.
 
 “office” has the address of localhost. “signed” has a signatory, a named kind of course and a public address.
+Of format 3, “no-address” is an office computer's and “public” has a public address.
 """
 
 import pytest
@@ -10,17 +11,18 @@ from tests.support.released_files import pdf_layout, pdf_text, stored_layout, st
 from trainings.documents.pdf import certificate_pdf
 from trainings.services.certifying.checking import certificate_words, fact_rows
 
-COMMIT = "9b8d6ee2"
+COMMITS = dict.fromkeys(["office", "sample", "signed"], "9b8d6ee2")
+COMMITS |= dict.fromkeys(["no-address", "public"], "7cdbb238")
 pytestmark = [
     pytest.mark.django_db,
     pytest.mark.parametrize("language", ["fa", "en"]),
-    pytest.mark.parametrize("name", ["office", "sample", "signed"]),
+    pytest.mark.parametrize("name", COMMITS),
 ]
 
 
 @pytest.fixture
 def stored(settings, name, language):
-    certificate = stored_paper(COMMIT, "certificates", name)
+    certificate = stored_paper(COMMITS[name], "certificates", name)
     settings.SITE_URL = certificate["site_url"]
     settings.PLAIN_HTTP = settings.SITE_URL.startswith("http://localhost")
     with translation.override(language):
@@ -37,4 +39,4 @@ def test_pdf_is_unchanged(stored, name, language):
     content = certificate_pdf(stored["payload"], stored["sha256"])
 
     assert pdf_text(content) == stored[language]["pdf"]
-    assert pdf_layout(content) == stored_layout(COMMIT, "certificate", name, "pdf", language)
+    assert pdf_layout(content) == stored_layout(COMMITS[name], "certificate", name, "pdf", language)
