@@ -201,20 +201,15 @@ def test_it_opens_whole(release):
 
     visitor = Walk(Client(), of_a_kind=OF_A_KIND[connection.vendor])
     assert {path: status for path, status in visitor.met.items() if status not in GOOD[connection.vendor]} == {}
-    if (release.commit, STORED[connection.vendor]) == SMALL_OFFICE:
-        check_small_office(visitor)
-    elif (release.commit, STORED[connection.vendor]) == ENDED_OFFICE:
-        check_ended_office(visitor)
-    elif (release.commit, STORED[connection.vendor]) == RUNNING_OFFICE:
-        check_running_office(visitor)
-    elif (release.commit, STORED[connection.vendor]) == PLANNING_OFFICE:
-        check_planning_office(visitor)
-    elif (release.commit, STORED[connection.vendor]) == LATE_OFFICE:
-        check_late_office(visitor)
-    elif (release.commit, STORED[connection.vendor]) == HANDED_OVER_OFFICE:
-        check_handed_over_office(visitor)
-    else:
-        check_sample(visitor)
+    offices = {
+        SMALL_OFFICE: check_small_office,
+        ENDED_OFFICE: check_ended_office,
+        RUNNING_OFFICE: check_running_office,
+        PLANNING_OFFICE: check_planning_office,
+        LATE_OFFICE: check_late_office,
+        HANDED_OVER_OFFICE: check_handed_over_office,
+    }
+    offices.get((release.commit, STORED[connection.vendor]), check_sample)(visitor)
 
 
 def check_sample(visitor):
