@@ -80,7 +80,8 @@ class ListField(models.CharField):
 
     def __init__(self, *args: Any, choice_list: ChoiceList, **kwargs: Any) -> None:
         self.choice_list = choice_list
-        super().__init__(*args, **kwargs | {"max_length": KEY_LENGTH, "choices": choice_list.choices})
+        kwargs.update(max_length=KEY_LENGTH, choices=choice_list.choices)
+        super().__init__(*args, **kwargs)
 
     def deconstruct(self) -> Any:
         name, _path, args, kwargs = super().deconstruct()
@@ -103,4 +104,5 @@ class ListField(models.CharField):
             raise ValidationError(self.error_messages["invalid_choice"], "invalid_choice", {"value": value})
 
     def formfield(self, *args: Any, **kwargs: Any) -> Any:
-        return super().formfield(*args, **{"widget": ListSelect(self.choice_list)} | kwargs)
+        kwargs.setdefault("widget", ListSelect(self.choice_list))
+        return super().formfield(*args, **kwargs)

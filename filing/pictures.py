@@ -25,6 +25,8 @@ SAMPLES = {0: 3, 1: 2, 2: 1.5}  # samples per pixel, by chroma subsampling
 FIRST_PASS = b"\xff\xda"
 BROKEN_MARKS = (SyntaxError, ValueError, TypeError, KeyError, OSError, OverflowError, struct.error)
 
+Image.MAX_IMAGE_PIXELS = MAX_PHOTO_PIXELS  # Pillow's default would refuse the largest photos before they are scaled
+
 
 def reencoded(content: bytes, content_type: str) -> bytes:
     """The upright image without metadata. Raises ValidationError if it is too large or corrupt."""
@@ -39,7 +41,7 @@ def reencoded(content: bytes, content_type: str) -> bytes:
         image.info = {} if clear is None else {"transparency": clear}  # drop comments and EXIF
         image.save(out, "JPEG" if content_type == JPEG else "PNG", quality=JPEG_QUALITY)
     except (Image.DecompressionBombWarning, Image.DecompressionBombError) as error:
-        raise too_many_pixels() from error
+        raise (too_large_photo() if content_type == JPEG else too_many_pixels()) from error
     except (UnidentifiedImageError, *BROKEN_MARKS) as error:
         raise ValidationError(
             _("The image is damaged or incomplete. Open it, save it again and upload the new copy."),
@@ -61,8 +63,7 @@ def opened_photo(content: bytes) -> Image.Image:
     image = JpegImageFile(file)
     pixels = image.width * image.height
     if pixels > MAX_PHOTO_PIXELS:
-        text = _("The photo is larger than %(limit)s megapixels. Make it smaller and upload it again.")
-        raise refused(text, MAX_PHOTO_PIXELS)
+        raise too_large_photo()
     held = bytes_held(image, content[: file.tell()])
     for times in SMALLER:
         decoded = pixels / times**2
@@ -98,6 +99,11 @@ def too_many_pixels() -> ValidationError:
         "The image is larger than %(limit)s megapixels. Save it as a JPEG or make it smaller, then upload it again."
     )
     return refused(text, MAX_PIXELS)
+
+
+def too_large_photo() -> ValidationError:
+    text = _("The photo is larger than %(limit)s megapixels. Make it smaller and upload it again.")
+    return refused(text, MAX_PHOTO_PIXELS)
 
 
 def refused(text: str, most: int) -> ValidationError:

@@ -136,7 +136,7 @@ def test_the_anatomy_covers_every_app_and_its_exceptions_only_shrink():
     covered = {name for name, level in LEVEL.items() if LEVEL["accounts"] <= level <= LEVEL["editions"]}
 
     assert set(INSIDE_APPS["containers"]) == covered
-    assert len(INSIDE_APPS["ignore_imports"]) <= 9
+    assert len(INSIDE_APPS["ignored_imports"]) <= 9
 
 
 def test_no_relation_points_upwards():

@@ -34,8 +34,9 @@ class EitherServer(psycopg.Connection[Any]):
                 return super().connect(conninfo, **wanted)
             except psycopg.OperationalError as error:
                 logger.warning("no database server takes writes: %s", type(error).__name__)
+        any_server: dict[str, Any] = wanted | {"target_session_attrs": "any"} | cls.only_to_read
         try:
-            found = super().connect(conninfo, **(wanted | {"target_session_attrs": "any"} | cls.only_to_read))
+            found = super().connect(conninfo, **any_server)
         except psycopg.OperationalError:
             cls.learn({})
             raise

@@ -151,7 +151,7 @@ def ballot_detail(request: HttpRequest, object_id: int) -> HttpResponse:
 
 def take_step(request: HttpRequest, decision: Decision, step: str | None, form: forms.Form) -> Decision:
     """Returns the proposal whose page comes next. Raises ValidationError."""
-    arguments = {"decision": decision, "by": request.user} | form.cleaned_data
+    arguments: dict[str, Any] = {"decision": decision, "by": request.user} | form.cleaned_data
     if step == "send":
         if request.POST.get("seen") not in (None, subjects.fingerprint(subjects.snapshot(decision))):
             raise ValidationError(_("The linked items were changed after this page was opened. Check them first."))

@@ -93,5 +93,5 @@ class NeedAddendum(models.Model):
     @property
     def corrected(self) -> list[tuple[Any, str, str]]:
         """(label, old value, new value) of each corrected field."""
-        changes = self.corrections or {}
+        changes: dict[str, tuple[str, str]] = self.corrections or {}
         return [(field.verbose_name, *changes[field.name]) for field in Need._meta.fields if field.name in changes]

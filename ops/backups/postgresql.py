@@ -47,8 +47,9 @@ def living_name() -> str:
 @contextmanager
 def connected(name: str) -> Iterator[psycopg.Connection[tuple[Any, ...]]]:
     """A dedicated connection, since Django's pool would hold one open."""
+    parameters: dict[str, Any] = connection.get_connection_params() | {"dbname": name}
     try:
-        opened = psycopg.connect(**(connection.get_connection_params() | {"dbname": name}), autocommit=True)
+        opened = psycopg.connect(**parameters, autocommit=True)
     except psycopg.OperationalError as error:
         raise BackupError(f"Cannot connect to PostgreSQL. Check DATABASE_URL: {error}") from error
     with closing(opened):

@@ -83,7 +83,8 @@ def fill_jobs(demo: Demo, year: ProgramYear) -> None:
         number=max(Vacancy.objects.values_list("number", flat=True), default=0),
     )
     for place, row in share_of([pair for pair in rows_of(demo.samples, "vacancy") if "closed_on" in pair[1]], year):
-        job = dates.moved_to(year.year, row, "opened_on", "last_on", "closed_on") | {"people": []}
+        job = dates.moved_to(year.year, row, "opened_on", "last_on", "closed_on")
+        job["people"] = []
         if job["closed_on"] < demo.today:
             with demo.on(job["closed_on"]):
                 jobs.load_vacancy(place, job, known)

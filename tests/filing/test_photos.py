@@ -37,6 +37,35 @@ def test_a_photo_of_a_hundred_megapixels_is_kept_smaller_and_upright(media):
     assert [found.getpixel((x, 3000))[0] for x in (10, 3300, 3450, 4360)] == [255, 255, 0, 0]
 
 
+def claiming(width, height):
+    """A grey JPEG with this size in its header. The decoder fills in what the data lacks."""
+    content = encoded(Image.new("L", (8, 8)))
+    place = content.index(b"\xff\xc0") + 5
+    return content[:place] + height.to_bytes(2) + width.to_bytes(2) + content[place + 4 :]
+
+
+def test_photo_of_200_megapixels_is_accepted(media):
+    assert kept(claiming(16320, 12240), media).size == (4080, 3060)
+
+
+@pytest.mark.parametrize("side", [15_000, 65_000])  # Pillow warns of the first, and refuses the second
+def test_larger_photo_is_told_its_limit(side):
+    with pytest.raises(ValidationError) as caught:
+        pictures.reencoded(claiming(side, side), pictures.JPEG)
+
+    assert caught.value.params == {"limit": "۲۰۰"}
+
+
+def test_png_keeps_its_lower_limit():
+    out = io.BytesIO()
+    Image.new("1", (8000, 5001)).save(out, "PNG")
+
+    with pytest.raises(ValidationError) as caught:
+        pictures.reencoded(out.getvalue(), pictures.PNG)
+
+    assert caught.value.params == {"limit": "۴۰"}
+
+
 @pytest.mark.parametrize(
     ("most", "options", "size"),
     [

@@ -76,7 +76,9 @@ def monthly_close(request: HttpRequest) -> HttpResponse:
 def find_month(year: int, month: int) -> tuple[ProgramYear, dt.date, dt.date]:
     if month not in range(1, 13):
         raise Http404
-    return get_object_or_404(ProgramYear, year=year), *month_bounds(year, month)
+    found = get_object_or_404(ProgramYear, year=year)
+    first, last = month_bounds(year, month)
+    return found, first, last
 
 
 def list_url(year: int, day: dt.date) -> str:

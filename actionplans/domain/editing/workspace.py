@@ -169,7 +169,7 @@ def open_plan(plan: ActionPlan, user: User) -> Workspace:
 def open_new_plan(year: ProgramYear, user: User) -> Workspace:
     """An unsaved draft with the year's next number."""
     plan = ActionPlan(year=year, number=next_number(year))
-    current = {PLAN: values_of(PLAN, plan) | {"weight": None} | {name: [] for name in MANY_TO_MANY}}
+    current: Snapshot = {PLAN: values_of(PLAN, plan) | {"weight": None} | {name: [] for name in MANY_TO_MANY}}
     return Workspace(
         plan, Mode.DRAFT, list_editable_kinds(user, Mode.DRAFT), current, current, None, user.has_perm(MAY_ADD_FUNDER)
     )

@@ -111,7 +111,7 @@ class Crawler:
 
     def write_once(self, name: str, content: IO[bytes]) -> str:
         """The name of the file that has these bytes."""
-        key = (hashlib.file_digest(content, "sha256").hexdigest(), posixpath.splitext(name)[1])  # type: ignore[arg-type]  # it reads any binary file
+        key = (hashlib.file_digest(content, "sha256").hexdigest(), posixpath.splitext(name)[1])  # type: ignore[call-overload]  # it reads any binary file
         if key not in self.names_by_content:
             self.names_by_content[key] = name
             content.seek(0)

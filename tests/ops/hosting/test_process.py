@@ -2,6 +2,7 @@
 
 import os
 import signal
+import socket
 import subprocess
 import sys
 import time
@@ -104,6 +105,27 @@ def test_ended_child_stops_the_portal(prepared):
         assert host.wait() == 1
         assert "The web server stopped unexpectedly" in host.stderr.read()
         assert not any(is_alive(child.pid) for child in children)
+
+
+def wait_until_served(host, port):
+    read_until(host, "The portal is at https://portal.example")
+    while Session(port).get("/healthz").headers["Server"] != "waitress":
+        time.sleep(0.1)
+
+
+@pytest.mark.long
+def test_head_gets_no_body(prepared):
+    """A proxy that reuses the connection would take the body for the next visitor's answer."""
+    port = free_port()
+    with hosted(prepared, port) as host:
+        wait_until_served(host, port)
+        with socket.create_connection(("127.0.0.1", port), timeout=60) as line, line.makefile("rb") as answers:
+            line.sendall(b"HEAD /robots.txt HTTP/1.1\r\nHost: portal.example\r\n\r\n")
+            line.sendall(b"GET /healthz HTTP/1.1\r\nHost: portal.example\r\nConnection: close\r\n\r\n")
+            head, _gap, following = answers.read().partition(b"\r\n\r\n")
+
+    assert head.startswith(b"HTTP/1.1 200 ")
+    assert following.startswith(b"HTTP/1.1 200 ")
 
 
 def test_wrong_answer_stops_before_setup(disk, monkeypatch):

@@ -32,7 +32,8 @@ class PartnerForm(forms.Form):
     task = NormalisedCharField(label=gettext_lazy("Partner’s part of the work"), max_length=300)
 
     def __init__(self, *args: Any, leader: Firm, **kwargs: Any) -> None:
-        super().__init__(*args, **{"auto_id": "id_partner_%s"} | kwargs)
+        kwargs.setdefault("auto_id", "id_partner_%s")
+        super().__init__(*args, **kwargs)
         choice: Any = self.fields["firm"]
         choice.queryset = neighbours_of(leader)
 
