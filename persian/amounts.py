@@ -15,6 +15,7 @@ from persian.numbers import number
 from persian.text import plain
 
 MOST_SIGNS = 40  # longer input is implausible and slow to parse
+LONGEST_AMOUNT = 200  # characters of an amount in several parts, with their scales
 DECIMALS = r"(?:[.٫/](?P<part>\d+))?"
 # Thousands use one separator and groups of exactly three, so that «۱٬۵» is not 15. A point or slash can also start
 # decimals, so it separates thousands only if it occurs twice.
@@ -80,6 +81,8 @@ def read_percent(text: object, *, places: int = 2, refusal: Any = NOT_A_NUMBER) 
 def read_rials(text: object, *, refusal: Any = NOT_RIALS) -> int | None:
     """«۱٬۵۰۰٬۰۰۰ ریال», «۱ میلیون و ۵۰۰ هزار» → 1500000. Tomans are rejected, showing their amount in rials."""
     typed = PRICE_END.sub("", without(RIALS, text))
+    if len(typed) > LONGEST_AMOUNT:
+        raise ValidationError(refusal, code="invalid")
     in_rials = PRICE_END.sub("", without(TOMANS, typed))
     parts = [read_scaled(part, refusal) for part in AND.split(in_rials)]
     factors = [factor for _amount, factor in parts]
@@ -100,11 +103,16 @@ def read_scaled(text: str, refusal: Any) -> tuple[Decimal, int]:
         if scale or found[2] != "000":  # 1.500 may mean 1.5 million
             raise unclear(typed)
         typed = found[1] + found[2]
-    factor = SCALES[scale[1].lower()] if scale else 1
+    factor = SCALES[fold_case(scale[1])] if scale else 1
     value = read_number(typed, places=9 if scale else 0, refusal=refusal)
     if value is None and text:
         raise ValidationError(refusal, code="invalid")
     return (value or Decimal(0)) * factor, factor
+
+
+def fold_case(word: str) -> str:
+    """The English spelling of a word that a case-insensitive pattern matched: that takes ı and İ for i, and ſ for s."""
+    return word.replace("ı", "i").replace("İ", "i").casefold()
 
 
 def unclear(typed: str) -> ValidationError:
@@ -119,7 +127,7 @@ def head_factor(head: str) -> int:
     found = COUNTED_IN.search(plain(head))
     if found is None:
         return 1
-    scale = SCALES[found["scale"].lower()] if found["scale"] else 1
+    scale = SCALES[fold_case(found["scale"])] if found["scale"] else 1
     return scale * (10 if TOMANS.fullmatch(found["unit"]) else 1)
 
 

@@ -7,7 +7,8 @@ are alike.
 
 import re
 import unicodedata
-from functools import lru_cache, wraps
+from functools import cache, lru_cache, wraps
+from itertools import groupby
 
 from persian.digits import ARABIC, PERSIAN, to_latin
 
@@ -33,6 +34,9 @@ _REMOVED = re.compile(
     "[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\xad\u0640\u061c\u180e\u200b\u200e\u200f\u202a-\u202e\u2060-\u206f"
     "\ud800-\udfff\ufeff\ufff9-\ufffb\ufffe\uffff]"
 )
+# Python may sort the marks on one letter in quadratic time. Unicode's stream-safe format allows 30; no word needs more.
+MAX_MARKS = 30
+_MANY_SIGNS = re.compile(rf"[^\w\s](?<![^\w\s]{{2}})[^\w\s]{{{MAX_MARKS}}}")  # a quick first look
 _SHORT = 200  # signs
 _SPACES = re.compile("[ \t\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]+")
 _LOOSE_ZWNJ = re.compile(rf"(?<=\s){ZWNJ}+|{ZWNJ}+(?=\s)|\A{ZWNJ}+|{ZWNJ}+\Z|(?<={ZWNJ}){ZWNJ}+")
@@ -63,6 +67,23 @@ def replace_symbol_bullets(text: str) -> str:
     return _LIST_ITEM.sub(lambda item: item[1] + _LEADING_BULLETS[item[2]], text.translate(_BULLETS))
 
 
+@cache
+def _surplus_marks() -> re.Pattern[str]:
+    """Compiled on first use, because listing the marks takes a moment. None lies beyond the second plane."""
+    blocks = [list(signs) for is_mark, signs in groupby(map(chr, range(0x20000)), _is_mark) if is_mark]
+    mark = "[" + "".join(f"{block[0]}-{block[-1]}" for block in blocks) + "]"
+    return re.compile(f"({mark}(?<!{mark}{{2}}){mark}{{{MAX_MARKS - 1}}}){mark}++")
+
+
+def _is_mark(sign: str) -> bool:
+    """Some Tibetan vowels are no combining marks themselves, but consist of two."""
+    return bool(unicodedata.combining(unicodedata.normalize("NFD", sign)[0]))
+
+
+def _limit_marks(text: str) -> str:
+    return _surplus_marks().sub(r"\1", text) if _MANY_SIGNS.search(text) else text
+
+
 @remembered
 def normalise(text, *, one_line=False):
     """Text as we keep it: Persian letters, NFC, no controls, no direction marks, single spaces; ZWNJ stays.
@@ -75,9 +96,10 @@ def normalise(text, *, one_line=False):
     text = _REMOVED.sub("", _BREAKS.sub("\n", text))
     if not text.isascii():
         text = _SHAPES.sub(lambda shapes: unicodedata.normalize("NFKC", shapes[0]), text)
-        text = replace_symbol_bullets(text)
+        text = _limit_marks(replace_symbol_bullets(text))
         text = unicodedata.normalize("NFC", text).translate(_LETTERS)  # letters first, which may part from their marks
         text = unicodedata.normalize("NFC", text).replace("ی\u0654", "ئ")
+        text = _limit_marks(text)  # again, because normalising splits some characters
         if ZWNJ in text:
             text = _LOOSE_ZWNJ.sub("", text)
     if one_line:
@@ -89,7 +111,7 @@ def normalise(text, *, one_line=False):
 def plain(text):
     """One line in Latin digits, without what nobody sees: what every reader of a typed value looks at."""
     text = normalise(text or "", one_line=True)
-    return text if text.isascii() else to_latin(text).translate(_PLAIN).strip()
+    return text if text.isascii() else _SPACES.sub(" ", to_latin(text).translate(_PLAIN)).strip()
 
 
 def sort_key(text):

@@ -10,7 +10,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from persian.amounts import AND, NOT_RIALS, PRICE_END, read_rials, read_scaled
+from persian.amounts import AND, NOT_RIALS, PRICE_END, fold_case, read_rials, read_scaled
 from persian.numbers import number, rial
 from persian.text import plain, search_key
 from persian.wording import gettext as _
@@ -84,7 +84,7 @@ def names_new_currency(*texts: Any) -> bool:
 
 
 def scale_of(text: str) -> int:
-    return prod(SCALES[word.lower()] for word in SCALE.findall(text))
+    return prod(SCALES[fold_case(word)] for word in SCALE.findall(text))
 
 
 def currency_of(text: str) -> int:
