@@ -285,6 +285,9 @@ MFA_FORMS = {
     "reauthenticate": "accounts.views.sign_in.sign_in_forms.SecondFactorAgainForm",
     "activate_totp": "accounts.views.sign_in.sign_in_forms.ActivateAppForm",
     "add_webauthn": "accounts.views.sign_in.sign_in_forms.AddKeyForm",
+    "login_webauthn": "accounts.views.sign_in.sign_in_forms.KeySignInForm",
+    "authenticate_webauthn": "accounts.views.sign_in.sign_in_forms.KeySecondFactorForm",
+    "reauthenticate_webauthn": "accounts.views.sign_in.sign_in_forms.KeyAgainForm",
     "edit_webauthn": "accounts.views.sign_in.sign_in_forms.RenameKeyForm",
 }
 

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from accounts.domain import allauth_internals, waits, words
 from accounts.domain.verified_addresses import proved_addresses
+from accounts.forms.credential_field import CredentialField
 from accounts.forms.sign_in_fields import (
     AddressField,
     CodeField,
@@ -276,6 +277,7 @@ class ActivateAppForm(ActivateTOTPForm):
 class AddKeyForm(webauthn.AddWebAuthnForm):
     """A passkey by default: it opens the door alone, with its own PIN or fingerprint."""
 
+    credential = CredentialField()
     name = NormalisedCharField(label=_("Passkey name"), max_length=60, required=False)
     passwordless = forms.BooleanField(
         label=_("Sign in with this passkey alone"),
@@ -286,6 +288,18 @@ class AddKeyForm(webauthn.AddWebAuthnForm):
             "used after your password."
         ),
     )
+
+
+class KeySignInForm(webauthn.LoginWebAuthnForm):
+    credential = CredentialField()
+
+
+class KeySecondFactorForm(webauthn.AuthenticateWebAuthnForm):
+    credential = CredentialField()
+
+
+class KeyAgainForm(webauthn.ReauthenticateWebAuthnForm):
+    credential = CredentialField()
 
 
 class RenameKeyForm(webauthn.EditWebAuthnForm):
