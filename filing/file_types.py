@@ -2,14 +2,13 @@
 
 import io
 import re
-import struct
 import zipfile
-import zlib
 from pathlib import PurePath
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from core.containers import BAD_ZIP, BadOleError, list_ole, open_zip, read_small_part
 from persian.encodings import BYTE_ORDER_MARKS, decoded
 
 OPEN_XML = "application/vnd.openxmlformats-officedocument."
@@ -58,7 +57,6 @@ OLD_MACROS = {"Macros", "_VBA_PROJECT_CUR"}
 MAX_UNZIPPED_BYTES = 100 * 1024 * 1024
 MAX_ZIP_RATIO = 100
 MAX_ZIP_MEMBERS = 2000
-BAD_ARCHIVE = (zipfile.BadZipFile, zlib.error, ValueError, OSError, EOFError, RuntimeError, KeyError)
 
 
 def ending_of(content_type: str) -> str:
@@ -116,17 +114,17 @@ def pdf_type(content: bytes) -> str:
 def archive_type(content: bytes) -> str:
     """The type of a ZIP-based office file. Rejects ZIP bombs, macros and encryption."""
     try:
-        archive = zipfile.ZipFile(io.BytesIO(content))
+        archive = open_zip(io.BytesIO(content))
         members = archive.infolist()
         refuse_bomb(members, len(content))
         names = [member.filename for member in members]
         if any(map(MACROS.search, names)):
             raise macros()
         if "[Content_Types].xml" in names:
-            return open_xml_type(names, archive.read("[Content_Types].xml"))
+            return open_xml_type(names, read_small_part(archive, "[Content_Types].xml"))
         if "mimetype" in names and "META-INF/manifest.xml" in names:
             return open_document_type(archive)
-    except BAD_ARCHIVE as error:
+    except BAD_ZIP as error:
         raise damaged() from error
     if any(name.endswith(".iwa") for name in names):
         raise refusal(
@@ -155,9 +153,9 @@ def open_xml_type(names: list[str], said: bytes) -> str:
 
 
 def open_document_type(archive: zipfile.ZipFile) -> str:
-    if b"encryption-data" in archive.read("META-INF/manifest.xml"):
+    if b"encryption-data" in read_small_part(archive, "META-INF/manifest.xml"):
         raise locked()
-    said = archive.read("mimetype").decode("ascii", "replace").strip()
+    said = read_small_part(archive, "mimetype").decode("ascii", "replace").strip()
     if said.startswith(OPEN_DOCUMENT) and said in TYPES.values():
         return said
     raise not_accepted()
@@ -165,12 +163,9 @@ def open_document_type(archive: zipfile.ZipFile) -> str:
 
 def old_office_type(content: bytes) -> str:
     """The type of an Office 97-2003 file, from its top-level stream names."""
-    import olefile  # noqa: PLC0415  (needed for uploads only)
-
     try:
-        with olefile.OleFileIO(io.BytesIO(content)) as file:
-            names = {path[0] for path in file.listdir(storages=True)}
-    except (OSError, ValueError, IndexError, struct.error, RecursionError) as error:
+        names = list_ole(content)
+    except BadOleError as error:
         raise damaged() from error
     if "EncryptedPackage" in names:
         raise locked()

@@ -5,27 +5,20 @@ parts with its properties, each up to a limit. There is no XML or PDF parser tha
 """
 
 import re
-import struct
-import zipfile
-import zlib
 from dataclasses import dataclass, field
+
+from core.containers import BAD_ZIP, open_zip
 
 KEY = re.compile(rb"(?<![0-9])(1[345][0-9]{2})/edition/([1-9][0-9]{0,3})(?![0-9])")
 # The key of the document itself. Inside a text of JSON the quotation marks would stand behind a backslash.
 OWN_KEY = re.compile(rb'"key"\s{0,8}:\s{0,8}"(1[345][0-9]{2})/edition/([1-9][0-9]{0,3})"')
 HASH = re.compile(rb"(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])")
-METHODS = {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED}  # the only ones that spreadsheets use
 PIECE = 1024 * 1024
 OVERLAP = 128  # bytes of the piece before, so that a mark on the border is seen
 END = 256 * 1024  # bytes of each end of a PDF; its properties stand in one of them
 MOST_MARKS = 50
 PROPERTIES = ("docProps/core.xml", "docProps/custom.xml", "docProps/app.xml", "meta.xml")
 MOST_PROPERTIES = 64 * 1024
-MOST_MEMBERS = 2000
-MOST_DIRECTORY = 512 * 1024
-TAIL = struct.Struct("<4s4H2LH")  # the end of a zip's directory
-TAIL_SIGN, ZIP64_SIGN = b"PK\x05\x06", b"PK\x06\x07"
-LONGEST_COMMENT = 65535
 
 
 @dataclass
@@ -93,28 +86,11 @@ def look_in_pieces(file, marks):
 def look_in_properties(file, marks):
     """The properties of a spreadsheet, as bytes. What is no sound zip, or a monstrous one, has no marks."""
     try:
-        check_directory(file)
-        with zipfile.ZipFile(file) as archive:
-            if any(part.compress_type not in METHODS for part in archive.infolist()):
-                raise zipfile.BadZipFile("packed by a method of no spreadsheet")
+        with open_zip(file) as archive:
             names = set(archive.namelist())
             for name in PROPERTIES:
                 if name in names:
                     with archive.open(name) as part:
                         marks.look_in(part.read(MOST_PROPERTIES))
-    except (zipfile.BadZipFile, zlib.error, NotImplementedError, RuntimeError, ValueError, EOFError, OSError):
+    except BAD_ZIP:
         marks.is_broken = True
-
-
-def check_directory(file):
-    """Refuse a zip whose directory is too long to be read, before ``zipfile`` reads it whole."""
-    size = file.seek(0, 2)
-    file.seek(max(0, size - LONGEST_COMMENT - TAIL.size))
-    tail = file.read()
-    place = tail.rfind(TAIL_SIGN)
-    if place < 0 or len(tail) - place < TAIL.size:
-        raise zipfile.BadZipFile("no directory")
-    entries, length = TAIL.unpack_from(tail, place)[4:6]
-    if ZIP64_SIGN in tail[max(0, place - 20) : place] or entries > MOST_MEMBERS or length > MOST_DIRECTORY:
-        raise zipfile.BadZipFile("directory too long")
-    file.seek(0)
