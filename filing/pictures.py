@@ -4,6 +4,7 @@ Photos above ``MAX_PIXELS`` are scaled down during decoding, which bounds memory
 """
 
 import io
+import re
 import struct
 from contextlib import suppress
 
@@ -23,7 +24,11 @@ BYTES_PER_PIXEL = 10  # worst case for decoding a photo of MAX_PIXELS
 SMALLER = (1, 2, 4, 8)  # scale factors that JPEG decoders support
 SAMPLES = {0: 3, 1: 2, 2: 1.5}  # samples per pixel, by chroma subsampling
 FIRST_PASS = b"\xff\xda"
-BROKEN_MARKS = (SyntaxError, ValueError, TypeError, KeyError, OSError, OverflowError, struct.error)
+END_OF_IMAGE = b"\xff\xd9"
+MARKER = re.compile(rb"\xff[\xc0-\xcf\xd9-\xfe]")  # the end, and those that begin a segment
+MAX_SCANS = 32  # each is a pass over the whole picture; a progressive JPEG has 10, or 18 in CMYK
+MAX_SEGMENTS = 10_000  # metadata takes one for every 64 kB
+BROKEN_MARKS = (SyntaxError, ValueError, TypeError, LookupError, OSError, OverflowError, struct.error)
 
 Image.MAX_IMAGE_PIXELS = MAX_PHOTO_PIXELS  # Pillow's default would refuse the largest photos before they are scaled
 
@@ -59,6 +64,8 @@ def opened_png(content: bytes) -> Image.Image:
 
 def opened_photo(content: bytes) -> Image.Image:
     """Ready to be decoded, in the largest size that memory allows."""
+    if has_too_many_scans(content):
+        raise UnidentifiedImageError
     file = io.BytesIO(content)
     image = JpegImageFile(file)
     pixels = image.width * image.height
@@ -75,6 +82,25 @@ def opened_photo(content: bytes) -> Image.Image:
         "smaller, then upload it again."
     )
     raise refused(text, MAX_PIXELS)
+
+
+def has_too_many_scans(content: bytes) -> bool:
+    """Skips from segment to segment like the decoder, which sees neither a thumbnail nor a video after the picture."""
+    scans = 0
+    place = 0
+    for _segment in range(MAX_SEGMENTS):
+        marker = MARKER.search(content, place)
+        if marker is None:
+            return False
+        place = marker.end()
+        if marker[0] != END_OF_IMAGE:
+            place += int.from_bytes(content[place : place + 2])
+        elif scans:  # before the first scan it ends only a set of tables, and the decoder reads on
+            return False
+        scans += marker[0] == FIRST_PASS
+        if scans > MAX_SCANS:
+            return True
+    return True
 
 
 def bytes_held(image: JpegImageFile, head: bytes) -> float:

@@ -76,6 +76,8 @@ def scaled_down(content: bytes, longest_side: int) -> bytes:
     if max(image.size) <= longest_side:
         return content
     smaller = to_rgba(image) if image.format == "PNG" else image
+    if min(image.size) * longest_side < max(image.size):  # thumbnail() may round the short side down to nothing
+        smaller = smaller.resize((longest_side, 1) if image.width > image.height else (1, longest_side))
     smaller.thumbnail((longest_side, longest_side))
     out = io.BytesIO()
     smaller.save(out, image.format, quality=JPEG_QUALITY, optimize=True)
