@@ -11,7 +11,7 @@ from spreadsheets.reading.cells import Fault, Figure
 Position = tuple[int, int]  # row and column, counted from 0
 BUILT_IN = {9: "0%", 10: "0.00%"}  # formats that a file names by number only
 TOKEN = re.compile(
-    r'"(?P<quoted>[^"]*)"|\\(?P<escaped>.)|\[\$(?P<currency>[^\]-]*)[^\]]*\]|\[[^\]]*\]|[_*].|(?P<sign>.)'
+    r'"(?P<quoted>[^"]*+)"|\\(?P<escaped>.)|\[\$(?P<currency>[^\]-]*+)[^\]]*+\]|\[[^\]]*+\]|[_*].|(?P<sign>.)'
 )
 CONDITION = re.compile(r"\[[<>=]")
 DATE_CODES = re.compile(r"[ymdhs@]", re.IGNORECASE)
@@ -56,6 +56,8 @@ def number_format(code: str) -> NumberFormat | None:
     literal = ""
     for token in TOKEN.finditer(re.sub("general", "#", code, flags=re.IGNORECASE)):
         sign = token["sign"] or ""
+        if sign == "[":  # never closed, so no spreadsheet program applies this format
+            return None
         if sign == ";":
             break
         if sign.isascii() and sign not in ("", "$", " "):

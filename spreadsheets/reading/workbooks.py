@@ -124,7 +124,9 @@ class Book:
 
         if name not in self.days:
             book = load_workbook(io.BytesIO(self.content), read_only=True, data_only=True, keep_links=False)
-            cells = (cell for row in book[name].iter_rows() for cell in row if isinstance(cell.value, dt.datetime))
+            bottom, right = self.sheet(name).end or (0, 0)
+            rows = book[name].iter_rows(max_row=bottom + 1, max_col=right + 1)  # an empty cell may lie far beyond
+            cells = (cell for row in rows for cell in row if isinstance(cell.value, dt.datetime))
             self.days[name] = {(cell.row - 1, cell.column - 1): cell.value for cell in cells}
             book.close()
         return self.days[name]
