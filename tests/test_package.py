@@ -118,6 +118,16 @@ def test_the_rooms_are_on_the_path_of_the_command_alone(program, tmp_path):
     assert call(program, "version", folder=tmp_path).stdout == f"{version}\n"
 
 
+def test_installed_program_reads_a_workbook_in_a_child(program, tmp_path):
+    (tmp_path / "a.xlsx").write_bytes(WRITERS["xlsx"](Page([["Name", 5]])))
+    asked = "from pathlib import Path; from spreadsheets.reading.trial import read_in_child\n"
+    asked += "print(read_in_child(Path('a.xlsx').read_bytes(), max_size=99).rows)"
+
+    said = call(program, "shell", "-v0", "-c", asked, folder=tmp_path, DEBUG="1")
+
+    assert said.stdout == "[['Name', '5']]\n", said.stderr
+
+
 def test_the_installed_demo_opens_its_pages_and_makes_pdfs_after_an_interrupted_start(program, tmp_path):
     folder, port, log = tmp_path / FOLDER, free_port(), tmp_path / "log"
     folder.mkdir()

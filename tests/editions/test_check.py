@@ -167,7 +167,7 @@ def test_a_file_over_the_limit_is_refused(client, monkeypatch):
 
 
 def test_a_bomb_is_answered_without_being_unpacked(client, monkeypatch, searched):
-    monkeypatch.setattr(resaved, "said_in", lambda _content: pytest.fail("The bomb was parsed."))
+    monkeypatch.setattr(resaved, "read_in_child", lambda *_args, **_limits: pytest.fail("The bomb was parsed."))
 
     assert answer(sent(client, bomb(), "x.xlsx")) == ("altered", 1)  # its first bytes name that edition
     assert searched == [64 * 1024]

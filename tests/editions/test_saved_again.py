@@ -84,7 +84,6 @@ def test_a_file_much_larger_than_the_original_is_not_opened(client, monkeypatch)
     large = io.BytesIO(content)
     with zipfile.ZipFile(large, "a", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("xl/media/picture.bin", bytes(30_000_000))
-    monkeypatch.setattr(resaved, "said_in", lambda _content: pytest.fail("it was opened"))
-    monkeypatch.setattr(resaved, "refuse_hostile", lambda *_what: None)
+    monkeypatch.setattr(resaved, "read_in_child", lambda *_args, **_limits: pytest.fail("it was opened"))
 
     assert verdict(client, large.getvalue(), "a.xlsx") == "altered"

@@ -12,8 +12,10 @@ from pathlib import Path
 from urllib.parse import quote, urlencode
 
 from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test import Client
+from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 ROOT = Path(__file__).resolve().parents[2]
 START_WITHIN = 180
@@ -41,6 +43,7 @@ class LivePortal:
     """One gunicorn. It dies with ``stop()``, whole process group, and says what it printed when it would not start."""
 
     process = None
+    arguments = ("-m", "gunicorn", "-c", "gunicorn.conf.py")
 
     def __init__(self, folder, processes=4, app="", **environment):
         self.port, self.processes, self.log = free_port(), processes, folder / "gunicorn.log"
@@ -66,7 +69,7 @@ class LivePortal:
             }
             | self.environment
         )
-        command = [sys.executable, "-m", "gunicorn", "-c", "gunicorn.conf.py"]
+        command = [sys.executable, *self.arguments]
         with self.log.open("w") as log:
             self.process = subprocess.Popen(
                 command, cwd=ROOT, env=environment, stdout=log, stderr=log, start_new_session=True
@@ -118,6 +121,10 @@ class Session:
         body = urlencode(data, doseq=True)
         headers = {"Content-Type": "application/x-www-form-urlencoded", "X-CSRFToken": self.cookies["csrftoken"]}
         return self._send("POST", path, body, headers)
+
+    def upload(self, path, name, content):
+        body = encode_multipart(BOUNDARY, {"file": SimpleUploadedFile(name, content)})
+        return self._send("POST", path, body, {"Content-Type": MULTIPART_CONTENT})
 
     def _send(self, method, path, body=None, headers=None):
         line = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)

@@ -24,6 +24,7 @@ from editions.views.public.resaved import says_the_same
 from filing.uploads import safe_name
 from persian.digits import localised, to_latin
 from reports.domain.wording.words import Words
+from spreadsheets.reading.trial import BusyError
 
 GENUINE, RESAVED, ALTERED, UNKNOWN = "genuine", "resaved", "altered", "unknown"
 PIECE = 1024 * 1024
@@ -122,6 +123,7 @@ may = Throttle("editions", {"check": "300/10m/ip"}).may
 MOST_BYTES = 20 * 1024 * 1024  # a file of an edition has one or two million
 ENVELOPE = 16 * 1024  # of the form around the file
 TOO_LARGE = 413
+BUSY = 429
 
 
 @csrf_exempt  # it changes nothing and keeps nothing, so that a forged form gains nothing; and no body is read unasked
@@ -149,7 +151,16 @@ def answer(request, typed):
         return refused(request, too_large(), TOO_LARGE)
     if not upload.size:
         return refused(request, _("The file is empty. Choose the correct file and upload it again."), REFUSED)
-    return shown(request, check_file(upload, request.user), safe_name(upload.name))
+    return answer_file(request, upload)
+
+
+def answer_file(request, upload):
+    try:
+        return shown(request, check_file(upload, request.user), safe_name(upload.name))
+    except BusyError:
+        response = refused(request, _("The portal cannot check this file at the moment. Try again in a minute."), BUSY)
+        response.headers["Retry-After"] = "60"
+        return response
 
 
 def answer_typed(request, typed):
