@@ -77,7 +77,7 @@ class MeteredFile(io.BytesIO):
         content = super().read(size)
         self.allowance -= len(content)
         if self.allowance < 0:
-            raise BadOleError
+            raise BadOleError("read more than the file can need")
         return content
 
 

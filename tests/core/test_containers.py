@@ -85,9 +85,11 @@ def test_stream_may_exceed_the_directory_limit(monkeypatch):
     assert len(read_ole(old_office("Workbook", content=b"x" * 50_000), "Workbook")) == 50_000
 
 
-def test_circular_tables_are_refused():
-    with pytest.raises(BadOleError):
+def test_circular_tables_are_cut_short():
+    with pytest.raises(BadOleError) as caught:
         list_ole(circular_tables(1000))
+
+    assert str(caught.value.__cause__) == "read more than the file can need"
 
 
 def test_long_ole_directory_is_refused(monkeypatch):
