@@ -52,15 +52,17 @@ def repacked(content):
 
 def test_workbook_is_opened_once_and_elsewhere(client, files):
     content = repacked(files["xlsx"])
+    resaved.read_original.cache_clear()
 
     with (
         mock.patch.object(subprocess, "run", wraps=subprocess.run) as run,
         mock.patch.object(cell_texts, "Book", wraps=cell_texts.Book) as book,
     ):
-        assert verdict(client, content) == "resaved"
+        verdicts = [verdict(client, content), verdict(client, content)]
 
-    assert run.call_count == 1
-    assert book.call_count == 2  # our own, in both languages
+    assert verdicts == ["resaved", "resaved"]
+    assert run.call_count == 2
+    assert book.call_count == 2  # our own in both languages, for the first request
     assert mock.call(content) not in book.call_args_list
 
 

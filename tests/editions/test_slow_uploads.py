@@ -1,12 +1,17 @@
 """A real web server goes on answering while strangers send slow workbooks."""
 
+import time
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from itertools import islice
 
+import psutil
 import pytest
 
+from spreadsheets.reading.trial import CHILD
 from tests.editions import build_editions
 from tests.support.costly_files import slow_workbook
 from tests.support.live import LivePortal
+from tests.support.processes import is_alive
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 UPLOADS = 10
@@ -25,19 +30,25 @@ def portal(request, tmp_path, media):
     made.stop()
 
 
+def wait_for_trial(portal):
+    while True:
+        for child in psutil.Process(portal.process.pid).children(recursive=True):
+            if CHILD in (child.as_dict(["cmdline"])["cmdline"] or []):
+                return child
+        time.sleep(0.01)  # polling another process: there is nothing to wait on
+
+
 def test_health_is_answered_during_slow_uploads(portal):
-    content = slow_workbook()
+    upload = ("/en/progress/check/", "a.xlsx", slow_workbook())
 
     with ThreadPoolExecutor(UPLOADS) as pool:
-        uploads = [
-            pool.submit(portal.session().upload, "/en/progress/check/", "a.xlsx", content) for _ in range(UPLOADS)
-        ]
-        answers = (upload.result() for upload in as_completed(uploads))
-        turned_away = next(answer for answer in answers if answer.status == 429)
+        sent = [pool.submit(portal.session().upload, *upload) for _ in range(UPLOADS)]
+        trial = wait_for_trial(portal)
+        trial.suspend()  # it now lasts as long as a trial may
+        first_answers = [answer.result() for answer in islice(as_completed(sent), UPLOADS - 1)]
         health = portal.session().get("/healthz")
-        is_trial_running = not all(upload.done() for upload in uploads)
+        assert is_alive(trial.pid)
+        trial.kill()
 
     assert health.status == 200
-    assert is_trial_running
-    assert "Try again in a minute." in turned_away.text
-    assert {upload.result().status for upload in uploads} <= {200, 429}
+    assert [answer.status for answer in first_answers] == [429] * (UPLOADS - 1)

@@ -8,6 +8,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from decimal import Decimal, DecimalException
+from functools import lru_cache
 
 from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
@@ -49,12 +50,17 @@ def read_lists(edition: YearEdition) -> list[bytes]:
 
 def is_same_list(content: bytes, originals: list[bytes]) -> bool:
     """The web process opens only our own workbooks."""
-    ours = [texts for original in originals if fits(content, original) and (texts := read_cell_texts(original))]
+    ours = [texts for original in originals if fits(content, original) and (texts := read_original(original))]
     if not ours:
         return False
     read = read_in_child if content.startswith(BOOKS) else read_cell_texts
     theirs = read(content, max_size=TEXT_ROOM * max(texts.size for texts in ours))
     return theirs is not None and said_in(theirs) in map(said_in, ours)
+
+
+@lru_cache(maxsize=4)  # one report's, so that a request that is turned away has cost little
+def read_original(content: bytes) -> CellTexts | None:
+    return read_cell_texts(content)
 
 
 def fits(content: bytes, original: bytes) -> bool:
