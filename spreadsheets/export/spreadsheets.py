@@ -3,8 +3,6 @@
 import csv
 from io import StringIO
 
-from django.http import HttpResponse
-
 FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 ESCAPED = (*FORMULA_STARTS, "'")
 BYTE_ORDER_MARK = "\ufeff"  # without it the usual spreadsheet reads Persian as something else
@@ -21,6 +19,8 @@ def csv_text(head, rows):
 
 def csv_response(name, head, rows):
     """The same as a file to keep."""
+    from django.http import HttpResponse  # noqa: PLC0415  (would double the start of the process that reads workbooks)
+
     response = HttpResponse(csv_text(head, rows), content_type="text/csv; charset=utf-8")
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.csv"'
     return response

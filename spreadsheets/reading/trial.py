@@ -8,10 +8,12 @@ import logging
 import math
 import subprocess
 import sys
+import threading
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
+from subprocess import PIPE
 
 from django.conf import settings
 from django.core.files import locks
@@ -23,7 +25,8 @@ from spreadsheets.reading.limits import refuse_hostile
 HAS_LIMITS = sys.platform == "linux"  # elsewhere only MAX_SECONDS ends the child
 MAX_CPU_SECONDS = 2  # after the child has started, rounded up
 MAX_MEMORY = 300 * 1024 * 1024
-MAX_SECONDS = 6
+MAX_SECONDS = 5
+MAX_START_SECONDS = 20
 LOCK = ".workbook-trial"  # in the uploads folder, which every web process can write
 # The child takes over our path, because an installed package puts its folder there only when it runs.
 CHILD = f"import sys; sys.path[:] = sys.argv[2:]; from {__name__} import main; main()"
@@ -37,23 +40,37 @@ class BusyError(Exception):
 
 def read_in_child(content: bytes, *, max_size: int) -> CellTexts | None:
     """None if the workbook is damaged, larger than ``max_size`` or too costly to open. Raises BusyError."""
-    command = [sys.executable, "-c", CHILD, str(max_size), *sys.path]
     try:
-        with only_trial():
-            child = subprocess.run(command, input=content, capture_output=True, timeout=MAX_SECONDS, check=False)  # noqa: S603  (our code)
+        with only_trial(), started_child(max_size) as child:
+            output, _errors = child.communicate(content, timeout=MAX_SECONDS)
     except subprocess.TimeoutExpired as error:
-        # A child that is within its CPU limit has been kept waiting by a loaded machine.
-        if HAS_LIMITS or not (error.stdout or b"").startswith(READY):
+        if HAS_LIMITS:  # it is within its CPU limit, so a loaded machine has kept it waiting
             raise BusyError from error
         return None
     except OSError as error:
         logger.exception("the process that reads workbooks could not be started")
         raise BusyError from error
-    if not child.stdout.startswith(READY):
-        logger.error("the process that reads workbooks did not start: %s", child.stderr[-300:].decode(errors="replace"))
-        raise BusyError
-    answer = json.loads(child.stdout.removeprefix(READY)) if child.returncode == 0 else None
+    answer = json.loads(output) if child.returncode == 0 else None
     return CellTexts(*answer) if answer else None
+
+
+@contextmanager
+def started_child(max_size: int) -> Iterator[subprocess.Popen[bytes]]:
+    """A child that waits for the file. Its start, which takes seconds on some Windows computers, is timed apart."""
+    command = [sys.executable, "-c", CHILD, str(max_size), *sys.path]
+    with subprocess.Popen(command, stdin=PIPE, stdout=PIPE, stderr=PIPE) as child:  # noqa: S603  (our code)
+        deadline = threading.Timer(MAX_START_SECONDS, child.kill)
+        deadline.start()
+        try:
+            if not child.stdout or child.stdout.readline() != READY:
+                errors = child.communicate()[1][-300:].decode(errors="replace")
+                logger.error("the process that reads workbooks did not start: %s", errors)
+                raise BusyError
+            deadline.cancel()
+            yield child
+        finally:
+            deadline.cancel()
+            child.kill()
 
 
 @contextmanager
@@ -81,13 +98,13 @@ def limit_resources() -> None:
 
 def main() -> None:
     settings.configure(USE_I18N=False)
-    content = sys.stdin.buffer.read()
     import python_calamine  # noqa: F401, PLC0415  (a broken installation is not the file's fault)
 
     if HAS_LIMITS:
         limit_resources()
     sys.stdout.buffer.write(READY)
     sys.stdout.buffer.flush()
+    content = sys.stdin.buffer.read()
     refuse_hostile(content, "a.xlsx")
     texts = read_cell_texts(content, max_size=int(sys.argv[1]))
     sys.stdout.buffer.write(json.dumps(texts).encode())

@@ -55,13 +55,13 @@ def test_workbook_is_opened_once_and_elsewhere(client, files):
     resaved.read_original.cache_clear()
 
     with (
-        mock.patch.object(subprocess, "run", wraps=subprocess.run) as run,
+        mock.patch.object(subprocess, "Popen", wraps=subprocess.Popen) as start,
         mock.patch.object(cell_texts, "Book", wraps=cell_texts.Book) as book,
     ):
         verdicts = [verdict(client, content), verdict(client, content)]
 
     assert verdicts == ["resaved", "resaved"]
-    assert run.call_count == 2
+    assert start.call_count == 2
     assert book.call_count == 2  # our own in both languages, for the first request
     assert mock.call(content) not in book.call_args_list
 

@@ -12,7 +12,6 @@ from tests.support.costly_files import far_cell, number_rows, repeated_text, slo
 
 AMPLE = 10**12
 SMALL = workbook(number_rows(2))
-on_linux = pytest.mark.skipif(sys.platform != "linux", reason="Only Linux limits the child.")
 
 
 @pytest.mark.parametrize("ending", WRITERS)
@@ -39,25 +38,21 @@ def test_child_applies_the_size_guard():
     assert read_in_child(workbook(number_rows(1), parts={"xl/vbaProject.bin": ""}), max_size=AMPLE) is None
 
 
-@on_linux
-def test_memory_is_limited():
+def test_memory_is_limited_on_linux():
     assert read_in_child(repeated_text(10_000, 1), max_size=AMPLE)
     assert read_in_child(repeated_text(20_000, 16_000), max_size=AMPLE) is None
 
 
-@on_linux
 @pytest.mark.long
-def test_processor_time_is_limited(monkeypatch):
+def test_processor_time_is_limited_on_linux(monkeypatch):
     monkeypatch.setattr(trial, "MAX_SECONDS", 60)
 
     assert read_in_child(slow_workbook(), max_size=AMPLE) is None
 
 
-@pytest.mark.long
 def test_without_limits_the_clock_decides(monkeypatch):
     monkeypatch.setattr(trial, "HAS_LIMITS", False)
-    monkeypatch.setattr(trial, "MAX_SECONDS", 1.9)  # before the child's own limit
-    monkeypatch.setattr(trial, "READY", b"")  # however slowly it starts
+    monkeypatch.setattr(trial, "MAX_SECONDS", 0.1)
 
     assert read_in_child(slow_workbook(), max_size=AMPLE) is None
 
@@ -65,15 +60,15 @@ def test_without_limits_the_clock_decides(monkeypatch):
 def test_loaded_machine_is_no_verdict(monkeypatch):
     monkeypatch.setattr(trial, "HAS_LIMITS", True)
     monkeypatch.setattr(trial, "MAX_SECONDS", 0)
-    monkeypatch.setattr(trial, "READY", b"")
 
     with pytest.raises(BusyError):
-        read_in_child(SMALL, max_size=AMPLE)
+        read_in_child(slow_workbook(), max_size=AMPLE)
 
 
+@pytest.mark.timeout(60)
 def test_slow_start_is_no_verdict(monkeypatch):
-    monkeypatch.setattr(trial, "HAS_LIMITS", False)
-    monkeypatch.setattr(trial, "MAX_SECONDS", 0)
+    monkeypatch.setattr(trial, "CHILD", "import time; time.sleep(600)")
+    monkeypatch.setattr(trial, "MAX_START_SECONDS", 0)
 
     with pytest.raises(BusyError):
         read_in_child(SMALL, max_size=AMPLE)

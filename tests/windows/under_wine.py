@@ -332,7 +332,7 @@ def test_smoke():
     commands = [
         r'cd /d "%USERPROFILE%\Downloads\cluster-portal"',
         r"pip install -r deploy\smoke_requirements.txt",
-        "python manage.py test tests/journeys tests/spreadsheets/test_trial.py",
+        'python manage.py test tests/journeys tests/spreadsheets/test_trial.py -k "not on_linux"',
     ]
     (SOURCE / "ideas" / "migrations" / "0999_next.py").unlink()
 
