@@ -75,7 +75,9 @@ def opened_photo(content: bytes) -> Image.Image:
     for times in SMALLER:
         decoded = pixels / times**2
         if decoded <= MAX_PIXELS and held + 4 * decoded <= BYTES_PER_PIXEL * MAX_PIXELS:
-            image.draft(None, (image.width // times, image.height // times))
+            is_scalable = image.draft(None, (image.width // times, image.height // times)) is not None
+            if times > 1 and not is_scalable:  # a lossless JPEG is decoded whole
+                raise too_many_pixels()
             return image
     text = _(
         "The photo is a progressive JPEG larger than %(limit)s megapixels. Save it as a standard JPEG or make it "

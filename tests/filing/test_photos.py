@@ -56,6 +56,15 @@ def test_larger_photo_is_told_its_limit(side):
     assert caught.value.params == {"limit": "۲۰۰"}
 
 
+def test_large_lossless_photo_is_refused():
+    lossless = claiming(8000, 8000).replace(b"\xff\xc0", b"\xff\xc3")
+
+    with pytest.raises(ValidationError) as caught:
+        pictures.reencoded(lossless, pictures.JPEG)
+
+    assert caught.value.code == "too_many_pixels"
+
+
 def test_png_keeps_its_lower_limit():
     out = io.BytesIO()
     Image.new("1", (8000, 5001)).save(out, "PNG")
