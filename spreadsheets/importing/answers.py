@@ -7,12 +7,11 @@ from django.http import QueryDict
 
 from spreadsheets.importing.matching import take_matches
 from spreadsheets.importing.spec import Answers
-from spreadsheets.reading.columns import Column
+from spreadsheets.reading.columns import UNANSWERED, Column
 from spreadsheets.reading.sheets import Kind
 
 VALUE = "value-"
 OTHER = "other-"
-UNANSWERED = "?"  # the option that is selected at first; '' leaves a word out
 LEAVE_OUT_REST = "leave-out-rest"
 
 

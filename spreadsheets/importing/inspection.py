@@ -12,12 +12,22 @@ from persian.digits import localised
 from persian.text import normalise, plain, search_key
 from persian.typed_days import MONTHS
 from spreadsheets.importing.asked_column import place_asked_column
+from spreadsheets.importing.doubts import Doubts, ask_about_columns
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.money import factors_in
 from spreadsheets.importing.parts import ALL, may_be_parts, place_parts, split
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
-from spreadsheets.reading.columns import FIRST, LETTERED, PASSED, Columns, column_letter, head_key, question_key
+from spreadsheets.reading.columns import (
+    FIRST,
+    LETTERED,
+    PASSED,
+    Columns,
+    column_letter,
+    head_key,
+    match_keys,
+    question_key,
+)
 from spreadsheets.reading.extra_rows import LONGEST_TITLE, is_nothing
 from spreadsheets.reading.sheets import SKIP, Grouping, Kind, Sheet
 from spreadsheets.reading.skipped_rows import without_skipped
@@ -35,10 +45,13 @@ LONGEST_QUOTED = 200
 DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|table|برگه?|کاربرگ|ورق|شیت|جدول) ?\d*|(?:سال )?1[34]\d\d")
 
 
-def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked: Checked) -> list[Sheet]:
+def survey(
+    sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked: Checked, doubts: Doubts | None = None
+) -> list[Sheet]:
     """Place the columns, and return the sheets with only their rows to import. The rest goes into ``checked``.
 
     A sheet keeps its name only where the file has several, so that messages about a single one do not repeat it.
+    ``doubts``: as in ``Importer``.
     """
     by_name = {kind.name: kind for kind in kinds}
     taken: list[Sheet] = []
@@ -52,6 +65,7 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         columns = kind.matcher(answers.heads.get(kind.name))
         remaining = without_skipped(table)
         table.place(columns, kind.arranged(table.heads, columns, answers.values, remaining.empty_columns, remaining))
+        table.open_columns = {}
         if sheet.is_doubtful and not is_included(sheet, answers, checked):
             continue
         if kind.asked and not place_asked_column(sheet, kind.asked, answers, checked, may_skip=len(sheets) > 1):
@@ -62,6 +76,8 @@ def survey(sheets: list[Sheet], kinds: Sequence[Kind], answers: Answers, checked
         if table.to_skip:
             checked.skipped.add(_("Listed under “Rows to skip”."), copy.name, *table.to_skip)
             copy.table = without_skipped(copy.table)
+        if doubts:
+            ask_about_columns(copy.table, doubts(copy.table), kinds, answers, checked)
         account_for_columns(copy, checked)
         leave_out_hidden(copy, answers, checked)
         if kind.grouping:
@@ -91,7 +107,7 @@ def is_included(sheet: Sheet, answers: Answers, checked: Checked) -> bool:
 def ask_about_rivals(table: Table, checked: Checked) -> None:
     for key, (field, places) in table.placement.rivals.items():
         title = _("Several columns could be “%(field)s”. Which is the right one?") % {
-            "field": table.columns.title(field)
+            "field": table.columns.columns[field].shown_title
         }
         labels = [f"{table.heads[at]}: {_(', ').join(table.samples(at))}" for at in places]
         choices = [(str(index), label) for index, label in enumerate(labels)]
@@ -117,12 +133,11 @@ def account_for_columns(sheet: Sheet, checked: Checked) -> None:
     for head in table.doubled:
         checked.refuse(sheet.name, table.head_row, head, [_("This column appears twice.")])
     ask_about_rivals(table, checked)
-    unmatched = [
-        head for at, head in enumerate(table.heads) if table.names[at] is None and at not in placement.outranked
-    ]
+    named_elsewhere = {*placement.outranked, *table.open_columns}
+    unmatched = [head for at, head in enumerate(table.heads) if table.names[at] is None and at not in named_elsewhere]
     name_unmatched_columns(unmatched, sheet, checked)
     for place, (head, name) in enumerate(zip(table.heads, table.names, strict=True)):
-        if place in placement.outranked:
+        if place in placement.outranked and place not in table.open_columns:
             text = _("Column “%(head)s”: “%(other)s” is used instead.")
             checked.skipped.add(text % {"head": head, "other": table.heads[placement.outranked[place]]}, sheet.name)
         elif name == PASSED and head:
@@ -307,6 +322,7 @@ def shown_heads(sheets: list[Sheet]) -> list[dict[str, Any]]:
         }
         for sheet in sheets
     ]
+    mark_repeated_questions(sheets, shown)
     spare = [(name, top) for sheet in sheets for name, top in sheet.spare.items() if top]
     shown += [{"title": name, "top": top, "head_row": SKIP, "heads": []} for name, top in spare]
     for number, one in enumerate(shown):
@@ -314,3 +330,14 @@ def shown_heads(sheets: list[Sheet]) -> list[dict[str, Any]]:
         name = one["title"] if len(shown) > 1 else ""
         one.update(number=number, name=name, letters=letters, selected=one["head_row"])
     return shown
+
+
+def mark_repeated_questions(sheets: list[Sheet], shown: list[dict[str, Any]]) -> None:
+    """A match holds for all sheets of a kind, so a heading that they share is asked about on the first."""
+    asked = set()
+    for sheet, one in zip(sheets, shown, strict=True):
+        keys = match_keys(sheet.table.heads)
+        for head in (head for head in one["heads"] if "fitting" in head):
+            question = sheet.kind, keys[head["place"]]
+            head["is_repeat"] = question in asked
+            asked.add(question)

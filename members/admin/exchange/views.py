@@ -67,7 +67,9 @@ def begin(request, upload):
     """The file's import; on the second post of one page the first one's."""
     claimed = claim("import", request.POST.get("key", ""), user=request.user)
     newest = ImportJob.objects.filter(by=request.user, at__gte=claimed.row.claimed_at).order_by("at").first()
-    return newest if newest and not claimed.is_first else begin_import(upload=upload, by=request.user)
+    if newest and not claimed.is_first:
+        return newest
+    return begin_import(upload=upload, by=request.user, asks_columns=True)
 
 
 @for_who_may("members.import_firm")
