@@ -88,11 +88,16 @@ class ProgressEntryQuerySet(RecordedQuerySet):
         newest = Verification.objects.filter(entry=OuterRef("pk")).order_by("-pk")
         return self.annotate(figure=Coalesce(Subquery(newest.values("percent")[:1]), F("percent")))
 
+    def until_stop(self):
+        """Without the rows for days after their plan's stop, which no longer count once a late stop is entered."""
+        is_going_on = Q(activity__plan__stopped_on=None)
+        return self.filter(is_going_on | Q(as_of__lte=models.F("activity__plan__stopped_on")))
+
     def neighbours(self, *, activity, as_of):
         """The nearest rows of the activity on both sides of the day: (same day or before, after). Two queries."""
         rows = self.filter(activity=activity)
         before = rows.filter(as_of__lte=as_of).order_by("-as_of", "-pk").first()
-        after = rows.filter(as_of__gt=as_of).order_by("as_of", "pk").first()
+        after = rows.until_stop().filter(as_of__gt=as_of).order_by("as_of", "pk").first()
         return before, after
 
     def visible_to(self, user):

@@ -205,3 +205,16 @@ def test_stop_is_refused_beforehand(plan, office, supervisor):
 def test_draft_cannot_be_stopped(plan, office):
     [draft] = drafts(plan.year, 0)
     assert "so this cannot be proposed" in office.get(url(draft, "paper_stop")).text
+
+
+def test_advice_to_revoke_is_only_for_a_mistyped_approval(plan, office):
+    confirm(office, review_from_paper(office, plan, **DEADLINE), **minutes())
+    review = edit(office, plan, activities__0__finish="1403/10/30")
+    advice = text_of(review, ".quiet")
+    assert "Only if the plan’s first approval was mistyped from the paper: Decision" in advice
+    assert "Revoke that decision first" in advice
+
+
+def test_adding_a_plan_warns_of_its_public_date(plan, office):
+    (late,) = drafts(plan.year, 20)
+    assert "If the council added it later in the year" in office.get(url(late, "paper_plan")).text

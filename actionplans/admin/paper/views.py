@@ -184,15 +184,20 @@ def add_or_strike(request: HttpRequest, pk: int) -> HttpResponse:
     if plan.is_draft:
         title = _("Add a forgotten plan")
         effect = _("The plan is approved with its budget and a weight of %(weight)s.") % {"weight": share(plan.weight)}
+        caution = _(
+            "The public will read that it was approved on the paper’s date. If the council added it later in the year, "
+            "do not add it here: enter that meeting with its real date, after all paper amendments."
+        )
+        effects = [effect, caution]
     else:
         title = _("Strike out a surplus plan")
-        effect = _("The plan becomes a draft again, and the year’s public page names it as struck out.")
+        effects = [_("The plan becomes a draft again, and the year’s public page names it as struck out.")]
     return confirm_step(
         request,
         model=ActionPlan,
         title=title,
         subject=plan,
-        consequences=[effect, *effects_of(year), _("Check the weights of the other plans below against the paper.")],
+        consequences=[*effects, *effects_of(year), _("Check the weights of the other plans below against the paper.")],
         check=check,
         form_class=partial(PlanCorrectionForm, plan=plan, user=user),
         perform=perform,
