@@ -38,9 +38,9 @@ class Institutions:
         exact = [(key, name) for key, one in self.by_key.items() for name in all_names(one) if name in text]
         return names_of(exact, tuple) | self.words
 
-    def one(self, line: Line, name: str, **asked: Any) -> Institution | None:
+    def one(self, line: Line, name: str, *, add_link: AddLink = ADD_INSTITUTION, **asked: Any) -> Institution | None:
         words = self.words_for(line.quiet().text(name))
-        return self.by_key.get(line.choice(name, words, self.choices, add_link=ADD_INSTITUTION, **asked))
+        return self.by_key.get(line.choice(name, words, self.choices, add_link=add_link, **asked))
 
     def several(self, line: Line, name: str) -> list[Institution]:
         words = self.words_for(line.quiet().text(name))

@@ -116,3 +116,10 @@ def test_members_mark_the_public_fields(desk):
     assert "can appear in the public directory" in wizard.text()
     assert "Telephone for customers (can become public)" in options
     assert "Mobile or contact phone" in options
+
+
+def test_shares_heading_is_no_name_for_an_institution(desk):
+    wizard = Wizard(desk, "plans", [["Plan", "Activity", "Firms’ share (rials)"], ["Fair", "Stand", 500_000]])
+    wizard.press("answer", {"column-0-2": "funder_share"})
+
+    assert wizard.document.xpath("//main//a[@target='_blank']/@href") == ["/en/admin/council/institution/add/"]
