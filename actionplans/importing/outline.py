@@ -10,7 +10,7 @@ from persian.text import plain
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import Fault, cell_text
-from spreadsheets.reading.columns import NUMBERING, head_key, question_key
+from spreadsheets.reading.columns import NUMBERING, PASSED, head_key, question_key
 from spreadsheets.reading.sheets import Sheet
 from spreadsheets.reading.table import Table
 
@@ -56,7 +56,7 @@ def _stated_outline(sheet: Sheet, checked: Checked, answers: Answers) -> Outline
         return Outline()
     heads = list(map(head_key, table.heads))
     for place, head in enumerate(heads):
-        if NUMBER_HEADING.fullmatch(head) or table.names[place] == "activity_number":
+        if NUMBER_HEADING.fullmatch(head) or table.names[place] == "activity_number" or is_numbering(table, place):
             numbers = _numbers(table, place, NUMBER)
             if any(len(number) > 1 for number in numbers.values()):
                 return _by_numbers(numbers, has_plans="plan_title" not in table.names)
@@ -72,6 +72,14 @@ def _stated_outline(sheet: Sheet, checked: Checked, answers: Answers) -> Outline
     if _is_outline(list(levels.values())) and _has_group_summaries(sheet, checked, answers):
         return _by_levels(levels, has_plans=has_plans)
     return Outline()
+
+
+def is_numbering(table: Table, place: int) -> bool:
+    """Whether the first column has no field and runs 1, 1-1 and so on, under whatever heading."""
+    if place != table.first_place or table.names[place] not in (None, PASSED):
+        return False
+    numbers = list(_numbers(table, place, NUMBER).values())
+    return numbers[:2] == [(1,), (1, 1)] and len(numbers) == len(table.column(place))
 
 
 def _numbers(table: Table, place: int, form: re.Pattern[str]) -> Numbers:

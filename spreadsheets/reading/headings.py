@@ -1,5 +1,6 @@
 """Finds the headings of a list, which may follow titles and take several rows."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import islice, takewhile, zip_longest
@@ -17,6 +18,7 @@ LONGEST = 80
 MOST_ROWS = 3
 NO_BRACKETS = str.maketrans("", "", "()")
 TopRows = list[tuple[int, list[str]]]
+LABELLED = re.compile(r"\A[^:(]+: ?[^\s:]")  # a label with its value
 
 
 @dataclass(frozen=True)
@@ -32,14 +34,16 @@ class Headings:
 def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, int]]:
     """Index and score of the heading row: the first with most known columns, or else the first that is mostly filled.
 
-    Records also name months, so those do not count. One known word does not outweigh a full row of words above it.
+    Records also name months, so those do not count, and nor does «واحد پول: ریال».
+    One known word does not outweigh a full row of words above it.
     """
     months = {name for name, column in columns.columns.items() if column.is_month}
     scores = []
     labels = []
     for row in islice(rows, SEARCHED):
         texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell)]
-        known = {columns.named(text) for text in texts if len(text) < 200} - {None} - months
+        known = {columns.named(text) for text in texts if len(text) < 200 and not LABELLED.search(text)}
+        known -= {None, *months}
         words = [text for text in texts if LETTER.search(text) and ":" not in text]
         scores.append((len(known), len(texts) + sum(map(is_lost, row[:MAX_COLUMNS]))))
         labels.append(len(words))

@@ -123,3 +123,10 @@ def test_shares_heading_is_no_name_for_an_institution(desk):
     wizard.press("answer", {"column-0-2": "funder_share"})
 
     assert wizard.document.xpath("//main//a[@target='_blank']/@href") == ["/en/admin/council/institution/add/"]
+
+
+def test_question_for_a_title_unfolds_the_columns(desk):
+    wizard = Wizard(desk, "plans", [["محور", "فعالیت"], ["جذب گردشگر", "هفته سفال"]])
+
+    assert "value-one_plan" in wizard.form("answer").fields
+    assert unfolded(wizard) == ["settled-columns"]

@@ -22,6 +22,7 @@ def test_numbers_and_levels_show_summaries(desk, case):
         ("ردیف", "1 1-1 1-1-1 1-1-2 1-2 2 2-1"),
         ("ردیف", "۱ ۲-۱ ۱-۲-۱ ۲-۲-۱ ۳-۱ ۲ ۱-۲"),
         ("WBS", "1.0 1.1 1.1.1 1.1.2 1.10 2.0 2.1"),
+        ("بند", "1 1-1 1-1-1 1-1-2 1-2 2 2-1"),
         ("Outline Level", "1 2 3 3 2 1 2"),
     ):
         with case(marks=marks):
