@@ -76,7 +76,7 @@ def _stated_outline(sheet: Sheet, checked: Checked, answers: Answers) -> Outline
 
 def is_numbering(table: Table, place: int) -> bool:
     """Whether the first column has no field and runs 1, 1-1 and so on, under whatever heading."""
-    if place != table.first_place or table.names[place] not in (None, PASSED):
+    if place > table.first_place or table.names[place] not in (None, PASSED):
         return False
     numbers = list(_numbers(table, place, NUMBER).values())
     return numbers[:2] == [(1,), (1, 1)] and len(numbers) == len(table.column(place))

@@ -5,12 +5,13 @@ from collections import Counter
 from django.db.models import Count
 from django.utils.translation import gettext as _
 
-from actionplans.importing.budgets import KEEPS_OTHER_LINES, count_once, drop_indicator_repeats
+from actionplans.importing.budgets import KEEPS_OTHER_LINES, count_once, drop_indicator_repeats, locate
 from actionplans.importing.plans import ReadPlan
 from actionplans.models import ActionPlan, Funding
 from actionplans.services.drafts import pledge_key
 from council.importing.institutions import ADD_INSTITUTION, Institutions
 from persian.numbers import rial
+from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.columns import question_key
 
@@ -39,11 +40,13 @@ def settle_rests(plans: list[ReadPlan], institutions: Institutions, checked: Che
 
 def compare_totals(plan: ReadPlan) -> int:
     """Return what the plan's total has beyond its shares, and warn of one that is lower."""
+    if not plan.totals:
+        return 0
     total = find_total(plan)
     parts = [*dict(plan.fundings).values(), *count_once(plan, dict(plan.skipped_fundings)).values()]
     shares = sum(funding.pledged for funding in parts)
     is_rounding = abs(total - shares) <= len(parts)  # a rial for each share
-    if not total or is_rounding:
+    if is_rounding:
         return 0
     if total < shares:
         text = _("The plan’s total is %(total)s, but its shares add up to %(sum)s. Only the shares are imported.")
@@ -52,12 +55,21 @@ def compare_totals(plan: ReadPlan) -> int:
 
 
 def find_total(plan: ReadPlan) -> int:
-    """The plan's own rows and its activities may each state the total, on each kind of sheet. The greatest counts."""
-    counted = drop_indicator_repeats({row.line: Funding(pledged=amount) for row, amount in plan.totals})
+    """The plan's own rows and its activities may each state the total, on each kind of sheet. The greatest counts.
+
+    So does the greater of a summary row's amount and the sum of its steps.
+    """
+    unrepeated = drop_indicator_repeats({line: Funding(pledged=amount) for line, amount in plan.totals.items()})
+    with_shares = {locate(line) for line, _funding in plan.fundings}
+    branches: dict[Line, int] = {}
+    for row in reversed([money.row for money in plan.money]):
+        is_counted = row.line in unrepeated or locate(row.line) in with_shares
+        own = plan.totals.get(row.line, 0) if is_counted else 0
+        branches[row.line] = max(own, sum(branches.pop(step, 0) for step in row.steps))
     totals: Counter[tuple[str, bool]] = Counter()
-    for row, amount in plan.totals:
-        if row.line in counted:
-            totals[row.line.sheet.kind, row.is_plan] += amount
+    for row in (money.row for money in plan.money):
+        is_own_row = row.is_plan and not row.steps
+        totals[row.line.sheet.kind, is_own_row] += branches.get(row.line, 0)
     return max(totals.values(), default=0)
 
 

@@ -142,13 +142,19 @@ class Amounts:
         self.name = name
         self.columns = {id(one): AmountColumn(one, name, checked, answers) for one in sheets if name in one.table.names}
 
-    def read(self, line: Line, *, unit_column: str = MONEY_UNIT.name) -> int | None:
-        """Whole rials; None for an empty cell, a refused one, or while the unit is being asked."""
+    def read(self, line: Line, *, unit_column: str = MONEY_UNIT.name, is_subtotal: bool = False) -> int | None:
+        """Whole rials; None for an empty cell, a refused one, or while the unit is being asked.
+
+        A subtotal is left out of the sum that the file's total is compared with.
+        """
         column = self.columns.get(id(line.sheet))
         if column is None or not line.has(self.name):
             return None
         unit = line.text(unit_column) if line.has(unit_column) else ""
-        return line.read(self.name, lambda cell: column.rials(line, cell, unit))
+        amount: int | None = line.read(self.name, lambda cell: column.rials(line, cell, unit))
+        if is_subtotal:
+            column.amounts.pop(line.row, None)
+        return amount
 
     def finish(self) -> None:
         for column in self.columns.values():

@@ -47,6 +47,7 @@ def import_review(request: HttpRequest, pk: int) -> HttpResponse:
         title=_("Review imported progress"),
         batch=batch,
         items=sorted(items, key=lambda item: (item.plan.number, item.row.activity.number)),
+        as_of=max((item.row.as_of for item in items), default=None),
         ticked=ticked,
         replaced=replaced,
         is_own=batch.by_id == request.user.pk,
