@@ -10,6 +10,7 @@ from actionplans.importing.plans import ReadPlan
 from actionplans.models import ActionPlan, Funding
 from actionplans.services.drafts import pledge_key
 from council.importing.institutions import ADD_INSTITUTION, Institutions
+from persian.direction import isolate
 from persian.numbers import rial
 from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Answers, Checked, Missing
@@ -29,7 +30,7 @@ def settle_rests(plans: list[ReadPlan], institutions: Institutions, checked: Che
     if rests and payer is None and answer != SKIP_REST:
         title = _("Some totals are greater than their shares. Who pays the rest?")
         choices = (*institutions.choices, (SKIP_REST, _("no one yet: skip the amounts")))
-        hint = "\n".join(f"{plan.title}: {rial(rest)}" for plan, rest in rests)
+        hint = "\n".join(f"{isolate(plan.title)}: {rial(rest)}" for plan, rest in rests)
         checked.ask(Missing(REST, title, choices, hint, add_link=ADD_INSTITUTION))
     for plan, rest in rests:
         if payer:
@@ -128,4 +129,4 @@ def decide_other_lines(plan: ReadPlan, others: list[Funding], *, total: int) -> 
 
 
 def describe_line(funding: Funding) -> str:
-    return _(", ").join(filter(None, [str(funding.institution), rial(funding.pledged), funding.subject]))
+    return _(", ").join(filter(None, [isolate(funding.institution), rial(funding.pledged), isolate(funding.subject)]))
