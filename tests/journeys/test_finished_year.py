@@ -86,7 +86,8 @@ def enter_year(staff, supervisor, year, content, matching=None):
 
 def test_past_years_reach_the_public(submitted):
     people = set_up()
-    enter_year(*people, 1403, town_plan(), {"column-0-1": "plan_title", "column-0-3": "activity"})
+    not_needed = {f"column-0-{place}": "" for place in range(len(HEADS))}
+    enter_year(*people, 1403, town_plan(), not_needed | {"column-0-1": "plan_title", "column-0-3": "activity"})
     assert submitted.total() == 14
     assert Counter(ActionPlan.objects.values_list("state", flat=True)) == {"completed": 1, "closed": 2}
     assert Activity.objects.count() == 7
