@@ -91,6 +91,8 @@ def test_a_list_of_persian_windows_comes_in_with_its_telephones_whole(visit, cli
     send(page, content, "firms.csv")
     assert axe(page) == []
     page.get_by_label("عنوان واحد").select_option("name")
+    page.get_by_label("رنگ").select_option("")
+    press(page, "[name=act][value=answer]")
     page.locator("#meaning-0").select_option("1")
     press(page, "[name=act][value=answer]")
     assert "09161234567" in page.locator("main, #content-main").first.inner_text().translate(DIGITS)

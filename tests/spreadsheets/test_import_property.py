@@ -22,6 +22,10 @@ def test_a_table_in_any_combination_of_forms_is_stored_exactly(desk, case, impor
             wizard = Wizard(desk, importer, file.content(), f"list.{file.ending}")
             truths = {"hidden": "omit"} | ({"unit": str(file.factor)} if file.unit_place == "nowhere" else {})
             for _page in ("layout", "unit", "remarks"):
+                to_choose = wizard.document.xpath("//section[@aria-labelledby='choose-title']//select")
+                if to_choose:
+                    assert [box.get("aria-label") for box in to_choose] == ["یادداشت داخلی"]
+                    wizard.press("answer", {to_choose[0].name: ""})
                 if importer == "payments" and any("row_words" in name for name in wizard.questions):
                     assert "فوری" in wizard.text()
                     wizard.choose(*["import"] * len(wizard.questions))
