@@ -110,7 +110,7 @@ def test_ended_child_stops_the_portal(prepared):
 def wait_until_served(host, port):
     read_until(host, "The portal is at https://portal.example")
     while Session(port).get("/healthz").headers["Server"] != "waitress":
-        time.sleep(0.1)
+        time.sleep(0.1)  # polling another process: it prints nothing when waitress takes over
 
 
 @pytest.mark.long
