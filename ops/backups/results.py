@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from django.conf import settings
 
 from core.system import create_private_folder
-from ops.backups.folders import give_name, private_file
+from ops.backups.folders import write_durably
 
 PREFIX = ".result-"
 COPY = "backup_copy"
@@ -29,12 +29,9 @@ def record_result(name: str, problem: str) -> None:
 def record(name: str, values: Sequence[object]) -> None:
     """A folder that cannot be written takes no backup either, and that raises its own alert."""
     path = Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"
-    unfinished = path.with_name(f"{path.name}.new")
     with suppress(OSError):
         create_private_folder(path.parent, parents=True)
-        with private_file(unfinished) as file:
-            file.write(json.dumps(values).encode())
-        give_name(unfinished, path)
+        write_durably(path, json.dumps(values).encode())
 
 
 def last_result(name: str) -> Result | None:

@@ -13,7 +13,7 @@ from core.paths import PROGRAM, settings_path
 from ops.backups import BackupError
 from ops.backups.archive import settings_in
 from ops.backups.encryption import key_for
-from ops.backups.folders import give_name, private_file
+from ops.backups.folders import write_durably
 
 KNOWN = re.compile(r"^(?:# )?([A-Z_]+)=", re.MULTILINE)
 
@@ -34,10 +34,7 @@ def with_environment(text: str) -> str:
 
 def write_settings(text: str, path: Path) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
-    new = path.with_name(f"{path.name}.new")
-    with private_file(new) as out:
-        out.write(text.encode())
-    give_name(new, path)
+    write_durably(path, text.encode())
 
 
 def prepare_restore(words: list[str]) -> list[str]:
