@@ -31,8 +31,16 @@ def last_backup() -> Backup | None:
 
     One dated in the future was made while the clock was wrong: it says nothing about last night.
     """
-    latest = timezone.now() + MINUTE
-    return max((backup for backup in backups_in(Path(settings.BACKUP_ROOT)) if backup.time < latest), default=None)
+    return max((backup for backup in backups_in(Path(settings.BACKUP_ROOT)) if not is_in_future(backup)), default=None)
+
+
+def is_in_future(backup: Backup) -> bool:
+    return backup.time >= dt.datetime.now(dt.UTC) + MINUTE
+
+
+def by_preference(backups: Iterable[Backup]) -> list[Backup]:
+    """For a restore: the newest first. Future ones come last, but count, because a power cut can set the clock back."""
+    return sorted(backups, key=lambda backup: (not is_in_future(backup), backup.time), reverse=True)
 
 
 def backups_in(folder: Path) -> list[Backup]:

@@ -7,7 +7,6 @@ from django.apps import apps
 from django.conf import settings
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
-from django.db.migrations.recorder import MigrationRecorder
 
 # While these are applied the release before cannot write: a column has no default in the database, a constraint is new.
 # tests/releases/test_fitting.py finds them. One that gives columns another meaning is named here too.
@@ -52,10 +51,12 @@ def missing_migrations() -> list[str]:
 
 
 def is_behind() -> bool:
-    """Whether one of our migrations is unapplied. Fast enough for requests: file names and one query."""
-    own = [config for config in apps.get_app_configs() if config.label in rooms()]
-    files = {(config.label, file.stem) for config in own for file in Path(config.path, "migrations").glob("0*.py")}
-    return bool(files - set(MigrationRecorder.Migration.objects.values_list("app", "name")))
+    """Whether one of our migrations is unapplied. Fast, and needs no loaded apps: file names and one query."""
+    packages = {name.partition(".")[0] for name in settings.INSTALLED_APPS}
+    files = {(app, file.stem) for app in packages for file in Path(settings.BASE_DIR, app).glob("migrations/0*.py")}
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT app, name FROM django_migrations")
+        return bool(files - set(cursor.fetchall()))
 
 
 def unknown_migrations() -> list[str]:

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from ops.setup import bootstrap, wizard
+from tests.support import damage
 
 
 @pytest.fixture
@@ -52,3 +53,11 @@ def session(tmp_path, monkeypatch):
 
     go.notes = notes
     return go
+
+
+@pytest.fixture
+def database(tmp_path, backup_folder, django_db_setup, django_db_blocker):
+    """An office's SQLite file, with the note “saved”."""
+    with django_db_blocker.unblock(), damage.own_database(tmp_path / "db.sqlite3") as file:
+        damage.write_note(file, "saved")
+        yield file

@@ -136,6 +136,7 @@ def test_it_says_one_line_and_only_its_owner_may_read_it(backup_folder, settings
         ".portal",
         ".result-backup_copy",
         ".result-backup_copy_target",
+        *([".result-database"] if connection.vendor == "sqlite" else []),
         newest.place.name,
     ]
     copied = tmp_path / "away" / newest.place.name
