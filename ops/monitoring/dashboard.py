@@ -5,6 +5,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from accounts.registries.waiting import Kind, WaitingItem
+from ops.monitoring.damage import damaged_database
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
 from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
@@ -17,7 +18,7 @@ def waiting_items(user: User) -> list[WaitingItem]:
     """Problems that no other dashboard queue shows. A query each while a backup or its copy is missing."""
     if not user.has_perm(MAY_LOOK):
         return []
-    backups = [backup(), *last_copy(), *nightly_results()]
+    backups = [*damaged_database(), backup(), *last_copy(), *nightly_results()]
     readings = [*web_server(), site(), mail_server(), *backups, *disks(), errors(), slow_pages()]
     wrong = [reading for reading in readings if reading.is_wrong and not can_wait(reading)]
     hint = " · ".join(f"{reading.title}: {reading.say()}" for reading in wrong) or _(
