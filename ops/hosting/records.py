@@ -14,6 +14,7 @@ from core.env_file import read_text
 from core.hosting import record_path, recorded_release
 from core.paths import data_folder
 from core.system import remove_file, remove_folder
+from ops.backups.damage import Condition, try_opening
 from ops.backups.folders import give_name
 from ops.backups.settings_file import write_settings
 from ops.hosting.stored_settings import store_settings
@@ -55,7 +56,7 @@ def restored_names() -> list[str]:
 
 def has_data() -> bool:
     """Whether the database has tables. A damaged one counts, so that nothing is set up over it."""
-    return read_number("SELECT count(*) FROM sqlite_master") != 0
+    return database_path().exists() and try_opening(database_path()) is not Condition.EMPTY
 
 
 def is_new_portal() -> bool:
@@ -63,13 +64,15 @@ def is_new_portal() -> bool:
     return release == SETTING_UP or not (release or has_data())
 
 
-def read_number(query: str) -> int | None:
+def read_stamp() -> int | None:
     """0 without a database, and None if it cannot be read."""
-    if not database_path().exists():
+    if not has_data():
         return 0
+    if try_opening(database_path()) is not Condition.SOUND:
+        return None
     try:
         with closing(sqlite3.connect(database_path())) as database:
-            return int(database.execute(query).fetchone()[0])
+            return int(database.execute("PRAGMA user_version").fetchone()[0])
     except sqlite3.Error:
         return None
 
@@ -88,7 +91,7 @@ def settle_swap() -> Swap | None:
     swap = announced_swap()
     if swap is None:
         return None
-    stamp = read_number("PRAGMA user_version")
+    stamp = read_stamp()
     if stamp is None:
         return None  # a later start may be able to tell
     is_done = stamp == swap.stamp
