@@ -18,7 +18,7 @@ from pypdf import PdfReader
 from core.ports import is_ready, require_free_port
 from core.system import EXAMPLES
 from tests.spreadsheets.workbooks import WRITERS, Page
-from tests.support import package
+from tests.support import damage, package
 from tests.support.http_user import HttpUser
 from tests.support.images import image
 from tests.support.manual import code_blocks
@@ -272,6 +272,39 @@ def test_restore_under_a_running_portal():
     assert "Start it again" in window.text
     assert not is_ready(PORT, "/healthz")
     assert column("SELECT title FROM actionplans_actionplan") == [PLAN]
+
+
+def test_damaged_database_is_offered_a_backup():
+    damage.truncate(FOLDER / "db.sqlite3")
+    for suffix in ("-wal", "-shm"):
+        (FOLDER / f"db.sqlite3{suffix}").unlink(missing_ok=True)
+    before = opened()
+    declined = Window(DOUBLE_CLICK, FOLDER)
+    declined.wait_for("Type 1")
+    declined.type("2\r")
+    declined.wait_for("Press any key")
+    declined.type("\r")
+    assert declined.finish() == 1
+    assert "To restore it, run: cluster-portal restore" in declined.text
+
+    window = Window(DOUBLE_CLICK, FOLDER)
+    window.wait_for("Type 1")
+    assert "waiting for an answer" in run(ACTIVATE + "cluster-portal start", PROFILE, status=1)
+    window.type("\r۱\r")
+    window.wait_until(lambda: opened() != before)
+
+    assert PLAN in list_plans(sign_in())
+    stop(window)
+    assert (FOLDER / "db.sqlite3.damaged").exists()
+
+
+def test_emptied_static_files_are_collected_again():
+    static = contents(FOLDER / "staticfiles")
+    for name in static:
+        (FOLDER / "staticfiles" / name).write_bytes(b"")
+
+    with portal():
+        assert contents(FOLDER / "staticfiles") == static
 
 
 def test_backup_moves_to_linux_and_back(tmp_path):
