@@ -4,6 +4,7 @@ import os
 import subprocess
 import sys
 import time
+from contextlib import ExitStack
 from unittest.mock import Mock
 
 import pytest
@@ -214,6 +215,21 @@ def test_restored_database_starts(database, children):
     recovery.recover()
 
     assert not is_known_damaged()
+
+
+@pytest.mark.sqlite
+def test_restore_begun_after_the_question_keeps_its_flag(database, children):
+    def restore_elsewhere(_command):
+        maintenance.begin()
+        others.enter_context(maintenance.lock())
+        return True
+
+    damage.zero_table(database)
+    children.side_effect = restore_elsewhere
+    with ExitStack() as others, pytest.raises(SystemExit, match="An upgrade or restore is running"):
+        recovery.recover()
+
+    assert maintenance.is_resting()
 
 
 @pytest.mark.sqlite

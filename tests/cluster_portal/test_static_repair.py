@@ -1,12 +1,13 @@
 """Static files after a power cut: the check finds the damage, and ``collectstatic`` repairs it."""
 
 import pytest
-from django.contrib.staticfiles.storage import staticfiles_storage
+from django.conf import settings as live_settings
 from django.core.management import call_command
-from django.utils.functional import empty
+from django.test import override_settings
 
 from cluster_portal import proxy_pages
 from core.static_files import is_collected
+from ops.management.commands import restore
 from tests.support.syncs import record_syncs
 
 SOURCES = {
@@ -17,8 +18,8 @@ SOURCES = {
 
 
 def collect(**options):
-    staticfiles_storage._wrapped = empty  # as in a new process, which reads the manifest again
-    call_command("collectstatic", interactive=False, verbosity=0, **options)
+    with override_settings(STATIC_ROOT=live_settings.STATIC_ROOT):  # a new storage, which reads the manifest again
+        call_command("collectstatic", interactive=False, verbosity=0, **options)
 
 
 def contents(root):
@@ -61,6 +62,15 @@ def test_missing_file_is_found(root):
 def test_clear_survives_an_empty_manifest(root):
     (root / "staticfiles.json").write_bytes(b"")
     collect(clear=True)
+    assert is_collected(root)
+
+
+def test_restore_repairs_them_too(root, monkeypatch):
+    monkeypatch.setattr(restore.Command, "passes", lambda _command, _check: True)
+    next(root.glob("images/*.svg")).write_bytes(b"")
+
+    restore.Command().finish()
+
     assert is_collected(root)
 
 

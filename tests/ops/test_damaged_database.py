@@ -2,6 +2,7 @@
 
 import datetime as dt
 import os
+import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -110,6 +111,25 @@ def test_check_does_not_merge_the_wal(database, tmp_path):
     assert check_database(survivor) is Condition.SOUND
     assert survivor.read_bytes() == before
     assert damage.notes(survivor) == ["saved", "acknowledged"]
+
+
+def test_interrupted_first_restore_counts_as_missing(tmp_path):
+    """It writes a new file, which has a rollback journal and no WAL yet."""
+    survivor = tmp_path / "survivor.sqlite3"
+    with sqlite.opened(tmp_path / "new.sqlite3") as writer:
+        writer.executescript("PRAGMA cache_size = 1; BEGIN; CREATE TABLE a AS SELECT zeroblob(500000)")
+        for suffix in ("", "-journal"):
+            shutil.copy(tmp_path / f"new.sqlite3{suffix}", f"{survivor}{suffix}")
+
+    assert check_database(survivor) is Condition.EMPTY
+
+
+def test_wal_of_a_missing_database_is_set_aside(database, backup):
+    damage.remove(database)
+    wal_of(database).write_bytes(WAL)
+
+    assert put_back(backup).damaged is None
+    assert Path(f"{database}.damaged-wal").read_bytes() == WAL
 
 
 @pytest.mark.parametrize("harm", KINDS)

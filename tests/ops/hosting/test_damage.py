@@ -53,6 +53,15 @@ def test_wal_beside_an_empty_file_stays(portal_disk, backup):
     assert wal.exists()
 
 
+def test_wal_beside_an_unusable_file_stays(portal_disk, backup):
+    damage.zero_header(records.database_path())
+    wal = Path(f"{records.database_path()}-wal")
+    wal.write_bytes(b"the latest writes")
+
+    assert records.read_stamp() is None
+    assert wal.exists()
+
+
 def test_restored_file_needs_a_new_name(portal_disk, backup):
     portal_disk.start("old", RESTORE=backup.name)
     assert f"copy {backup.name} to a new name" in restore_advice(backup)
