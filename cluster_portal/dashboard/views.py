@@ -45,6 +45,7 @@ def context_of(request: HttpRequest) -> dict[str, Any]:
         "menu": menu,
         "badges": menu.badges(items),
         "start": start if shows_start else None,
+        "has_first_steps": start.is_pending,
         "has_hidden_start": start.is_pending and not shows_start,
         "is_setup": is_setup,
         "ending": None if is_setup else pending_track(start.cluster, user),

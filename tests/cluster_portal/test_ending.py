@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from actionplans.services.opening import open_year
 from cluster_portal.dashboard.ending import pending_track
+from cluster_portal.dashboard.start import Start
 from core import cluster_settings
 from council.models import Cluster, ProgramYear
 from editions.models import ClosingReport
@@ -165,3 +166,21 @@ def test_steps_cost_no_query_before_they_are_due(staff, time_machine, django_ass
     time_machine.move_to(morning(1403, 6, 1))
     with django_assert_num_queries(0):
         pending_track(cluster, staff)
+
+
+def order_of_cards(page):
+    return page.tree.xpath("//*[@id='ending' or @id='todo']/@id")
+
+
+@pytest.mark.usefixtures("_running")
+def test_steps_come_last_during_setup(staff):
+    person = Person(staff)
+    assert order_of_cards(person.admin("index")) == ["todo", "ending"]
+    person.post(reverse("admin:setup"), {})  # hides the first steps
+    assert order_of_cards(person.admin("index")) == ["todo", "ending"]
+
+
+@pytest.mark.usefixtures("_running")
+def test_steps_come_first_after_setup(staff, monkeypatch):
+    monkeypatch.setattr(Start, "is_pending", False)
+    assert order_of_cards(Person(staff).admin("index")) == ["ending", "todo"]

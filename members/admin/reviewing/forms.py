@@ -29,6 +29,7 @@ LEAVING_DATE_HINT = _(
     "From this day the firm does not count as a member, and owes no dues for later years. What it has paid for those "
     "becomes a refund due. A past date sends no notice of leaving."
 )
+UNVERIFIED_HINT = _("A rejection needs no message: this applicant’s contact is not verified, so it would not be sent.")
 SHOWN_REASON = _("Reason (shown to the firm)")
 FOUND = [(RIGHT, _("correct")), ("wrong", _("incorrect")), ("unreadable", _("unreadable"))]
 OTHER = [(OTHER_FIRM, _("a different firm")), (SAME_FIRM, _("the same firm"))]
@@ -107,6 +108,8 @@ class ReviewForm(forms.Form):
         if may_decide:
             offered = {ASK, APPROVE, REJECT} | ({JOIN} if standing else set())
         self.is_unverified = has_unverified_contact(firm)
+        if self.is_unverified:
+            self.fields["message"].help_text = UNVERIFIED_HINT
         self.is_reachable = can_be_asked(firm)
         if not self.is_reachable:
             offered.remove(ASK)
