@@ -12,6 +12,7 @@ from django.core.checks import Warning as Advice
 from django.core.exceptions import ImproperlyConfigured
 from django.utils.module_loading import import_string
 
+from core.mail_settings import ESCAPES, has_readable_port
 from ops.backups.encryption import SHORTEST_KEY
 from post.channels import NO_GATEWAY, can_send_sms, sender_address
 
@@ -115,11 +116,18 @@ def returns_are_read(app_configs, **kwargs):
     """Said at the start, not each minute in the log."""
     from post.bounces import BOXES  # noqa: PLC0415  (wsgi.py imports this module before models are loaded)
 
-    url = urlsplit(settings.RETURNS_URL)
-    if not settings.RETURNS_URL or (url.scheme in BOXES and url.hostname):
+    if not settings.RETURNS_URL:
         return []
-    hint = f"Use {' or '.join(BOXES)}://name:password@host/folder, or leave it empty."
-    return [Error(("RETURNS_URL is not a valid mailbox URL."), hint=hint, id="portal.E006")]
+    message = "RETURNS_URL is not a valid mailbox URL."
+    hint = f"Use {' or '.join(BOXES)}://name:password@host/folder, or leave it empty. {ESCAPES}"
+    try:
+        url = urlsplit(settings.RETURNS_URL)
+    except ValueError:
+        url = urlsplit("")
+    if url.scheme not in BOXES or not url.hostname:
+        return [Error(message, hint=hint, id="portal.E006")]
+    # Only advice, because a portal that runs without reading its bounces must still start.
+    return [] if has_readable_port(url) else [Advice(message, hint=hint, id="portal.W007")]
 
 
 @register(TAG)

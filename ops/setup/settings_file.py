@@ -4,13 +4,13 @@ import re
 import secrets
 from datetime import datetime
 from pathlib import Path
-from typing import Any
 from urllib.parse import urlsplit
 
+from django.core.exceptions import ImproperlyConfigured
 from django.utils import timezone
-from environ import Env
 
 from core.env_file import read_text, values_in, with_values
+from core.mail_settings import NO_SENDER, read_mail_url
 from ops.backups.folders import private_file
 from ops.backups.settings_file import write_settings
 from ops.setup.mail import SCHEMES
@@ -59,11 +59,12 @@ def write(path: Path, values: dict[str, str]) -> Path | None:
 
 def answers_in(values: dict[str, str]) -> dict[str, str]:
     """Derive setup answers from existing settings, omitting unset ones."""
+    sender = values.get("DEFAULT_FROM_EMAIL", "")
     answers = {
         "site": urlsplit(values.get("SITE_URL", "")).netloc,
         "database": values.get("DATABASE_URL", ""),
         "backup_copy": values.get("BACKUP_COPY", ""),
-        "mail_from": values.get("DEFAULT_FROM_EMAIL", ""),
+        "mail_from": "" if sender == NO_SENDER else sender,
         "sms_user": values.get("SMS_USER", ""),
         "sms_key": values.get("SMS_KEY", ""),
         "sms_sender": values.get("SMS_SENDER", ""),
@@ -81,7 +82,10 @@ def mail_answers(url: str) -> dict[str, str]:
     scheme = url.partition("://")[0]
     if scheme not in kinds:
         return {}
-    config: dict[str, Any] = Env.email_url_config(url)
+    try:
+        config = read_mail_url("EMAIL_URL", url)
+    except ImproperlyConfigured:  # setup is the way to correct it
+        return {}
     return {
         "mail": "server",
         "mail_server": config["EMAIL_HOST"] or "",
