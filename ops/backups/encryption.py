@@ -25,6 +25,7 @@ WORK = 2**15  # of scrypt: 32 MB and a tenth of a second for each guess
 SALT = 16  # bytes
 PROOF = 16  # bytes
 TAG = 16  # bytes
+HEADER = len(MARK) + SALT + PROOF  # bytes
 
 
 def is_sealed(stream: BinaryIO) -> bool:

@@ -1,4 +1,4 @@
-"""The last result of the second copy and of each nightly check, stored beside the backups for the monitor."""
+"""Small records beside the backups, where no restore replaces them, such as each nightly check's last result."""
 
 import json
 import time
@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from django.conf import settings
 
-from core.system import create_private_folder
+from core.system import create_private_folder, remove_file
 from ops.backups.folders import write_durably
 
 PREFIX = ".result-"
@@ -28,7 +28,7 @@ def record_result(name: str, problem: str) -> None:
 
 def record(name: str, values: Sequence[object]) -> None:
     """A folder that cannot be written takes no backup either, and that raises its own alert."""
-    path = Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"
+    path = record_file(name)
     with suppress(OSError):
         create_private_folder(path.parent, parents=True)
         write_durably(path, json.dumps(values).encode())
@@ -40,7 +40,17 @@ def last_result(name: str) -> Result | None:
 
 
 def read_record(name: str) -> list[Any]:
+    """Empty if the file is missing, or was emptied or zeroed by a power cut."""
     try:
-        return list(json.loads((Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}").read_bytes()))
+        return list(json.loads(record_file(name).read_bytes()))
     except (OSError, ValueError):
         return []
+
+
+def remove_record(name: str) -> None:
+    with suppress(OSError):
+        remove_file(record_file(name))
+
+
+def record_file(name: str) -> Path:
+    return Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"

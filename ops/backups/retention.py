@@ -2,6 +2,7 @@
 
 import datetime as dt
 import re
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -10,11 +11,14 @@ from django.conf import settings
 from django.utils import timezone
 
 from core.system import remove_file
+from ops.backups.on_request import requested_names
+from ops.backups.protection import protected_names
 from persian.jalali import to_jalali
 
 _NAME = re.compile(r"portal-(\d{8}T\d{6})Z\.(?:tar|sealed)", re.ASCII)
 _TIME = "%Y%m%dT%H%M%S"
 FRESH = dt.timedelta(days=2)
+LAST_REQUESTED = 2  # how many of a day's requested backups stay, besides its first
 MINUTE = dt.timedelta(minutes=1)  # a name collision moves a timestamp slightly ahead
 
 
@@ -70,13 +74,25 @@ def remove_outdated(folder: Path, newest: dt.datetime) -> list[str]:
     """Prune old backups and return any errors. ``newest`` was just made."""
     backups = backups_in(folder)
     old = outdated([backup.time for backup in backups], settings.BACKUP_KEEP, newest)
+    old |= surplus_requested(backups, newest)
+    protected = protected_names()
     try:
         for backup in backups:
-            if backup.time in old:
+            if backup.time in old and backup.place.name not in protected:
                 remove_file(backup.place)
     except OSError as error:
         return [f"Old backups in {folder} could not be removed: {error.strerror or error}."]
     return []
+
+
+def surplus_requested(backups: Sequence[Backup], newest: dt.datetime) -> set[dt.datetime]:
+    """The times of each day's requested backups between its first and its last two. ``backups`` are sorted."""
+    requested = requested_names()
+    by_day = defaultdict(list)
+    for backup in backups:
+        if backup.place.name in requested and backup.time <= newest:
+            by_day[timezone.localdate(backup.time)].append(backup.time)
+    return {moment for times in by_day.values() for moment in times[1:-LAST_REQUESTED]}
 
 
 def outdated(times: Iterable[dt.datetime], rule: Sequence[int], newest: dt.datetime) -> set[dt.datetime]:

@@ -5,13 +5,15 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from accounts.registries.waiting import Kind, WaitingItem
+from ops.backups import MAY_BACK_UP
+from ops.backups.downloads import recent_download
 from ops.monitoring.damage import damaged_database
 from ops.monitoring.health_checks import backup, errors, mail_server, slow_pages, watcher
 from ops.monitoring.incidents import notice
 from ops.monitoring.machine import disks, site, web_server
 from ops.monitoring.nightly import nightly_results
 from ops.monitoring.readings import MAY_LOOK, Reading
-from ops.monitoring.second_copy import has_work_to_lose, last_copy, missing_copy
+from ops.monitoring.second_copy import has_work_to_lose, last_copy, missing_copy, needs_downloads
 
 
 def waiting_items(user: User) -> list[WaitingItem]:
@@ -33,6 +35,15 @@ def waiting_items(user: User) -> list[WaitingItem]:
 def copy_warning(reading: Reading) -> WaitingItem:
     title = _("Set up a second copy of the backups.")
     return WaitingItem(1, title, reverse("admin:watch"), reading.say(), urgent=True, is_task=False, kind=Kind.WARNING)
+
+
+def download_reminder(user: User) -> list[WaitingItem]:
+    """Asks until a recent backup has been downloaded. One query meanwhile."""
+    is_asked = needs_downloads() and user.has_perm(MAY_BACK_UP)
+    if not is_asked or recent_download() or not has_work_to_lose():
+        return []
+    hint = _("Backups on the same disk as the data are lost with it.")
+    return [WaitingItem(1, _("Download a backup"), reverse("admin:backups"), hint, is_task=False, kind=Kind.LATE)]
 
 
 def can_wait(reading: Reading) -> bool:

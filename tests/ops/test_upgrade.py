@@ -19,6 +19,7 @@ from django.utils import timezone
 from core import maintenance
 from ops import office
 from ops.backups.create import Made
+from ops.backups.protection import protected_names
 from ops.backups.retention import Backup
 from ops.upgrade import processes, runner, steps
 
@@ -56,7 +57,7 @@ class Upgrade:
 
 
 @pytest.fixture
-def upgrade(db, monkeypatch, tmp_path):
+def upgrade(db, backup_folder, monkeypatch, tmp_path):
     return Upgrade(monkeypatch, tmp_path)
 
 
@@ -296,3 +297,8 @@ def test_web_and_worker_of_this_folder_begin_anew_where_systemd_has_them(folder,
 
     is_ours = folder == settings.BASE_DIR
     assert said == ("Web and worker have restarted." if is_ours else "Now restart web and worker.")
+
+
+def test_backup_is_protected(upgrade):
+    upgrade.run()
+    assert protected_names() == {upgrade.backup.name}
