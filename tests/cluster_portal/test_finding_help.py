@@ -14,6 +14,7 @@ from cluster_portal.menu.guides import GUIDES
 from cluster_portal.menu.items import Position
 from cluster_portal.menu.table import GROUPS
 from core import modules
+from core.hosting import LAUNCHED
 from tests.support import build
 from tests.support.addresses import named_addresses
 
@@ -44,7 +45,8 @@ def test_every_sidebar_entry_has_a_guide_that_exists():
     assert set(GUIDES) - set(named_addresses()) == set()
 
 
-def test_every_tab_of_the_sidebar_links_to_its_guide(client, staff, supervisor, administrator):
+def test_every_tab_of_the_sidebar_links_to_its_guide(client, staff, supervisor, administrator, monkeypatch):
+    monkeypatch.setenv(LAUNCHED, "1")
     switch_on(*modules.registered())
     staff.groups.add(*supervisor.groups.all(), *administrator.groups.all())
     client.force_login(staff)

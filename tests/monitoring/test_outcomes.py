@@ -97,7 +97,7 @@ def test_a_failed_check_stops_no_other_and_raises_its_own_alert(healthy, minutes
 
 
 def test_a_backup_that_crashes_stops_no_check(monkeypatch):
-    def crash():
+    def crash(**_options):
         raise OperationalError("database is locked")
 
     monkeypatch.setattr(backup, "make_backup", crash)
