@@ -4,7 +4,7 @@ They run in every ``manage.py`` command that checks, and in ``wsgi.py``, so that
 """
 
 import re
-from urllib.parse import urlsplit
+from urllib.parse import SplitResult, urlsplit
 
 from django.conf import settings
 from django.core.checks import Error, register, run_checks
@@ -12,7 +12,7 @@ from django.core.checks import Warning as Advice
 from django.core.exceptions import ImproperlyConfigured
 from django.utils.module_loading import import_string
 
-from core.mail_settings import ESCAPES, has_readable_port
+from core.mail_settings import ESCAPES
 from ops.backups.encryption import SHORTEST_KEY
 from post.channels import NO_GATEWAY, can_send_sms, sender_address
 
@@ -128,6 +128,15 @@ def returns_are_read(app_configs, **kwargs):
         return [Error(message, hint=hint, id="portal.E006")]
     # Only advice, because a portal that runs without reading its bounces must still start.
     return [] if has_readable_port(url) else [Advice(message, hint=hint, id="portal.W007")]
+
+
+def has_readable_port(url: SplitResult) -> bool:
+    """With a # in the password, its first part is read as the port."""
+    try:
+        _port = url.port
+    except ValueError:
+        return False
+    return True
 
 
 @register(TAG)

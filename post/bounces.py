@@ -15,9 +15,7 @@ from urllib.parse import SplitResult, unquote, urlsplit
 
 from django.conf import settings
 from django.core.cache import cache
-from django.core.exceptions import ImproperlyConfigured
 
-from core.mail_settings import ESCAPES, has_readable_port
 from post.delivery import came_back
 from post.models import Message
 from post.tasks import heartbeat
@@ -36,8 +34,6 @@ def look_now_and_then() -> None:
 def read_returns() -> int:
     """Record new bounces and return their number. Other mail is left alone."""
     url = urlsplit(settings.RETURNS_URL)
-    if not has_readable_port(url):
-        raise ImproperlyConfigured(f"RETURNS_URL is not a valid mailbox URL. {ESCAPES}")
     found = 0
     for report in BOXES[url.scheme](url):
         heartbeat.move()
