@@ -7,7 +7,7 @@ import pytest
 from django.core.files.base import ContentFile
 
 from cluster_portal import command
-from core import maintenance
+from core import maintenance, system
 from filing.storage import FolderStorage
 from ops import start_script
 from ops.backups.second_copy import OWNER, claim_folder, write_copy
@@ -67,7 +67,22 @@ def test_start_script_is_durable(windows, tmp_path, synced, monkeypatch):
 
     script = start_script.write_start_script()
 
-    assert synced == [tmp_path / f"{script.name}.new", script]
+    assert synced == [script]
+
+    start_script.write_start_script()  # unchanged, so it is not put at risk
+    assert synced == [script]
+
+    script.write_bytes(b"")
+    with script.open("rb") as running:
+        start_script.write_start_script()
+        assert b"start --open" in running.read()
+
+
+def test_windows_flush_allows_for_a_quick_reader(windows, media, monkeypatch):
+    """A new web process deletes a finished flag at once."""
+    monkeypatch.setattr(system, "replace_file", lambda source, _target: source.unlink())
+    maintenance.finish()
+    assert maintenance.read() is None
 
 
 def test_windows_flushes_an_upload_under_its_name(windows, media, synced):
