@@ -23,6 +23,7 @@ def back_up(monkeypatch, time_machine):
     """Makes an empty backup so many days and hours after ``MORNING``, and returns its path."""
     nothing = create.Copied(None, *[{}] * (len(create.Copied._fields) - 1))
     monkeypatch.setattr(create, "fill", lambda *_arguments: (nothing, []))
+    monkeypatch.setattr(create, "detect_damage", lambda: False)
 
     def make(days=0, hours=0, *, is_requested=False):
         time_machine.move_to(MORNING + dt.timedelta(days=days, hours=hours), tick=False)
@@ -47,6 +48,13 @@ def test_first_and_last_two_requests_stay(back_up, backup_folder, drive):
     made = [back_up(0, hour, is_requested=True).name for hour in range(6)]
     assert names_in(backup_folder) == [made[0], *made[-2:]]
     assert names_in(drive) == [made[0], *made[-2:]]
+
+
+def test_no_request_is_displaced_while_the_database_is_damaged(back_up, backup_folder, drive, monkeypatch):
+    monkeypatch.setattr(create, "detect_damage", lambda: True)
+    made = [back_up(0, hour, is_requested=True).name for hour in range(5)]
+    assert names_in(backup_folder) == made
+    assert names_in(drive) == made
 
 
 def test_requests_displace_no_other_backup(back_up):

@@ -8,6 +8,7 @@ from django.db import connection
 from django.utils import timezone
 
 from ops.backups.create import make_backup
+from ops.backups.on_request import take_request
 from ops.backups.retention import name_at
 from ops.hosting import records
 from ops.hosting.release import static_folder
@@ -32,6 +33,7 @@ def test_restore_needs_no_renaming(portal_disk, backup, harm, capfd):
 
     assert portal_disk.notes() == ["saved", "migrated"]
     assert f"The damaged database is kept as {records.database_path()}.damaged." in capfd.readouterr().out
+    assert take_request()
 
 
 @pytest.mark.parametrize("harm", [damage.remove, damage.empty, damage.leave_no_tables])
