@@ -14,6 +14,9 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from ops.backups.damage import is_damage
+
+DAMAGED = "The database is damaged. Restore a backup; `start` and `host` name one when they begin."
 HIDDEN = "…"
 LONGEST = 2000  # characters of untrusted text
 URL = re.compile(r"https?://[^\s\"'<>]+")
@@ -114,10 +117,15 @@ def clean_path(path: str) -> str:
 
 
 def story_of(record: logging.LogRecord) -> list[str]:
-    """The traceback and exception of each chained error, root cause first."""
+    """The traceback and exception of each chained error, root cause first.
+
+    A damaged database gets one line, because its tracebacks say nothing and would bury the advice of the start.
+    """
     error = record.exc_info[1] if record.exc_info else None
     story: list[str] = []
     while error is not None:
+        if is_damage(error):
+            return [DAMAGED]
         frames = "".join(traceback.format_tb(error.__traceback__)).rstrip()
         story[:0] = [part for part in (frames, reason_of(error)) if part]
         error = error.__cause__ or (None if error.__suppress_context__ else error.__context__)

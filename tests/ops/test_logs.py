@@ -13,14 +13,16 @@ from django.test import Client
 from django.urls import reverse
 from gunicorn.config import Config
 
+from ops.backups import sqlite
 from ops.gunicorn_logs import WebLogger
-from ops.logs import FORMATTERS
+from ops.logs import DAMAGED, FORMATTERS
 from persian.digits import to_latin
 from post import delivery
 from post.delivery import deliver_due
 from post.models import Message
 from post.redaction import LINK, secrets_of
 from post.tasks.failed_jobs import do_each
+from post.tasks.worker import attempt
 from tests.members import registering
 from tests.support import build
 
@@ -102,6 +104,19 @@ def test_a_busy_hour_leaves_nothing_in_the_log_that_was_typed_or_sent(said, monk
         assert "IntegrityError" in text
         assert "Not Found: /nothing/…/" in text
         assert "Not Found: /ideas/track/<str:code>/" in text
+
+
+def test_damaged_database_takes_one_line(said, tmp_path):
+    (tmp_path / "db.sqlite3").write_bytes(b"damaged" * 100)
+
+    def read():
+        with sqlite.opened(tmp_path / "db.sqlite3") as database:
+            database.execute("SELECT * FROM sqlite_master")
+
+    attempt(read)
+
+    assert said()["line"].splitlines()[1:] == [DAMAGED]
+    assert json.loads(said()["json"])["error"] == DAMAGED
 
 
 def test_json_is_one_object_a_line(said):
