@@ -46,7 +46,10 @@ def main(file: Path) -> None:
     lines = [("# See .env.example for what each setting means and for the other available settings.\n")]
     lines += [f"{key}={value}\n" for key, value in values.items()]
     file.touch(mode=0o600, exist_ok=False)
-    file.write_text("".join(lines), encoding="utf-8")
+    with file.open("w", encoding="utf-8") as out:
+        out.writelines(lines)
+        out.flush()
+        os.fsync(out.fileno())  # it holds the only copy of the secret key
     print(f"The settings are in {file}.")
 
 

@@ -8,6 +8,7 @@ from django.core.files.base import ContentFile
 
 from cluster_portal import command
 from core import maintenance, system
+from deploy import first_settings
 from filing.storage import FolderStorage
 from ops import start_script
 from ops.backups.second_copy import OWNER, claim_folder, write_copy
@@ -59,6 +60,15 @@ def test_new_port_is_stored_durably(tmp_path, synced):
 
     assert synced == [tmp_path / "real.env.new", tmp_path]
     assert real.read_text() == f"SITE_URL=http://localhost:{port}\n"
+
+
+def test_first_settings_of_a_server_are_synced(tmp_path, synced, monkeypatch):
+    answers = iter(["portal.example.org", "mail.example.org", "", "portal@example.org"])
+    monkeypatch.setattr("builtins.input", lambda _question: next(answers))
+
+    first_settings.main(tmp_path / ".env")
+
+    assert synced == [tmp_path / ".env"]
 
 
 def test_start_script_is_durable(windows, tmp_path, synced, monkeypatch):
