@@ -3,7 +3,7 @@
 import re
 
 DIRECTION_MARKS = re.compile("[\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]")  # copied along from a Persian page
-QUOTED = re.compile(r"""(["']).*\1|“[^“”]*”|‘[^‘’]*’|«[^«»]*»""")
+QUOTED = re.compile(r"""(["']).*\1|[“”][^“”]*[“”]|‘[^‘’]*’|«[^«»]*»""")
 
 
 def trimmed(value: str) -> str:
