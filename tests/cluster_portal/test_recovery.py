@@ -251,6 +251,18 @@ def test_unchecked_database_starts_as_it_is(database, children, monkeypatch, cap
 
 
 @pytest.mark.sqlite
+def test_full_disk_is_named(database, monkeypatch, capsys):
+    monkeypatch.setattr(recovery, "is_database_disk_full", lambda: True)
+    recovery.recover()  # it can still be read
+
+    monkeypatch.setattr(recovery, "check_and_record", lambda _file: Condition.UNCHECKED)
+    with pytest.raises(SystemExit):
+        recovery.recover()
+
+    assert capsys.readouterr().err == f"The disk of {database} is full. Free some space on it, and start again.\n"
+
+
+@pytest.mark.sqlite
 def test_host_goes_on_while_the_database_opens(database, children):
     damage.zero_table(database)
     recovery.recover_hosted()

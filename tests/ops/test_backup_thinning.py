@@ -115,14 +115,16 @@ def test_zeroed_records_count_as_absent(back_up, content):
 
 @pytest.mark.sqlite
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize(("release", "is_followed"), [("hosted", True), ("", False)])
-def test_restore_command_protects_and_asks(monkeypatch, tmp_path, release, is_followed):
+@pytest.mark.parametrize(
+    ("release", "discards", "is_followed"), [("hosted", True, True), ("", False, True), ("", True, False)]
+)
+def test_restore_command_protects_and_asks(monkeypatch, tmp_path, release, discards, is_followed):
     monkeypatch.setattr(restore, "recorded_release", lambda: release)
     monkeypatch.setattr(restore, "QUIET_AFTER", 0)
     monkeypatch.setattr(restore.Command, "finish", lambda _command: None)
     place = create.make_backup().backup.place
     with empty_place(tmp_path):
         restore_backup(place, "", bring_up_to_date=lambda: None)
-        call_command("restore", str(place))
-        assert len(protected_names() - {place.name}) == 1
+        call_command("restore", str(place), discard_present=discards)
+        assert len(protected_names() - {place.name}) == (0 if discards else 1)
         assert take_request() == is_followed

@@ -16,7 +16,7 @@ from ops.backups import BackupError, create, sqlite
 from ops.backups import damage as checking
 from ops.backups.create import make_backup
 from ops.backups.damage import Condition, check_and_record, check_database, is_known_damaged
-from ops.backups.restore import restore_backup
+from ops.backups.restore import MAY_LACK, restore_backup
 from ops.backups.results import record_result
 from ops.backups.retention import backups_in, name_at
 from ops.management.commands import restore
@@ -26,6 +26,7 @@ pytestmark = pytest.mark.sqlite
 WAL = b"the latest writes" * 100
 KINDS = {
     damage.miscount_free_pages: Condition.DAMAGED,
+    damage.lose_index_write: Condition.DAMAGED,
     damage.zero_table: Condition.DAMAGED,
     damage.truncate: Condition.UNUSABLE,
     damage.zero_header: Condition.UNUSABLE,
@@ -143,7 +144,7 @@ def test_restore_works_over_damage(database, backup, harm):
 
     assert damage.notes(database) == ["saved"]
     assert restored.damaged == (Path(f"{database}.damaged") if had_content else None)
-    assert (restored.former is not None) == (harm is damage.miscount_free_pages)
+    assert (restored.former is not None) == (harm in {damage.miscount_free_pages, damage.lose_index_write})
     assert not is_known_damaged()
 
 
@@ -177,6 +178,62 @@ def test_command_keeps_the_damaged_files(database, backup, harm, monkeypatch, ca
     assert kept.read_bytes() == before
     assert wal_of(kept).read_bytes() == WAL
     assert damage.notes(database) == ["saved"]
+
+
+@pytest.mark.parametrize("is_marked", [True, False], ids=["marked", "of an earlier release"])
+def test_backup_that_holds_damage_is_repaired_and_warned_of(database, is_marked, monkeypatch, capsys):
+    damage.lose_index_write(database)
+    monkeypatch.setattr(create, "detect_damage", lambda: is_marked)
+    backup = make_backup().backup.place
+
+    call_command("restore", "--check", str(backup))
+    restored = put_back(backup)
+
+    assert capsys.readouterr().err == f"{MAY_LACK}\n"
+    assert restored.manifest[create.OF_DAMAGED]
+    assert damage.notes(database) == ["saved", "not indexed"]
+
+
+def test_sound_backup_gets_no_warning(backup, capsys):
+    call_command("restore", "--check", str(backup))
+    assert capsys.readouterr().err == ""
+
+
+def test_full_disk_leaves_the_damaged_file_in_place(database, backup, monkeypatch):
+    def run_out_of_space(_self, file):
+        file.write_bytes(b"half")
+        raise BackupError("database or disk is full")
+
+    monkeypatch.setattr(sqlite.Loaded, "_copy_to", run_out_of_space)
+    damage.zero_table(database)
+    before = database.read_bytes()
+
+    with pytest.raises(BackupError, match="disk is full"):
+        put_back(backup)
+
+    assert database.read_bytes() == before
+    assert list(database.parent.glob("db.sqlite3.*")) == []
+
+
+def test_leftover_of_an_interrupted_restore_does_no_harm(database, backup):
+    Path(f"{database}.restoring").write_bytes(b"half" * 1000)
+    damage.remove(database)
+
+    put_back(backup)
+
+    assert damage.notes(database) == ["saved"]
+
+
+def test_network_share_is_a_path():
+    assert checking.without_host("file://server/share/db.sqlite3") == "file:////server/share/db.sqlite3"
+
+
+def test_upgrade_makes_no_empty_portal_beside_backups(database, backup):
+    damage.remove(database)
+    with pytest.raises(CommandError, match=r"^The database is missing or empty, but there are backups\."):
+        call_command("upgrade")
+
+    assert not database.exists()
 
 
 def test_earlier_damaged_set_stays(database, backup):

@@ -1,9 +1,11 @@
 """Which backup ``start`` offers for a damaged database, and what each answer does."""
 
 import datetime as dt
+import errno
 import io
 import shutil
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 import time_machine
@@ -12,7 +14,7 @@ from django.utils import timezone
 
 from core import maintenance
 from core.hosting import RELEASE
-from ops.backups.create import make_backup
+from ops.backups.create import DAMAGED, make_backup
 from ops.backups.folders import own_folder
 from ops.backups.retention import backups_in
 from ops.management.commands import offer_restore
@@ -84,7 +86,7 @@ def test_one_restores(database, backup, offer, one):
 
     assert said.splitlines() == [
         f"The newest good backup is from 4 January 2027, 12:00 (1405/10/14): {backup}",
-        "If you restore it, whatever was entered since is lost, and messages sent since may be sent again.",
+        "A restore loses whatever was entered after the backup, and messages sent since may be sent again.",
         "Type 1 to restore it, or 2 to stop, then press Enter: ",
         "Restoring. Keep this window open.",
         f"The backup has been restored. The damaged database is kept as {database}.damaged.",
@@ -141,14 +143,49 @@ def test_sound_database_gets_no_offer(database, offer):
     assert offer("1") == ""
 
 
-def test_rescued_records_are_offered(database, offer):
+def test_database_put_back_meanwhile_is_left_alone(database, offer):
     back_up()
+    damage.write_note(database, "newer")
+    moved = database.rename(database.with_name("moved"))
+
+    def put_back_and_agree():
+        moved.rename(database)
+        return "1"
+
+    assert offer(put_back_and_agree).endswith("so nothing was restored.\n")
+    assert damage.notes(database) == ["saved", "newer"]
+
+
+def test_rescue_that_lost_a_row_is_skipped(database, offer):
+    damage.query(database, "CREATE TABLE notices (id INTEGER PRIMARY KEY)")
+    damage.query(database, "CREATE TABLE replies (notice REFERENCES notices)")
+    damage.query(database, "INSERT INTO notices VALUES (1)")
+    damage.query(database, "INSERT INTO replies VALUES (1)")
+    whole = back_up()
+    damage.overwrite(database, damage.root_page(database, "notices") + 4, b"\0")  # its number of rows
+
+    said = offer()
+
+    assert "The damage has cost it some entries." in said
+    assert offered(said) == str(whole)
+
+
+def test_full_disk_condemns_no_backup(backup, offer, monkeypatch):
+    monkeypatch.setattr(shutil, "copyfileobj", Mock(side_effect=OSError(errno.ENOSPC, "No space left on device")))
+    assert offer("1") == "The backups could not be checked. The disk is full. Free some space, and start again.\n"
+
+
+def test_rescued_records_are_offered(database, offer):
+    earlier = back_up()
     damage.write_note(database, "entered today")
     damage.miscount_free_pages(database)
 
     said = offer("1")
 
     assert said.startswith("A new backup was made of it.")
+    assert DAMAGED in said
+    assert "It was made of a damaged database, so it may lack entries." in said
+    assert f"restore {earlier}\n" in said
     assert "2 to start anyway" in said
     assert damage.notes(database) == ["saved", "entered today"]
 
@@ -170,10 +207,7 @@ def test_failed_rescue_leads_to_the_last_backup(database, offer):
 
 def test_backup_that_holds_the_damage_is_skipped(database, offer):
     good = back_up(2)
-    index = damage.root_page(database, "notes_text")
-    page = database.read_bytes()[index : index + damage.PAGE]
-    damage.write_note(database, "not indexed")
-    damage.overwrite(database, index, page)
+    damage.lose_index_write(database)
     bad = back_up(1)
     damage.truncate(database)
 

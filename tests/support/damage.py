@@ -37,6 +37,14 @@ def miscount_free_pages(file):
     overwrite(file, 36, (12345).to_bytes(4))
 
 
+def lose_index_write(file):
+    """The table has a note that its index lacks. A backup succeeds, and holds the same fault."""
+    index = root_page(file, "notes_text")
+    page = file.read_bytes()[index : index + PAGE]
+    write_note(file, "not indexed")
+    overwrite(file, index, page)
+
+
 def truncate(file):
     file.write_bytes(file.read_bytes()[: 20 * PAGE])
 

@@ -7,7 +7,7 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from ops.upgrade import UpgradeError
-from ops.upgrade.runner import upgrade
+from ops.upgrade.runner import refuse_lost_database, upgrade
 
 
 class Command(BaseCommand):
@@ -25,6 +25,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, stopped: bool, despite_checks: bool, **options: Any) -> None:
         self.stdout.write(f"Cluster portal {settings.PORTAL_VERSION}")
         try:
+            refuse_lost_database()
             upgrade(self.stdout.write, is_stopped=stopped, despite_checks=despite_checks)
         except UpgradeError as error:
             raise CommandError(str(error)) from error

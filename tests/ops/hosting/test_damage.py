@@ -12,7 +12,7 @@ from ops.backups.on_request import take_request
 from ops.backups.retention import name_at
 from ops.hosting import records
 from ops.hosting.release import static_folder
-from ops.hosting.restore_advice import restore_advice
+from ops.hosting.restore_advice import restore_step
 from tests.support import damage
 
 pytestmark = pytest.mark.sqlite
@@ -39,10 +39,19 @@ def test_restore_needs_no_renaming(portal_disk, backup, harm, capfd):
 @pytest.mark.parametrize("harm", [damage.remove, damage.empty, damage.leave_no_tables])
 def test_missing_database_gets_the_line_to_set(portal_disk, backup, harm):
     future = timezone.now() + dt.timedelta(days=9)
-    backup.with_name(name_at(future, is_sealed=False)).touch()
+    other = backup.with_name(name_at(future, is_sealed=False))
+    other.touch()
     harm(records.database_path())
 
-    assert portal_disk.start("old").endswith(f"set RESTORE={backup.name}")
+    assert portal_disk.start("old").endswith(f"set RESTORE={backup.name}\nIf that file is refused, try: {other.name}")
+
+
+def test_backup_of_a_damaged_database_is_warned_of(portal_disk, capfd):
+    connection.close()
+    damage.miscount_free_pages(records.database_path())
+
+    assert portal_disk.start("old", RESTORE=make_backup().backup.place.name) is None
+    assert "may lack entries" in capfd.readouterr().out
 
 
 def test_wal_beside_an_empty_file_stays(portal_disk, backup):
@@ -66,11 +75,11 @@ def test_wal_beside_an_unusable_file_stays(portal_disk, backup):
 
 def test_restored_file_needs_a_new_name(portal_disk, backup):
     portal_disk.start("old", RESTORE=backup.name)
-    assert f"copy {backup.name} to a new name" in restore_advice(backup)
+    assert f"copy {backup.name} to a new name" in restore_step(backup)
 
 
 def test_copy_on_a_second_disk_must_be_fetched(disk):
-    assert f"copy /second/a.tar to a new name in {records.backup_folder()}" in restore_advice(Path("/second/a.tar"))
+    assert f"copy /second/a.tar to a new name in {records.backup_folder()}" in restore_step(Path("/second/a.tar"))
 
 
 def test_office_without_backups_is_told_to_upload(portal_disk):
