@@ -263,6 +263,18 @@ def test_full_disk_is_named(database, monkeypatch, capsys):
 
 
 @pytest.mark.sqlite
+def test_host_waits_on_a_full_disk(database, monkeypatch, capsys):
+    monkeypatch.setattr(recovery, "is_database_disk_full", lambda: True)
+    monkeypatch.setattr(recovery, "check_and_record", lambda _file: Condition.UNCHECKED)
+    monkeypatch.setattr(recovery, "threading", threading := Mock())
+
+    recovery.recover_hosted()
+
+    assert threading.Event().wait.called
+    assert "is full" in capsys.readouterr().err
+
+
+@pytest.mark.sqlite
 def test_host_goes_on_while_the_database_opens(database, children):
     damage.zero_table(database)
     recovery.recover_hosted()

@@ -6,7 +6,7 @@ import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
-from unittest.mock import MagicMock
+from unittest.mock import MagicMock, Mock
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -19,7 +19,7 @@ from ops.backups.damage import Condition, check_and_record, check_database, is_k
 from ops.backups.restore import MAY_LACK, restore_backup
 from ops.backups.results import record_result
 from ops.backups.retention import backups_in, name_at
-from ops.management.commands import restore
+from ops.management.commands import restore, upgrade
 from tests.support import damage
 
 pytestmark = pytest.mark.sqlite
@@ -224,6 +224,17 @@ def test_leftover_of_an_interrupted_restore_does_no_harm(database, backup):
     assert damage.notes(database) == ["saved"]
 
 
+def test_linked_database_stays_on_its_disk(database, backup, tmp_path):
+    damage.truncate(database)
+    target = database.rename(tmp_path / "on another disk")
+    database.symlink_to(target)
+
+    put_back(backup)
+
+    assert database.is_symlink()
+    assert damage.notes(target) == ["saved"]
+
+
 def test_network_share_is_a_path():
     assert checking.without_host("file://server/share/db.sqlite3") == "file:////server/share/db.sqlite3"
 
@@ -234,6 +245,15 @@ def test_upgrade_makes_no_empty_portal_beside_backups(database, backup):
         call_command("upgrade")
 
     assert not database.exists()
+
+
+def test_upgrade_may_create_the_first_database(database, monkeypatch):
+    monkeypatch.setattr(upgrade, "upgrade", runner := Mock())
+    damage.remove(database)
+
+    call_command("upgrade")
+
+    assert runner.called
 
 
 def test_earlier_damaged_set_stays(database, backup):
