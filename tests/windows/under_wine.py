@@ -274,6 +274,15 @@ def test_restore_under_a_running_portal():
     assert column("SELECT title FROM actionplans_actionplan") == [PLAN]
 
 
+def test_start_after_a_restore_makes_a_backup():
+    replaced_data = newest_backup(FOLDER / "backups")
+    window = double_click()
+    window.wait_for("verify_editions")  # the nightly job's last check
+    stop(window)
+
+    assert newest_backup(USB / "portal").name > replaced_data.name
+
+
 def test_damaged_database_is_offered_a_backup():
     damage.truncate(FOLDER / "db.sqlite3")
     for suffix in ("-wal", "-shm"):
@@ -296,6 +305,7 @@ def test_damaged_database_is_offered_a_backup():
     assert PLAN in list_plans(sign_in())
     stop(window)
     assert (FOLDER / "db.sqlite3.damaged").exists()
+    assert column("SELECT title FROM actionplans_actionplan") == [PLAN]
 
 
 def test_emptied_static_files_are_collected_again():
