@@ -278,6 +278,9 @@ def test_start_after_a_restore_makes_a_backup():
     replaced_data = newest_backup(FOLDER / "backups")
     window = double_click()
     window.wait_for("verify_editions")  # the nightly job's last check
+    clerk = sign_in()
+    clerk.open("/en/admin/backups/")
+    assert "Back up now" in clerk.page.text_content()
     stop(window)
 
     assert newest_backup(USB / "portal").name > replaced_data.name
