@@ -135,13 +135,19 @@ def verified(entry):
         "day": format_day(entry.as_of),
     }
     text = _("%(plan)s, activity %(number)s: %(percent)s%% as of %(day)s.") % facts
+    stamp = id_stamp(entry.verified_at)
     return {
         "title": title,
         "text": text,
         "link": absolute("reports:plan_history", plan.year.year, plan.number) + f"#entry-{entry.pk}",
-        "guid": f"2024:verified/{plan.year.year}/{plan.number}/{activity.number}/{entry.as_of}/{entry.verified_at:%s}",
+        "guid": f"2024:verified/{plan.year.year}/{plan.number}/{activity.number}/{entry.as_of}/{stamp}",
         "at": entry.verified_at,
     }
+
+
+def id_stamp(moment: dt.datetime) -> int:
+    """Its UTC clock time, read as local time. Entry IDs were released that way, and must not change."""
+    return int(moment.replace(tzinfo=timezone.get_default_timezone()).timestamp())
 
 
 year_feed = require_safe(public_page(YearFeed()))

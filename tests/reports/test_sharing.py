@@ -2,9 +2,11 @@
 
 import datetime as dt
 import struct
+import time
 from decimal import Decimal
 
 import pytest
+import time_machine
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
@@ -180,6 +182,24 @@ def test_the_feed_of_a_year_tells_decisions_and_verified_reports(client):
     ]
     assert client.get("/progress/1390/feed.atom").status_code == 404
     assert '"/progress/1403/feed.atom"' in client.get("/progress/1403/").content.decode()
+
+
+@pytest.mark.parametrize("system_zone", ["Asia/Tehran", "America/New_York"])
+def test_feed_entry_keeps_its_released_id(client, monkeypatch, system_zone):
+    plan = build.plan(3)
+    activity = build.activity(plan)
+    build.approve(plan, build.adopted_decision())
+    with time_machine.travel("2024-08-22 09:00:00.9+00:00", tick=False):
+        build.entry(activity, Decimal(60), dt.date(2024, 8, 21), verified=Decimal(55))
+    monkeypatch.setenv("TZ", system_zone)
+    time.tzset()
+    try:
+        feed = client.get("/progress/1403/feed.atom").text
+    finally:
+        monkeypatch.undo()
+        time.tzset()
+
+    assert "2024:verified/1403/3/1/2024-08-21/1724304600<" in feed
 
 
 def test_the_feed_keeps_back_what_is_confidential_and_costs_four_questions(client, django_assert_num_queries):
