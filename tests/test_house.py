@@ -144,13 +144,14 @@ def test_links_between_the_papers_lead_somewhere():
 
 
 def test_nothing_is_left_for_later_and_no_test_is_skipped():
-    """Save for those with browsers that are seldom there, the one that needs root, and a ZIP's missing archives."""
+    """Save for those with browsers that are seldom there, the two that need root, and a ZIP's missing archives."""
     words = re.compile(
         "|".join(["TO" + "DO", "FIX" + "ME", r"pytest\.mark\." + "(?:skip|xfail)", r"pytest\." + "skip"])
     )
     folders = [*(path.parent for path in ROOT.glob("*/__init__.py")), ROOT / "deploy", ROOT / "locale"]
     own = [*(path for folder in folders for path in folder.rglob("*.py")), *ROOT.glob("templates/**/*.html")]
     own.remove(ROOT / "tests" / "browser" / "test_old_browsers.py")
+    own.remove(ROOT / "tests" / "server" / "test_power_cut.py")
     own.remove(ROOT / "tests" / "server" / "test_production.py")
     own.remove(ROOT / "tests" / "releases" / "stored.py")
     own.remove(ROOT / "tests" / "releases" / "test_exported_zip.py")

@@ -20,9 +20,9 @@ pytestmark = pytest.mark.django_db
 
 
 def text_of(response):
-    """Without commands, which are the same in both languages."""
+    """Without commands and file names, which are the same in both languages."""
     article = response.text.partition("<article")[2].partition("</article>")[0]
-    return re.sub(r"<pre.*?</pre>|<[^>]+>", " ", article, flags=re.DOTALL)
+    return re.sub(r"<pre.*?</pre>|<code.*?</code>|<[^>]+>", " ", article, flags=re.DOTALL)
 
 
 @pytest.mark.parametrize("name", PAGES)

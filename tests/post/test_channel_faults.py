@@ -49,6 +49,12 @@ REPLIES = {
 }
 
 
+@pytest.fixture(autouse=True)
+def sender(settings):
+    """A missing one raises an alert of its own."""
+    settings.DEFAULT_FROM_EMAIL = "portal@cluster.example"
+
+
 def wrong():
     return [reading.name for reading in channels() if reading.is_wrong]
 
@@ -91,8 +97,9 @@ def test_messages_outlast_an_outage_of_days_which_raises_an_alert_and_then_leave
         assert wrong() == []
         end = deliver_for(hours=96, every=360)
         assert (Message.objects.get().state, wrong()) == ("waiting", ["mail_delivery"])
+        [delivery] = [reading for reading in channels() if reading.is_wrong]
         with translation.override("en"):
-            assert channels()[0].say().endswith("They stay in the queue and will be retried.")
+            assert delivery.say().endswith("They stay in the queue and will be retried.")
 
         server.answers.clear()
         with time_machine.travel(end, tick=False):
