@@ -20,9 +20,9 @@ pytestmark = pytest.mark.django_db
 
 
 def text_of(response):
-    """Without commands and file names, which are the same in both languages."""
+    """Without commands, which are the same in both languages."""
     article = response.text.partition("<article")[2].partition("</article>")[0]
-    return re.sub(r"<pre.*?</pre>|<code.*?</code>|<[^>]+>", " ", article, flags=re.DOTALL)
+    return re.sub(r"<pre.*?</pre>|<[^>]+>", " ", article, flags=re.DOTALL)
 
 
 @pytest.mark.parametrize("name", PAGES)
@@ -33,7 +33,7 @@ def test_each_page_is_there_in_both_languages(client, facilitator, name):
     persian = text_of(client.get(f"/admin/help/{name}/"))
     english = text_of(client.get(f"/en/admin/help/{name}/"))
 
-    assert re.findall("[0-9]", persian.replace("SHA-256", "").replace("F9", "")) == []
+    assert re.findall("[0-9]", re.sub(r"SHA-256|F9|db\.sqlite3|localhost:8000", "", persian)) == []
     assert re.findall("[آ-ی]", english) == []
     assert min(len(persian), len(english)) > 300
 
