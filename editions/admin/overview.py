@@ -14,7 +14,7 @@ from accounts.models import User
 from core.sample_marks import sample_context
 from council.models import ProgramYear
 from editions.admin.year_rows import YearRow
-from editions.domain.closing.document import programme_reports
+from editions.domain.closing.period import covered_years
 from editions.hooks.kinds import years_to_publish, years_without_edition
 from editions.models import ClosingReport, ClosingVersion, YearEdition
 from editions.models.edition import MAY_SEE
@@ -51,14 +51,13 @@ def closing_summary(user: User) -> dict[str, Any] | None:
     report = ClosingReport.objects.visible_to(user).first()
     if report is None and not user.has_perm("editions.view_closingreport"):
         return None
-    years = [edition.year.year for edition in programme_reports()]
+    years = covered_years(None)
     if report is None and not years:
         return None
     is_published = report is not None and report.is_published
     version = ClosingVersion.objects.first() if is_published else None
     if version:
-        summed_up = YearEdition.objects.filter(sha256__in=[row["sha256"] for row in version.document["reports"]])
-        years = list(summed_up.order_by("year__year").values_list("year__year", flat=True))
+        years = covered_years(version)
     names = [localised(year) for year in years]
     span = _("%(first)s–%(last)s") % {"first": names[0], "last": names[-1]} if len(names) > 1 else "".join(names)
     return {"report": report, "is_published": is_published, "version": version, "years": span}

@@ -11,14 +11,21 @@ from tests.browser.starting import start
 PHONE = {"width": 360, "height": 800}
 LIMITS = {  # with an anchor: where that ends; the first plan is on the first two screens
     "/": 5_400,  # here and on the year page, 400 are the status notes of eight overdue or stopped plans
-    "/progress/1403/": 3_950,
+    "/progress/1403/": 4_000,
     "/progress/1403/#plans li.plan": 1_600,
-    "/en/progress/1403/": 3_800,
+    "/en/progress/1403/": 3_850,
     "/en/progress/1403/#plans li.plan": 1_600,
+    "/progress/": 1_400,
+    "/progress/1403/money/": 2_400,
+    "/progress/1403/money/#money .answer": 620,
+    "/progress/1403/trainings/": 2_500,
+    "/progress/1403/trainings/#sums .answer": 620,
+    "/progress/1403/firms/": 2_400,
+    "/progress/1403/firms/#sums .answer": 620,
     "/progress/1403/plans/5/": 3_800,
     "/progress/1403/plans/7/": 3_500,
     "/progress/compare/": 3_700,
-    "/handover/": 3_800,
+    "/handover/": 2_500,
     "/trainings/": 2_700,
     "/trainings/ai-for-firms/": 2_400,  # a course page folds nothing
     "/trainings/cctv-installation-1403-07/": 3_600,

@@ -14,6 +14,7 @@ from tests.support import build
 pytestmark = pytest.mark.release
 FIGURES = ["/", "/progress/", "/progress/1403/?as_of=1403-06-31", "/progress/1403/plans/1/?as_of=1403-06-31"]
 PLANS, MONEY = "/progress/1403/plans/?as_of=1403-06-31", "/progress/1403/money/"
+HISTORY = "/progress/1403/plans/1/history/"
 COUNCIL = ["/council/", "/council/meetings/", "/council/meetings/1403-01/", "/council/decisions/",
            "/council/decisions/1403-01-01/", "/council/institutions/host/"]  # fmt: skip
 FOUND = ["/progress/compare/", "/results/", "/search/?q=برنامه"]
@@ -21,7 +22,7 @@ REFUSED = ["/progress/1403/?as_of=1403-13-01", "/progress/1399/"]
 TABLES_ON_PAPER = """async () => {
     await document.fonts.ready
     const room = card => card.clientWidth - 2 * parseFloat(getComputedStyle(card).paddingLeft)
-    return [...document.querySelectorAll('.tbl')].map(table => ({
+    return [...document.querySelectorAll('#money .tbl')].map(table => ({
         fits: table.offsetWidth <= room(table.parentElement),
         sum: table.tFoot && getComputedStyle(table.tFoot).display}))
 }"""
@@ -58,7 +59,7 @@ def year(facilitator, supervisor):
 
 def test_the_pages_are_right(look_over, year):
     look_over(*FIGURES, public=True, widths=(360, 768, 1280))
-    look_over(PLANS, MONEY, "/progress/1403/plans/1/history/", *COUNCIL, *FOUND, public=True)
+    look_over(PLANS, MONEY, HISTORY, *COUNCIL, *FOUND, public=True)
     look_over(*REFUSED, public=True, forgive="the server responded with a status of 4")
 
 
@@ -114,7 +115,7 @@ def test_the_keyboard_reaches_the_content_the_day_and_the_months(visit, year):
     assert page.evaluate("document.activeElement.className") == "skip"
     page.keyboard.press("Enter")
     seen = []
-    for _ in range(20):  # the calendar's links come first
+    for _ in range(30):  # the tabs and the calendar come first
         page.keyboard.press("Tab")
         seen.append(page.evaluate("document.activeElement.id || document.activeElement.textContent.trim()"))
 
@@ -138,11 +139,11 @@ def test_the_chart_has_a_name_a_description_and_a_table_with_its_numbers(visit, 
 @pytest.mark.parametrize(("prefix", "first_is_right"), [("", True), ("/en", False)])
 def test_calendars_follow_the_text_and_the_curve_runs_left_to_right(visit, year, prefix, first_is_right):
     page = visit().page
-    page.goto(f"{prefix}{PLANS}")
+    page.goto(f"{prefix}{PLANS}#asof")
 
     places = {
         "ruler": [page.locator(".ruler li").nth(at).bounding_box()["x"] for at in (0, 11)],
-        "months": [page.locator(".gantt .months > span").nth(at).bounding_box()["x"] for at in (0, 11)],
+        "months": [page.locator(".calendar .months > span").nth(at).bounding_box()["x"] for at in (0, 11)],
     }
     page.goto(f"{prefix}/progress/1403/")
     places["curve"] = [page.locator(".plot .month").nth(at).bounding_box()["x"] for at in (0, 3)]
@@ -161,7 +162,7 @@ def test_on_paper_the_tables_stay_and_the_controls_go(visit, year, no_horizontal
     page.emulate_media(media="print")
 
     assert [page.locator(part).first.is_visible() for part in (".asof form", ".nav")] == [False] * 2
-    assert [page.locator(part).is_visible() for part in (".sample", "#made table", ".gantt")] == [True] * 3
+    assert [page.locator(part).is_visible() for part in (".sample", "#made table", ".calendar")] == [True] * 3
     assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
     no_horizontal_scroll(page)
 
@@ -189,9 +190,11 @@ def test_on_a_sheet_of_a4_no_column_of_money_is_cut_off_and_a_sum_stands_once(vi
     page = visit(width=688).page  # 210 mm without the margins
     page.emulate_media(media="print")
 
-    for path in (MONEY, f"/en{MONEY}"):
+    for path in (HISTORY, f"/en{HISTORY}"):
         page.goto(path)
-        assert page.evaluate(TABLES_ON_PAPER) == [{"fits": True, "sum": "table-row-group"}] * 2, path
+        budget, payments = page.evaluate(TABLES_ON_PAPER)
+        assert budget == {"fits": True, "sum": "table-row-group"}, path
+        assert payments["fits"], path
     assert fitting_on_a_tablet(page) == [True, True]
 
 

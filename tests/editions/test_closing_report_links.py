@@ -3,9 +3,12 @@
 import pytest
 
 from council.models import Cluster
-from editions.models import ClosingReport
+from editions.domain.closing.period import covered_years
+from editions.models import ClosingReport, ClosingVersion
 from editions.models.closing import CRITERIA
+from editions.templatetags import closing_report
 from tests.editions import build_editions
+from tests.reports.shown import shown
 
 pytestmark = pytest.mark.django_db
 PAGES = ["/en/", "/en/progress/1403/", "/en/handover/"]
@@ -49,3 +52,32 @@ def test_report_without_content_is_not_linked(client):
     write_report(is_published=True)
 
     assert linking_pages(client) == []
+
+
+def buttons(client):
+    pages = [shown(client.get(path)) for path in [*PAGES, "/en/results/"]]
+    return {text for page in pages for text, url in page.links() if "closing-report.pdf" in url}
+
+
+def test_every_button_names_the_years(client, annual_report):
+    write_report(is_published=True)
+
+    assert buttons(client) == {"Closing report (PDF) 2024/25"}
+    assert "Editable copy; 2024/25" in client.get("/en/results/").text
+
+
+@pytest.mark.usefixtures("english")
+@pytest.mark.parametrize(
+    ("years", "period"), [([1401, 1402, 1403], "2022/23 to 2024/25"), ([1401, 1403], "2022/23 and 2024/25")]
+)
+def test_period_leaves_out_a_missing_year(monkeypatch, years, period):
+    monkeypatch.setattr(closing_report, "covered_years", lambda version: years)
+
+    assert closing_report.closing_period() == period
+
+
+def test_version_keeps_its_own_years(annual_report):
+    version = ClosingVersion(document={"reports": []})
+
+    assert covered_years(version) == []
+    assert covered_years(None) == [1403]

@@ -17,7 +17,7 @@ def claims(client):
     """The tick, the two captions, and how often a score is marked."""
     page = client.get("/en/handover/")
     return (
-        "#s-done" in page.text.split('class="answer__who"')[1].split("</p>")[0],
+        bool(section(page, "ready").all(class_="icon--verified")),
         "Assessed by the technical supervisor" in page.text,
         "Includes the secretariat’s own scores" in page.text,
         section(page, "criteria").text.count("the secretariat’s own score"),

@@ -11,6 +11,7 @@ from handover.models import BEST
 from handover.views.public.reading import points_of, trend
 from persian.jalali import today
 from tests.handover import build_handover as build_here
+from tests.reports.shown import section
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
@@ -172,3 +173,31 @@ def test_many_duties_stand_on_several_pages(client):
 
     assert [duty.number for duty in second.context["page"]] == [51, 52]
     assert client.get(reverse("handover:scorecard"), {"page": "۹۹x"}).context["page"].number == 1
+
+
+def folded(response, part):
+    fold = section(response, part).one(class_="fold--rest")
+    return fold.all("summary")[0].text, len(fold.all("details"))
+
+
+def test_met_criteria_and_accepted_tasks_are_folded(client):
+    build.cluster()
+    build_here.criterion(score=4, confirmed_by=build.adopted_decision())
+    build_here.criterion(score=2)
+    for state in ("accepted", "transferred", "accepted"):
+        build_here.duty(state)
+
+    response = page(client, "en")
+
+    assert folded(response, "criteria") == ("Met 1", 1)
+    assert folded(response, "duties") == ("Accepted 2", 2)
+    assert len(section(response, "criteria").all("h3")) == 2
+    assert len(section(response, "duties").all("h3")) == 3
+
+
+def test_fold_says_what_is_unconfirmed(client):
+    build.cluster()
+    build_here.criterion(score=4, confirmed_by=build.adopted_decision())
+    build_here.criterion(score=4)
+
+    assert folded(page(client, "en"), "criteria") == ("Met 2; 1 to be confirmed by the council", 2)

@@ -105,3 +105,18 @@ def bar_of(svg):
     """The lengths of a bar's parts and the place of its tick, in percent of the width."""
     parts = {rect.attributes["class"]: rect.attributes["width"] for rect in svg.all("rect")}
     return parts | ({"target": svg.one("line").attributes["x1"]} if svg.all("line") else {})
+
+
+def ranked(node):
+    """The rows of ``reports/ranked.html``: name, value and note."""
+    rows = [row for one in node.all("ul", class_="ranked") for row in one.all("li")]
+    return [[plain(cell.text) for cell in row.children if isinstance(cell, Node) and cell.text] for row in rows]
+
+
+def calendar_rows(response):
+    """The plans of the calendar, each a fold."""
+    return section(response, "gantt").all("details")
+
+
+def late_plans(response):
+    return texts(section(response, "slipped"), "li", class_="plan")

@@ -1,6 +1,7 @@
 """The sums of the firms on the yearly page, their own page, in the file, at home: the same figures, the same hidden."""
 
 import csv
+import re
 from io import StringIO
 
 import pytest
@@ -10,6 +11,7 @@ from members.models import Firm, ReturnRound
 from members.services import returns
 from tests.members import build_firms
 from tests.reports.build_year import small_year
+from tests.reports.shown import ranked, section
 
 pytestmark = pytest.mark.django_db
 YEAR, FIRMS, FILE = "/progress/1403/", "/progress/1403/firms/", "/progress/1403/firms.csv"
@@ -44,9 +46,9 @@ def test_the_page_shows_totals_and_hides_what_is_of_few(client):
     assert [total[name] for name in ("staff", "women", "graduates", "firms")] == ["۱۱۵", "۱۲", "۱۸", "۶"]
     assert (total["local_sales"]["exact"], total["exports"]["exact"]) == ("۶۰ ریال", "۶ ریال")
     assert total["notes"]["women"] == "۱۰٫۴ درصد"  # 12 of 115
-    rows = {str(row["name"]).split(":")[0]: row["cells"] for row in block["sizes"]}
-    assert [row["is_hidden"] for row in block["sizes"]] == [True, True, False, False]
-    assert list(rows.values())[2] == ["۰", "۰", "۰", "۰"]
+    sizes = section(client.get(f"/en{FIRMS}"), "sizes")
+    assert [row[1:] for row in ranked(sizes)] == [["hidden"], ["hidden"], ["no firms"], ["no firms"]]
+    assert sizes.all("svg") == []
 
 
 def test_the_table_of_sections_is_not_additive_and_hides_a_complement_of_one(client):
@@ -55,10 +57,12 @@ def test_the_table_of_sections_is_not_additive_and_hides_a_complement_of_one(cli
     «none» is one firm: hidden, with the next smallest, section 2. The total minus section 1 is then two firms (40 and
     12): section 1 is hidden too.
     """
-    block = figures_of(client.get(FIRMS))
+    response = client.get(f"/en{FIRMS}")
+    sectors = section(response, "sectors")
 
-    assert [row["is_hidden"] for row in block["sections"]] == [True, True, True]
-    assert block["has_hidden"]
+    assert ranked(sectors) == [["Software", "hidden"], ["سخت‌افزار", "hidden"], ["no sector", "hidden"]]
+    assert sectors.all("svg") == []
+    assert "“hidden” means" in response.text
 
 
 def test_every_page_and_the_file_show_the_same(client):
@@ -67,15 +71,17 @@ def test_every_page_and_the_file_show_the_same(client):
             build_firms.firm(sections=[build_firms.section(1), build_firms.section(2)]), staff=4, women=0, graduates=0
         )
 
-    block = figures_of(client.get(FIRMS))
+    page = client.get(f"/en{FIRMS}")
     [fact] = [fact for fact in client.get(YEAR).context["facts"] if fact["anchor"] == "firms"]
     assert (fact["figure"], fact["title"]) == ("۱۵۱", "نفر شاغل در ۱۵ بنگاه")
     lines = list(csv.reader(StringIO(client.get(FILE).content.decode("utf-8-sig"))))
     assert lines[1][:8] == ["مجموع", "", "15", "151", "12", "18", "6", "60"]
-    shown = [[cell.replace("٬", "") for cell in row["cells"]] for row in [*block["sizes"], *block["sections"]]]
-    latin = str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")
-    exported = [[cell.replace("پنهان", "محرمانه") for cell in line[2:6]] for line in lines[2:]]  # the released word
-    assert [[cell.translate(latin) for cell in row] for row in shown] == exported
+    rows = [*ranked(section(page, "sizes")), *ranked(section(page, "sectors"))]
+    exported = [[line[3], line[2], *line[4:6]] for line in lines[2:]]  # the page leads with the people
+    numbers = [[] if line[1] in ("پنهان", "0") else line for line in exported]
+    assert [re.findall(r"\d+", " ".join(row[1:])) for row in rows] == numbers
+    assert [] in numbers
+    assert any(numbers)
 
 
 def test_the_page_moves_with_a_snapshot_and_so_does_its_tag(client):
@@ -98,14 +104,14 @@ def test_how_many_were_asked_is_counted_while_open_and_kept_when_closed(client, 
 
 
 def test_a_later_profile_does_not_move_a_year(client):
-    before = figures_of(client.get(FIRMS))
+    before = section(client.get(FIRMS), "main").text
 
     for firm in Firm.objects.all():
         firm.sections.clear()
         firm.size = "large"
         firm.save()
 
-    assert figures_of(client.get(FIRMS)) == before
+    assert section(client.get(FIRMS), "main").text == before
 
 
 def test_the_pages_ask_the_same_number_of_questions_for_twice_the_firms(client, django_assert_num_queries):

@@ -10,7 +10,8 @@ from council.models import Meeting, ProgramYear, Section
 from persian.jalali import format_day
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
-from tests.reports.build_year import small_year
+from tests.reports.build_courses import ended
+from tests.reports.build_year import day, small_year
 from tests.reports.shown import section, sections, shown, texts
 from tests.support import build
 from tests.support.images import home_picture
@@ -114,11 +115,11 @@ def test_the_list_of_years_begins_with_the_newest(client):
     build.year(1402, state=ProgramYear.State.CLOSED)
     build.year(1403, reported_plan_count=9)
 
-    years = shown(client.get(reverse("reports:progress_index"))).one("ol", class_="grid")
+    years = shown(client.get(reverse("reports:progress_index"))).one(class_="plans--years").one("ol")
 
     assert [card.text for card in years.all("li")] == [
-        "سال سوم ۱۴۰۳ به پایان رسیده و هنوز بسته نشده است نُه برنامه عمل به گزارش منبع",
-        "سال دوم ۱۴۰۲ پایان‌یافته",
+        "۱۴۰۳ سال ۳، به پایان رسیده و هنوز بسته نشده است نُه برنامه عمل به گزارش منبع",
+        "۱۴۰۲ سال ۲، پایان‌یافته",
     ]
     assert years.links() == [("۱۴۰۳", "/progress/1403/"), ("۱۴۰۲", "/progress/1402/")]
 
@@ -144,3 +145,15 @@ def test_purchases_on_home_and_their_year(client):
         assert "Not all purchases are recorded" not in text
     for url in ("/en/progress/1404/", "/en/progress/1403/?as_of=1403-06-31"):
         assert "recorded purchases" not in client.get(url).text
+
+
+def test_main_button_opens_the_year_until_a_survey_is_published(client):
+    def button():
+        return shown(client.get("/en/")).one(class_="hero").one(class_="actions").links()[0]
+
+    ended(small_year().one, day(4, 20), 1)
+    assert button() == ("Progress in 2024/25", "/en/progress/1403/")
+
+    for _number in range(5):
+        build_firms.firm_return()
+    assert button() == ("See the results", "/en/results/")

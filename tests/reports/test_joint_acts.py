@@ -104,7 +104,7 @@ def test_the_yearly_page_counts_a_new_act_and_a_new_indicator_at_once(client, mo
     build.indicator(plan, measure="active-networks")
 
     def counts():
-        return [row["live"] for row in client.get("/progress/1403/trainings/").context["trainings"]["counted"]]
+        return [row["live"] for row in client.get("/progress/1403/trainings/").context["counted"]]
 
     assert counts() == ["۰"]
     JointAction.objects.create(network=network, done_on=day(5, 1), title="نمایشگاه")

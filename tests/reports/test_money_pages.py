@@ -23,12 +23,11 @@ from council.models import Decision
 from council.registries.panels import decision_panels, proposal_panels
 from filing.uploads import store_file
 from tests.reports.build_year import SHAHRIVAR, at, day, small_year
-from tests.reports.shown import bar_of, section, shown, texts
+from tests.reports.shown import bar_of, ranked, section, shown, texts
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
 YEAR, PLAN, MONEY = "/progress/1403/", "/progress/1403/plans/1/history/", "/progress/1403/money/"
-HEAD = ["تصویب‌شده", "پرداخت‌شده", "سهم پرداخت از مصوب (درصد)"]
 NOW = "2024-12-20T12:00+03:30"  # 30 Azar 1403
 
 
@@ -69,29 +68,25 @@ def tables(part):
     ]
 
 
-def headline(part):
-    return [node.text for node in part.all("span", class_="fig__val")]
+def exact_total(response):
+    return texts(section(response, "money").one(class_="answer"), class_="note")[0]
 
 
 def test_the_year_sums_what_was_approved_and_paid_by_institution_and_by_plan(client, paid):
-    part = section(client.get(MONEY), "money")
+    response = client.get(f"/en{MONEY}")
 
-    assert headline(part) == ["۴٬۰۰۰ ریال", "۱٬۲۰۰ ریال"]
-    assert "۳۰٫۰ درصد مبلغ مصوب" in part.text
-    assert "نقدی: ۷۰۰ ریال غیرنقدی: ۵۰۰ ریال" in part.text
-    assert tables(part) == [
-        [
-            ["نهاد", *HEAD],
-            ["آموزشگاه", "۳٬۰۰۰", "۵۰۰", "۱۶٫۷"],
-            ["شرکت", "۱٬۰۰۰", "۷۰۰", "۷۰٫۰"],
-            ["جمع", "۴٬۰۰۰", "۱٬۲۰۰", "۳۰٫۰"],
-        ],
-        [
-            ["برنامه عمل", *HEAD],
-            ["۱. برنامه یکم", "۱٬۵۰۰", "۱٬۲۰۰", "۸۰٫۰"],
-            ["۲. برنامه دوم", "۲٬۵۰۰", "—", "—"],
-            ["جمع", "۴٬۰۰۰", "۱٬۲۰۰", "۳۰٫۰"],
-        ],
+    assert texts(section(response, "money"), "li") == [
+        "1,200 rials paid, of 4,000 approved 1,200 of 4,000 rials (30.0%).",
+        "700 rials in cash 700 rials",
+        "500 rials in kind 500 rials",
+    ]
+    assert ranked(section(response, "money-funders")) == [
+        ["School", "16.7%", "500 of 3,000"],
+        ["Company", "70.0%", "700 of 1,000"],
+    ]
+    assert ranked(section(response, "money-plans")) == [
+        ["برنامه دوم", "—", "2,500 approved; no payments recorded"],
+        ["Plan one", "80.0%", "1,200 of 1,500"],
     ]
 
 
@@ -108,27 +103,35 @@ def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(
 
 
 def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(client, paid):
-    part = section(client.get(f"{MONEY}?as_of=1403-06-31"), "money")
+    response = client.get(f"/en{MONEY}?as_of=1403-06-31")
+    plans = section(response, "money-plans")
 
-    assert headline(part) == ["۱٬۵۰۰ ریال", "۳۰۰ ریال"]
-    assert tables(part)[1][1:] == [
-        ["۱. برنامه یکم", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
-        ["جمع", "۱٬۵۰۰", "۳۰۰", "۲۰٫۰"],
+    assert texts(section(response, "money"), "li") == [
+        "300 rials paid, of 1,500 approved 300 of 1,500 rials (20.0%). All payments were in cash."
     ]
-    assert part.links()[-1] == ("برنامه یکم", f"{PLAN}?as_of=1403-06-31#money")
-    assert "جمع مبالغ هر نهاد تا امروز در صفحه همان نهاد آمده است." in part.text
+    assert ranked(plans) == [["Plan one", "20.0%", "300 of 1,500"]]
+    assert plans.links() == [("Plan one", f"/en{PLAN}?as_of=1403-06-31#money")]
+    assert "Each institution’s page shows its totals to date." in response.text
+
+
+def test_payments_in_kind_are_named(client):
+    made = small_year()
+    build.payment(build.funding(made.one, 500, kind="in_kind", decision=made.decision), 100, paid_on=day(7, 1))
+
+    assert exact_total(client.get(f"/en{MONEY}")) == "100 of 500 rials (20.0%). All payments were in kind."
 
 
 def test_the_bars_are_scaled_to_the_largest_budget(client, paid, council_member):
     client.force_login(council_member)
 
-    bars = section(client.get(MONEY), "money").all("svg", class_="meter")
+    bars = shown(client.get(MONEY)).all("svg", class_="meter")
 
-    drawn = [bar_of(bar) for bar in bars]
-    assert drawn == [
-        {"track": "100%", "pending": "100%", "fill": "30%"},
-        {"track": "100%", "pending": "100%", "fill": "16.7%"},
-        {"track": "33.3%", "pending": "33.3%", "fill": "23.3%"},  # 1,000 of 3,000
+    assert [bar_of(bar) for bar in bars] == [
+        {"track": "100%", "fill": "30%"},
+        {"track": "83.3%"},  # 2,500 of 3,000
+        {"track": "50%", "fill": "40%"},
+        {"track": "100%", "fill": "16.7%"},
+        {"track": "33.3%", "fill": "23.3%"},
     ]
 
 
@@ -177,8 +180,8 @@ def test_money_that_comes_after_the_years_end_counts_on_the_page_of_today(client
     with time_machine.travel("2025-04-20T12:00+03:30", tick=False):
         build.payment(paid.cash, 50, paid_on=day(1, 20, 1404))
 
-        assert headline(section(client.get(MONEY), "money"))[-1] == "۱٬۲۵۰ ریال"
-        assert headline(section(client.get(f"{MONEY}?as_of=1403-12-29"), "money"))[-1] == "۱٬۲۰۰ ریال"
+        assert exact_total(client.get(MONEY)).startswith("۱٬۲۵۰ از")
+        assert exact_total(client.get(f"{MONEY}?as_of=1403-12-29")).startswith("۱٬۲۰۰ از")
 
 
 def test_an_institution_shows_its_commitments_year_by_year_with_the_years_number(client, paid):
@@ -206,15 +209,16 @@ def test_an_institution_shows_its_commitments_year_by_year_with_the_years_number
 
 def test_each_number_leads_to_where_the_same_number_is_made(client, paid):
     """Year → institution and year → plan carry the same sums; plan → decision carries the same commitment."""
-    year = section(client.get(MONEY), "money")
-    (institutions, plans), links = tables(year), dict(year.links())
+    year = shown(client.get(MONEY)).one("main")
+    links = dict(year.links())
+    approved_and_paid = {name: note.split(" از ")[::-1] for name, _share, note in ranked(year)}
 
     path, _hash, anchor = links["آموزشگاه"].partition("#")
     there = shown(client.get(path)).one("table", id=anchor)
-    assert [cell.text for cell in there.all("tr")[-1].all("td")][2:4] == institutions[1][1:3]
+    assert [cell.text for cell in there.all("tr")[-1].all("td")][2:4] == approved_and_paid["آموزشگاه"]
     path, _hash, anchor = links["برنامه یکم"].partition("#")
     plan = section(client.get(path), anchor)
-    assert tables(plan)[0][-1][3:5] == plans[1][1:3]
+    assert tables(plan)[0][-1][3:5] == approved_and_paid["برنامه یکم"]
     decision = section(client.get(dict(plan.links())["۱۴۰۳/۰۱-۰۱"]), "money")
     assert "شرکت: ۱٬۰۰۰ ریال نقدی" in decision.text
     assert "جمع: ۱٬۵۰۰ ریال." in decision.text
@@ -231,7 +235,8 @@ def test_every_link_of_the_money_blocks_leads_somewhere(client, paid):
         "/council/institutions/school/",
         "/council/decisions/1403-01-01/",
     ]:
-        links = section(opened(page), "money").links()
+        parts = ["money-plans", "money-funders"] if page == MONEY else ["money"]
+        links = [link for part in parts for link in section(opened(page), part).links()]
         assert links, page
         for words, address in links:
             path, _hash, anchor = address.partition("#")

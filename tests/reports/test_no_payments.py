@@ -58,14 +58,14 @@ def test_approved_amount_leads(funding):
 
 
 def test_tables_show_a_dash(funding, staff):
-    assert "Total 7,000,000 — —" in read("progress/1403/money/")
+    assert "Approved amounts, in whole rials. By plan برنامه آزمایشی 1 7,000,000 By" in read("progress/1403/money/")
     assert "7,000,000 —" in read("progress/1403/plans/1/history/")
     assert read(ADMIN[1].format(plan=funding.plan_id), staff).count("7,000,000 — 7,000,000") == 2
 
 
 def test_other_payments_prove_nothing(funding):
     build.payment(build.funding(funding.plan, 1_000_000, decision=funding.decision))
-    assert "7,000,000 — —" in read("progress/1403/money/")
+    assert "— 7,000,000 approved; no payments recorded" in read("progress/1403/money/")
     assert "— of 7.00" in read("progress/1403/")
 
 

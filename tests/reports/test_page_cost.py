@@ -98,11 +98,14 @@ def test_a_page_asks_the_same_number_of_questions_for_three_times_the_plans(
             assert client.get(path).status_code == 200
 
 
-def test_the_list_of_years_asks_two_questions(client, django_assert_num_queries):
-    build.year(1402)
-    build.year(1403)
+@pytest.mark.parametrize("years", [1, 4])
+def test_list_of_years_has_constant_queries(client, django_assert_num_queries, years):
+    for number in range(1401, 1401 + years):
+        plan = build.plan(year=build.year(number))
+        build.activity(plan)
+        build.approve(plan)
 
-    with django_assert_num_queries(2):
+    with django_assert_num_queries(5):
         client.get("/progress/")
 
 

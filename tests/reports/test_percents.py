@@ -6,9 +6,8 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
-from actionplans.models import Activity
-from tests.reports.build_year import even_year
-from tests.reports.shown import shown
+from tests.reports.build_year import day, even_year
+from tests.reports.shown import late_plans, shown
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
@@ -31,14 +30,14 @@ def headline(client, address):
 
 def test_the_shown_difference_is_that_of_the_shown_figures(client):
     """100 − 83.55 is 16.45, which by itself would be shown as 16.5."""
-    build.year(state="closed")
-    even_year(["100"], ["83.55"])
-    build.entry(Activity.objects.get(), 84, build.LAST_DAY_1403, verified=Decimal("83.55"))
+    plan = build.plan()
+    build.activity(plan, reported=Decimal("83.55"), as_of=build.LAST_DAY_1403, finish=day(12, 29))
+    build.approve(plan)
 
-    assert headline(client, PLAN) == "83.6% done"
-    slipped = shown(client.get(PLANS)).one("section", id="slipped")
-    assert "−16.4" in slipped.text
-    assert "−16.5" not in slipped.text
+    [late] = late_plans(client.get(PLANS))
+
+    assert "83.6%" in late
+    assert "16.4 points behind" in late
 
 
 def test_what_is_not_complete_is_nowhere_a_hundred_nor_as_planned(client):
@@ -51,7 +50,7 @@ def test_what_is_not_complete_is_nowhere_a_hundred_nor_as_planned(client):
         text = re.sub(r"<[^>]+>", " ", page)
         assert "; as planned" not in text, address
         assert not re.search(r"([Vv]erified|Done)\s+100|100% done", text), address
-        assert ("99.9" in text) == (address != "/en/progress/"), address
+        assert "99.9" in text, address
     assert ",100,99.96,99.96," in client.get("/en/progress/1403/report.csv").content.decode().replace("100.00", "100")
 
 

@@ -149,8 +149,8 @@ def test_plans_page_opens_on_the_calendar(client):
 def test_empty_past_year_has_no_tab(client):
     build.year(1401, state="planning")
     build.year(1402, state="planning", reported_plan_count=2)
-    assert editing.text_of(client.get(YEAR), ".tabs") == "2024/25 2023/24"
-    assert "2022/23" in editing.text_of(client.get("/en/progress/1401/"), ".tabs")
+    assert editing.text_of(client.get(YEAR), ".years") == "2024/25 2023/24 All"
+    assert "2022/23" in editing.text_of(client.get("/en/progress/1401/"), ".years")
 
 
 def test_texts_keep_line_breaks(client):

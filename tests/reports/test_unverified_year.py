@@ -80,25 +80,27 @@ def test_plan_says_why_it_is_late(client, plans):
 
 def test_calendar_is_filled_as_reported(client, plans):
     page = html.fromstring(client.get(f"{YEAR}plans/").text)
-    bars = page.xpath("//svg[@class='g-reported'][rect[@class='g-ver']]/@aria-label")
+    bars = [[float(width[:-1]) for width in bar.xpath("rect/@width")] for bar in page.xpath("//summary//svg[rect]")]
 
-    assert [label.partition("; ")[2] for label in bars] == [f"{n}.0% reported" for n in (48, 35, 20, 100)]
+    assert [fill / whole for whole, fill in bars] == pytest.approx([0.48, 0.35, 0.2, 1], abs=0.01)
+    assert page.xpath("//rect[@class='g-ver']") == []
+    assert "The filled part is reported." in page.text_content()
 
 
-def test_delays_have_a_variance(client, plans):
-    rows = texts(client, f"{YEAR}plans/", "//*[@id='slipped']//tbody/tr")
+def test_delays_give_both_figures(client, plans):
+    rows = texts(client, f"{YEAR}plans/", "//*[@id='slipped']//ol/li")
 
-    assert rows == [
-        "3. Website 20.0% reported, 50.0% expected −30.0 Dust storms report dated 18 September 2024 Work indoors",
-        "2. Courses 35.0% reported, 50.0% expected −15.0 — —",
-    ]
+    assert rows == [f"{ROWS[0]} Corrective action: Work indoors report dated 18 September 2024", ROWS[1]]
 
 
 def test_delays_without_reasons_have_no_dashes(client):
     build_year()
     build.verification(ProgressEntry.objects.get(percent=20), verdict="returned", reason="Wrong plan")
 
-    assert texts(client, f"{YEAR}plans/", "//*[@id='slipped']//thead//th") == ["Action plan", "Variance"]
+    (delays,) = texts(client, f"{YEAR}plans/", "//*[@id='slipped']")
+
+    assert delays.endswith("No reason was recorded.")
+    assert "—" not in delays
 
 
 def test_legend_explains_the_reported_measure(client, plans):
@@ -236,7 +238,7 @@ def test_empty_past_year_is_not_recorded(client, plans, url):
 
     (text,) = texts(client, url, "//main")
 
-    assert "Not recorded in this portal" in text
+    assert "not recorded in this portal" in text.lower()
     assert "as soon as the steering council approves" not in text
 
 
@@ -306,7 +308,7 @@ def test_unapproved_year_gives_the_caveat_once(client, plans):
     (text,) = texts(client, f"{YEAR}plans/", "//main")
 
     assert text.lower().count("not verified") == 1
-    assert "Variance is the work reported minus" in text
+    assert "Reported 20.0% Expected 50.0%" in text
     assert "Points behind:" in texts(client, YEAR, "//*[@id='method']//p/b")
 
 
@@ -321,6 +323,6 @@ def test_home_counts_every_plan_of_many(client, plans, monkeypatch):
 def test_silent_plan_is_explained_once(client, plans):
     build.verification(ProgressEntry.objects.get(percent=20), verdict="returned", reason="Wrong plan")
 
-    first, _second = texts(client, f"{YEAR}plans/", "//*[@id='slipped']//tbody/tr")
+    first, _second = texts(client, f"{YEAR}plans/", "//*[@id='slipped']//ol/li")
 
-    assert first == "3. Website Update overdue No progress has been reported. —"
+    assert first == "3. Website Update overdue No progress has been reported."

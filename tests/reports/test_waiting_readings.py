@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from actionplans.models import ActionPlan, Verification
 from council.models import ProgramYear
-from tests.reports.shown import section, shown, texts
+from tests.reports.shown import late_plans, section, shown, texts
 from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -178,10 +178,11 @@ def test_stopped_plan_dates_its_figure(client):
     ActionPlan.objects.update(state="stopped", stopped_by=build.adopted_decision(), stopped_on=END)
 
     headline = section(client.get(PLAN), "headline").text
-    delays = section(client.get(f"{YEAR}plans/"), "slipped")
+    [delay] = late_plans(client.get(f"{YEAR}plans/"))
 
     assert "Last verified 18 February 45.0% including unverified reports." in headline
-    assert texts(delays, "td", class_="n") == ["—"]
+    assert "Last verified 18 February. 45.0% including unverified reports." in delay
+    assert "Expected" not in delay
 
 
 def test_compare_gives_both_figures(client):

@@ -48,7 +48,7 @@ def test_order_of_plans(client):
 def test_a_list_shows_the_short_title_and_the_plans_own_page_the_full_one(client):
     ActionPlan.objects.filter(pk=small_year().one.pk).update(short_title="یکم")
 
-    names = [section(client.get(path), "plans").one("ol").links()[0][0] for path in ("/", PLANS, f"/en{PLANS}")]
+    names = [section(client.get(path), "plans").all("bdi")[0].text for path in ("/", PLANS, f"/en{PLANS}")]
 
     assert names == ["یکم", "یکم", "Plan one"]
     assert shown(client.get("/progress/1403/plans/1/")).one("h1").text == "برنامه یکم"
@@ -152,9 +152,9 @@ def test_a_plan_that_is_not_approved_is_hidden_from_the_public_and_marked_for_st
     year, page = (shown(client.get(path)) for path in paths)
 
     assert "پیش‌نویس سوم" not in public
-    draft = page.one("section", id="plans").all("li", class_="plan")[2]
+    draft = page.one(id="plans").all("details")[2]
     assert draft.one("span", class_="chip").text == "پیش‌نویس"
-    assert draft.all("svg", class_="meter") == []
+    assert draft.all("rect") == []
     assert year.one("section", id="plans").all("li", class_="plan")[2].text == "۳. پیش‌نویس سوم پیش‌نویس"
     assert len(page.one(id="made").rows()) == 4
 
@@ -163,7 +163,7 @@ def test_blocks_of_rooms_to_come_are_left_out(client):
     small_year()
 
     assert sections(client.get(SHAHRIVAR)) == ["plans", "scurve", "decisions"]
-    assert sections(client.get(PLANS)) == ["gantt", "slipped", "plans"]
+    assert sections(client.get(PLANS)) == ["slipped", "gantt"]
 
 
 def test_every_place_of_the_page_that_others_point_to_leads_on(client):
@@ -190,7 +190,7 @@ def test_an_approved_year_in_planning_is_not_rolled_up_before(client):
     assert section(response, "plans").all("p")[0].text == (
         "شورا ۲ برنامه را تصویب کرده است. پیشرفت کل سال هنوز نمایش داده نمی‌شود."
     )
-    assert sections(client.get(PLANS)) == ["gantt", "slipped", "plans"]
+    assert sections(client.get(PLANS)) == ["slipped", "gantt"]
 
 
 def test_a_year_known_from_a_source_alone_says_that_the_titles_are_not_in_it(client):
@@ -244,23 +244,23 @@ def test_an_english_page_marks_what_exists_in_persian_only(client):
     names = [name.one("bdi") for name in page.one("section", id="plans").all("p", class_="plan-name")]
     assert [(name.text, name.attributes.get("lang")) for name in names] == [("Plan one", None), ("برنامه دوم", "fa")]
     assert shown(client.get(f"/en{PLANS}")).one("p", class_="lead").text == (
-        "Awaiting verification: 9.0% done. Last verified 25 May 2024. 24.0% including unverified reports."
+        "Awaiting verification: 9.0% done. Last verified 25 May 2024. 24.0% including unverified reports. "
+        "Figures as of 21 September 2024."
     )
 
 
-def test_sample_plans_have_the_banner_and_are_labelled_only_beside_a_real_one(client):
+@pytest.mark.parametrize(("path", "row"), [("/", "plan-name"), (SHAHRIVAR, "plan-name"), (PLANS, "fold")])
+def test_sample_plans_have_the_banner_and_are_labelled_only_beside_a_real_one(client, path, row):
+    def marks():
+        rows = [one for one in section(client.get(path), "plans").all(class_=row) if one.all("bdi")]
+        return [texts(one, class_="mark") for one in rows]
+
     made = small_year(is_sample=True)
-    for path in ("/", SHAHRIVAR, PLANS):
-        page = shown(client.get(path))
-        assert (
-            len(page.all(class_="sample")),
-            page.one(id="plans").all("li", class_="plan")[0].all(class_="mark"),
-        ) == (1, [])
+    assert len(shown(client.get(path)).all(class_="sample")) == 1
+    assert marks() == [[], []]
 
     ActionPlan.objects.filter(pk=made.two.pk).update(is_sample=False)
-    for path in ("/", SHAHRIVAR, PLANS):
-        rows = section(client.get(path), "plans").all("li", class_="plan")
-        assert [texts(row, class_="mark") for row in rows] == [["نمونه"], []]
+    assert marks() == [["نمونه"], []]
 
 
 def test_facts_bear_no_sample_mark(client):

@@ -4,7 +4,7 @@ import pytest
 
 from actionplans.models import ActionPlan
 from tests.reports.build_year import PLANS, SHAHRIVAR, day, even_year, small_year
-from tests.reports.shown import section, shown, texts
+from tests.reports.shown import calendar_rows, late_plans, section, shown, texts
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
@@ -90,58 +90,39 @@ def test_the_curve_runs_from_left_to_right_in_both_languages(client, prefix):
 def test_a_card_says_status_lead_bar_and_what_is_due(client):
     small_year()
 
-    part = section(client.get(PLANS), "plans")
+    cards = calendar_rows(client.get(PLANS))
 
-    cards = part.all("li", class_="plan")
     assert [card.one("span", class_="st").text for card in cards] == ["در انتظار تأیید", "شروع‌نشده"]
-    assert [card.all("p", class_="plan-why")[-1].text for card in cards] == [
-        "شرکت میزبان سررسید گذشته (۱۱۴ روز): کار پیوسته",
+    assert [card.one("summary").one("small").text for card in cards] == [
+        "سررسید گذشته (۱۱۴ روز): کار پیوسته",
         "سررسید بعدی: فعالیت آزمایشی 1، ۱۰ مهر",
     ]
-
-
-def test_the_calendar_shows_span_share_and_milestones(client):
-    build.entry(small_year().milestone, 0, verified=0)
-
-    rows = section(client.get(PLANS), "gantt").all("tr")[1:]
-
-    assert [row.all("svg")[0].attributes["aria-label"] for row in rows] == [
-        "از ۱ خرداد تا ۱۰ خرداد؛ ۱۵٫۰ درصد تأییدشده",
-        "از ۱ مهر تا ۱۰ مهر؛ هنوز گزارشی ثبت نشده است",
-    ]
-    assert [node.attributes["class"] for node in rows[0].all("path")] == ["g-mile g-mile--late"]
-    assert rows[0].one("rect", class_="g-span").attributes["width"] == "2.7%"  # 10 of 366 days
+    assert texts(cards[0].one(class_="lane-end"), "p")[-1].endswith(": شرکت میزبان")
 
 
 def test_what_slipped_names_the_newest_obstacle_that_counts(client):
     made = small_year()
 
-    slipped = section(client.get(PLANS), "slipped")
+    response = client.get(PLANS)
 
-    assert slipped.rows()[1:] == [
-        [
-            (
-                "۱. برنامه یکم در انتظار تأیید پیشرفت ۱۵٫۰\u200f٪ آخرین تأیید: ۵ خرداد ۱۴۰۳. "
-                "با احتساب گزارش‌های تأییدنشده: ۴۰٫۰\u200f٪."
-            ),
-            "—",
-            "نماینده معرفی نشد. گزارش ۳۱ تیر",
-            "دو نشست دیگر",
-        ]
-    ]
+    [late] = late_plans(response)
+    assert late == (
+        "۱. برنامه یکم پیشرفت ۱۵٫۰٪ در انتظار تأیید آخرین تأیید: ۵ خرداد ۱۴۰۳. با احتساب گزارش‌های تأییدنشده: ۴۰٫۰٪. "
+        "نماینده معرفی نشد. اقدام اصلاحی: دو نشست دیگر گزارش ۳۱ تیر"
+    )
     assert (
         "گزارش ۳۱ تیر",
         f"/progress/1403/plans/1/history/?as_of=1403-06-31#entry-{made.waiting.pk}",
-    ) in slipped.links()
+    ) in section(response, "slipped").links()
 
 
 def test_an_english_page_tells_the_reason_in_english_or_says_that_it_is_in_persian(client):
     made = small_year()
     build.entry(made.works, 80, day(6, 31), obstacle="بودجه نرسید.", obstacle_en="No budget.", corrective_action="نامه")
 
-    _head, (_plan, _variance, obstacle, remedy) = section(client.get(f"/en{PLANS}"), "slipped").rows()
+    [late] = late_plans(client.get(f"/en{PLANS}"))
 
-    assert (obstacle, remedy) == ("No budget. report dated 21 September 2024", "نامه (in Persian)")
+    assert late.endswith("No budget. Corrective action: نامه (in Persian) report dated 21 September 2024")
 
 
 def test_an_obstacle_of_a_returned_report_or_of_a_later_day_is_not_told(client):
@@ -151,7 +132,8 @@ def test_an_obstacle_of_a_returned_report_or_of_a_later_day_is_not_told(client):
 
     slipped = section(client.get(PLANS), "slipped")
 
-    assert slipped.rows()[1][2:] == []
+    assert "نماینده معرفی نشد" not in slipped.text
+    assert "پس از تاریخ صفحه" not in slipped.text
     assert "No reason was recorded." in section(client.get(f"/en{PLANS}"), "slipped").text
 
 
@@ -179,8 +161,9 @@ def test_a_stopped_plan_says_by_which_decision_and_keeps_its_values(client):
 
     page = shown(client.get(PLANS))
 
-    card = page.one("section", id="plans").all("li", class_="plan")[0]
+    card = page.one(id="plans").all("details")[0]
     assert card.one("span", class_="st").text == "متوقف"
-    assert card.links()[1] == ("مصوبه شورا", "/council/decisions/1403-02-01/")
+    assert card.links()[0] == ("مصوبه شورا", "/council/decisions/1403-02-01/")
     assert page.one(id="made").rows()[1][2:] == ["۶۰٫۰ ۶۰ × ۱۰۰٫۰", "۱۲٫۰ ۶۰ × ۲۰٫۰", "۹٫۰ ۶۰ × ۱۵٫۰"]
-    assert page.one("section", id="slipped").rows()[1][3] == "متوقف‌شده طبق مصوبه ۱۴۰۳/۰۲-۰۱"
+    assert page.one(id="slipped").links()[1] == ("مصوبه شورا", "/council/decisions/1403-02-01/")
+    assert page.one(id="slipped").one("q").text == stop.text

@@ -8,9 +8,9 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from reports.views.public import views
-from tests.reports.build_courses import answer, two_courses
+from tests.reports.build_courses import answer, ended, two_courses
 from tests.reports.build_year import day, small_year
-from tests.reports.shown import section, sections, shown
+from tests.reports.shown import bar_of, ranked, section, shown, texts
 from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import Course
@@ -28,8 +28,11 @@ def test_whom_the_courses_reached(client):
 
     block = section(client.get(TRAININGS), "sums")
 
-    assert [node.text for node in block.all("span", class_="fig__val")] == ["۳", "۲", "۲", "۲"]
-    assert block.links()[0] == ("دوره‌ها و روش محاسبه", TRAININGS)
+    assert texts(block, "li") == [
+        "۳ نفر آموزش‌دیده در ۲ دوره، بدون احتساب افراد تکراری ۲ نفر حداقل یک دوره را گذرانده‌اند",
+        "۲ گواهی‌نامه معتبر",
+        "۲ بنگاه که کارکنانشان در دوره‌ها شرکت کرده‌اند",
+    ]
 
 
 def test_reading_and_count_stand_side_by_side(client):
@@ -40,12 +43,12 @@ def test_reading_and_count_stand_side_by_side(client):
     build.reading(trained, Decimal(2), day(6, 31), verified=Decimal(2))
     build.reading(trained, Decimal(4), day(9, 30))
 
-    block = section(client.get(TRAININGS), "sums")
+    block = section(client.get(TRAININGS), "counted")
 
     assert block.rows() == [
         ["شاخص", "آخرین مقدار", "محاسبه خودکار امروز"],
-        ["آموزش‌دیدگان نفر · برنامه ۱ · ۳۰ آذر · هنوز تأیید نشده", "۴", "۳"],
-        ["رضایت درصد · برنامه ۱", "—", "هنوز منتشر نشده"],
+        ["آموزش‌دیدگان نفر، برنامه ۱", "۴ ۳۰ آذر، هنوز تأیید نشده", "۳"],
+        ["رضایت درصد، برنامه ۱", "—", "هنوز منتشر نشده"],
     ]
 
 
@@ -55,13 +58,16 @@ def test_what_learners_thought_is_counted_from_five_answers_of_a_course_on(clien
     courses = two_courses(year.one)
     for grade in (5, 5):
         answer(make.enrolment(courses.second, state="completed"), grade)
-    assert client.get(TRAININGS).context["trainings"]["opinion"] is None
+    hidden = section(client.get(TRAININGS), "feedback")
+    assert hidden.all("svg") == []
+    assert hidden.all("table") == []
 
     answer(make.enrolment(courses.second, state="completed"), 1)
 
-    block = section(client.get(TRAININGS), "sums")
-    assert block.rows() == [["۱", "۲", "۳", "۴", "۵"], ["۱", "۱", "۰", "۱", "۲"]]
-    assert block.one("caption").text.startswith("۵ پاسخ فراگیران")
+    block = section(client.get(f"/en{TRAININGS}"), "feedback")
+    assert block.all("h3")[0].text == "60% rated their course as good"
+    assert block.one("p", class_="note").text == "5 responses"
+    assert texts(block, "p", class_="vh")[-1] == "Good (4 or 5): 60%. Fair (3): 0%. Poor (1 or 2): 40%."
     whole = [row for row in section(client.get(TRAININGS), "feedback").rows() if row[0] == "ارزیابی کلی دوره"]
     assert whole == [["ارزیابی کلی دوره", "۱", "۱", "۰", "۱", "۲", "۳٫۴"]]
 
@@ -70,7 +76,7 @@ def test_a_year_without_courses_and_counts_has_no_block(client):
     small_year()
 
     assert client.get(YEAR).context["facts"] == []
-    assert "sums" not in sections(client.get(TRAININGS))
+    assert shown(client.get(TRAININGS)).all(id="sums") == []
 
 
 def test_the_page_of_the_years_courses_shows_each_and_the_sums(client, django_assert_num_queries):
@@ -78,17 +84,56 @@ def test_the_page_of_the_years_courses_shows_each_and_the_sums(client, django_as
     two_courses(year.one, year.two)
 
     with django_assert_num_queries(5):
-        page = shown(client.get(TRAININGS))
+        page = shown(client.get(f"/en{TRAININGS}"))
 
-    assert page.one("section", id="courses").rows() == [
-        ["دوره", "تاریخ پایان", "آموزش‌دیدگان", "تکمیل‌کنندگان دوره", "گواهی‌نامه‌ها", "بنگاه‌ها"],
-        ["دوره یکم مرکز آموزش آزمایشی · برنامه ۱", "۲۰ تیر ۱۴۰۳", "۲", "۱", "۱", "۱"],
-        [page.one("section", id="courses").rows()[2][0], "۲۰ مرداد ۱۴۰۳", "۱", "۱", "۰", "۰"],
-        ["دوره دوم مرکز آموزش آزمایشی · برنامه ۱", "۲۰ مهر ۱۴۰۳", "۲", "۲", "۱", "۲"],
+    run = "Run by مرکز آموزش آزمایشی under plan"
+    assert [row[1:] for row in ranked(page.one(id="courses"))] == [
+        ["1 of 2", f"{run} 1; ended 10 July 2024. Learners from 1 firm; 1 certificate issued."],
+        ["1 of 1", f"{run} 2; ended 10 August 2024."],
+        ["2 of 2", f"{run} 1; ended 11 October 2024. Learners from 2 firms; 1 certificate issued."],
     ]
-    assert page.one("p", class_="lead").text == (
-        "۴ نفر در ۳ دوره شرکت کردند و ۳ نفر از آن‌ها دوره را گذراندند. ۲ بنگاه کارکنان خود را معرفی کردند."
-    )
+    assert [bar_of(bar) for bar in page.one(id="courses").all(class_="meter")] == [
+        {"track": "100%", "fill": "50%"},
+        {"track": "50%", "fill": "50%"},
+        {"track": "100%", "fill": "100%"},
+    ]
+    assert texts(page.one(id="sums"), "li") == [
+        "4 people trained in 3 courses, each person counted once 3 people completed at least one course",
+        "2 valid certificates",
+        "2 firms whose staff attended a course",
+    ]
+
+
+def test_names_alone_give_no_number_of_firms(client):
+    build.year()
+    make.enrolment(ended(None, day(4, 20), 1), state="completed")
+
+    page = shown(client.get(f"/en{TRAININGS}"))
+
+    assert texts(page.one(id="sums"), class_="figure") == ["1"]
+    assert ranked(page.one(id="courses"))[0][2] == "Run by مرکز آموزش آزمایشی; ended 10 July 2024."
+
+
+def test_shares_of_ratings_add_up(client):
+    course = ended(small_year().one, day(4, 20), 1)
+    for grade in (5, 4, 3, 3, 2, 1):
+        answer(make.enrolment(course, state="completed"), grade)
+
+    block = section(client.get(f"/en{TRAININGS}"), "feedback")
+
+    assert texts(block, "p", class_="vh")[-1] == "Good (4 or 5): 34%. Fair (3): 33%. Poor (1 or 2): 33%."
+
+
+@pytest.mark.parametrize(("courses", "folds"), [(5, []), (6, ["Show the other two courses"])])
+def test_long_list_is_folded(client, courses, folds):
+    build.year()
+    for number in range(courses):
+        ended(None, day(4, 20), 1, slug=f"course-{number}")
+
+    block = section(client.get(f"/en{TRAININGS}"), "courses")
+
+    assert len(ranked(block)) == courses
+    assert texts(block, "summary") == folds
 
 
 def test_many_courses_ask_no_more(client, django_assert_num_queries):
@@ -111,8 +156,8 @@ def test_a_page_lists_so_many_courses_and_sums_all(client, monkeypatch):
     two_courses(year.one, year.two)
     pages = [shown(client.get(f"{TRAININGS}?page={number}")) for number in (1, 2)]
 
-    assert [len(page.one("section", id="courses").rows()) - 1 for page in pages] == [2, 1]
-    assert pages[0].one("p", class_="lead").text == pages[1].one("p", class_="lead").text
+    assert [len(ranked(page.one(id="courses"))) for page in pages] == [2, 1]
+    assert pages[0].one(id="sums").text == pages[1].one(id="sums").text
     assert pages[1].one("nav", class_="pager").links() == [("صفحه قبل", "?page=1")]
 
 
