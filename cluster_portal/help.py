@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 from core import governance, modules
 from core.admin.pages import frame
 from core.governance import gettext_lazy
+from filing import data_checks
 
 SECTIONS = [
     (
@@ -112,6 +113,7 @@ def help_page(request, name):
         title=PAGES[name],
         is_setup_guide=name == "setup",
         is_roles_guide=name == "roles",
+        may_review_records=bool(data_checks.checks_for(request.user)),
         is_renamed=bool(governing.body or governing.verifier),
         body=template_of(name),
         previous=link(names[place - 1]) if place else None,

@@ -23,13 +23,15 @@ KEYWORDS = {
     "members": "عضو اضافه اکسل Excel",
     "messages": "اطلاعیه اس‌ام‌اس announcement notice",
     "money": "هزینه فاکتور اکسل expense invoice Excel",
+    "navigation": "حجم سقف اکسل size maximum Excel",
     "news": "درج خبر اطلاعیه post announcement",
     "planning": "اضافه اکسل Excel",
     "publishing": "اینترنت آنلاین سایت هاست انتشار لوکال‌هاست internet online publish host localhost",
     "recording": "اکسل Excel",
     "seats": "تغییر رئیس استعفا اکسل change chair resign Excel",
     "settings": "آرم لوگو",
-    "users": "کاربر جدید اضافه پسورد رمز رمزم عوض فراموشی new user login forgot",
+    "surveys": "مخفی",
+    "users": "کاربر جدید اضافه پسورد رمز رمزم عوض فراموشی حریم خصوصی new user login forgot privacy retention",
 }
 
 

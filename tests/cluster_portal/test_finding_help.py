@@ -111,6 +111,12 @@ def test_the_index_lists_the_guides_of_the_modules_in_use(client, facilitator):
         ("en", "quorums", "decisions"),
         ("en", "backup", "backups"),
         ("en", "amendment", "changes"),
+        ("fa", "ثبت با تأخیر", "slips"),
+        ("fa", "لغو ورود اطلاعات", "slips"),
+        ("fa", "حذف اطلاعات شخص", "users"),
+        ("fa", "نگهداری اطلاعات", "users"),
+        ("fa", "موارد نیازمند بررسی", "status"),
+        ("fa", "حجم فایل", "navigation"),
     ],
 )
 def test_the_guide_about_a_subject_comes_first(language, query, guide):

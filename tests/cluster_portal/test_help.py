@@ -6,7 +6,7 @@ import shlex
 import pytest
 from allauth.mfa.models import Authenticator
 from django.core.management import call_command
-from django.template.loader import render_to_string
+from django.template.loader import get_template, render_to_string
 from django.urls import reverse
 
 from cluster_portal.help import PAGES
@@ -17,6 +17,8 @@ from tests.support import build
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.django_db
+
+LIMIT = re.compile(r'help_number "(\w+)"')
 
 
 def text_of(response):
@@ -116,3 +118,47 @@ def test_a_guide_gives_the_new_name_of_the_council(client, facilitator):
     cluster.save()
 
     assert "your portal says “Board” and “technical supervisor”" in client.get("/en/admin/help/calling/").text
+
+
+def test_limits_follow_the_code(client, facilitator, monkeypatch):
+    monkeypatch.setattr("spreadsheets.reading.limits.MAX_ROWS", 12_345)
+    client.force_login(facilitator)
+
+    assert "12,345 rows of members" in client.get("/en/admin/help/navigation/").text
+    assert "۱۲٬۳۴۵" in client.get("/admin/help/navigation/").text
+
+
+def test_retained_backups_follow_the_setting(client, facilitator, settings):
+    settings.BACKUP_KEEP = [3, 2, 5]
+    client.force_login(facilitator)
+
+    text = " ".join(text_of(client.get("/en/admin/help/users/")).split())
+
+    assert "3 daily, 2 weekly and 5 monthly" in text
+
+
+@pytest.mark.parametrize("name", PAGES)
+def test_both_languages_state_the_same_limits(name):
+    english = get_template(f"admin/help/en/{name}.html").template.source
+    persian = get_template(f"admin/help/fa/{name}.html").template.source
+
+    assert LIMIT.findall(persian) == LIMIT.findall(english)
+
+
+@pytest.mark.parametrize("prefix", ["", "/en"])
+def test_reviewed_records_are_linked(client, staff, prefix):
+    address = f"{prefix}/admin/records-to-review/?reviewed=1"
+    client.force_login(staff)
+
+    assert f'href="{address}"' in client.get(f"{prefix}/admin/help/status/").text
+    assert client.get(address).status_code == 200
+
+
+@pytest.mark.parametrize("prefix", ["", "/en"])
+def test_refused_review_page_is_not_linked(client, prefix):
+    client.force_login(build.user(is_staff=True))
+
+    page = client.get(f"{prefix}/admin/help/status/")
+
+    assert page.status_code == 200
+    assert "records-to-review" not in page.text
