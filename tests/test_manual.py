@@ -161,3 +161,33 @@ def test_the_persian_tutorial_has_the_same_steps_with_persian_pictures():
     assert pictures
     assert re.findall(r"(\w+)-fa\.png", persian) == pictures
     assert steps.findall(persian) == steps.findall(english)
+
+
+def upgrade_steps(page):
+    """The list items under each heading that ends in a release's number."""
+    sections = re.findall(r"^#+ [^\n]*?(\d+\.\d+\.\d+)\)?\n(.*?)(?=^#|\Z)", read(page), re.MULTILINE | re.DOTALL)
+    return {release: re.findall(r"^- .+", text, re.MULTILINE) for release, text in sections}
+
+
+def test_persian_upgrade_steps_skip_no_release():
+    english = [*upgrade_steps("docs/operations/upgrading.md"), *upgrade_steps("docs/operations/older-releases.md")]
+    persian = list(upgrade_steps("docs/operations/installation.fa.md"))
+
+    assert persian == english[: english.index("0.11.0") + 1]
+
+
+def test_persian_upgrade_steps_are_complete():
+    english = upgrade_steps("docs/operations/upgrading.md")
+    persian = upgrade_steps("docs/operations/installation.fa.md")
+
+    assert english
+    for release, steps in english.items():
+        assert len(persian.get(release, [])) == len(steps), release
+
+
+def test_changelog_duties_have_persian_steps():
+    releases = read("CHANGELOG.md").split("\n## ")[1:]
+    newest = next(release for release in releases if "### What you must do" in release)
+    number = re.search(r"\d+\.\d+\.\d+", newest)[0]
+
+    assert number in upgrade_steps("docs/operations/installation.fa.md")
