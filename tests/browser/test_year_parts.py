@@ -43,6 +43,7 @@ def crowded_plan(decision):
 def year(db):
     made = small_year()
     crowded_plan(made.decision)
+    build.year(1402, reported_plan_count=2)
     ActionPlan.objects.filter(pk=made.two.pk).update(state="stopped", stopped_by=made.decision, stopped_on=day(6, 1))
     for kind in ("cash", "in_kind"):
         build.payment(build.funding(made.one, 33_200_000_000, kind=kind, decision=made.decision), 12_345_678_900)
