@@ -30,6 +30,7 @@ ISSUED_ON = dt.date(2025, 4, 5)
 SCHEMA_11_REPORTS = ["office", "office-overdue", "office-closed", "mixed", "mixed-closed", "sample"]
 # The commit of each stored report whose layout is pinned too.
 WITH_LAYOUT = dict.fromkeys(SCHEMA_11_REPORTS, "9b8d6ee2") | dict.fromkeys(["handed-over", "four-years"], "7cdbb238")
+WITH_LAYOUT["partly-verified"] = "cea581a6"
 
 
 def stored_report(commit: str, name: str) -> Any:
