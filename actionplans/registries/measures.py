@@ -31,6 +31,7 @@ class Measure:
     ``incomplete(first, last)``: an SQL condition that holds while the count lacks answers that are not published.
     ``hint``: what somebody who chooses it must know. ``is_retired``: only indicators that already have it keep it.
     ``response(plan)``: for a survey's total, how many firms answered and how many were asked; None while unknown.
+    ``unrecorded``: why the count is NULL, if that means missing records and not too few answers.
     """
 
     key: str
@@ -44,6 +45,7 @@ class Measure:
     hint: str | Promise = ""
     is_retired: bool = False
     response: Callable | None = None
+    unrecorded: str | Promise = ""
 
 
 _measures = {}

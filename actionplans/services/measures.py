@@ -23,7 +23,7 @@ CENT = Decimal("0.01")  # what a reading holds
 def take_reading(*, indicator, as_of, by):
     """Record the count up to ``as_of`` as an ordinary reading; its breakdown is public evidence, which names nobody.
 
-    Raises ValidationError when there is no measure, too few answers, or the day is not open for readings.
+    Raises ValidationError when there is no measure, no count to show, or the day is not open for readings.
     """
     measure = find(indicator.measure)
     if measure is None:
@@ -31,8 +31,10 @@ def take_reading(*, indicator, as_of, by):
     counted = with_live(Indicator.objects.filter(pk=indicator.pk), as_of, only=[measure.key])
     value, is_incomplete = counted.values_list("live", "is_incomplete").get()
     if value is None:
-        text = _("Nothing was recorded. This total is published after its period closes, with at least five responses.")
         advice = _("You can enter a value on the plan’s progress page instead.")
+        if measure.unrecorded:
+            raise ValidationError(f"{measure.unrecorded} {advice}", code="not_recorded")
+        text = _("Nothing was recorded. This total is published after its period closes, with at least five responses.")
         raise ValidationError(f"{text} {advice}", code="too_few")
     value = value.quantize(CENT)
     with released():

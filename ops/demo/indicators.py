@@ -81,14 +81,14 @@ def read_and_verify(demo: Demo, indicators: list[Indicator], day: dt.date, *, kn
 
 
 def read_indicator(demo: Demo, indicator: Indicator, day: dt.date) -> IndicatorReading | None:
-    """None if the count is not published."""
+    """None if the count is not published or not recorded."""
     by = demo.user("facilitator")
     reading: IndicatorReading
     if indicator.measure:
         try:
             reading = services.take_reading(indicator=indicator, as_of=day, by=by)
         except ValidationError as error:
-            if getattr(error, "code", None) == "too_few":
+            if getattr(error, "code", None) in ("too_few", "not_recorded"):
                 return None
             raise
         return reading

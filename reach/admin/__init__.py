@@ -28,9 +28,10 @@ from persian.numbers import DASH, number
 from reach import services
 from reach.admin import views
 from reach.domain.counts import firms_reached
-from reach.domain.sources import KINDS
+from reach.domain.sources import COURSES, KINDS
 from reach.forms import JointActionForm, VisitForm
 from reach.models import Visit, plan_of
+from trainings.domain.firm_counts import recorded_firms, trained_between
 
 FOLLOW_UPS = {
     "due": (pgettext_lazy("of a follow-up", "Due"), lambda rows: rows.due(today())),
@@ -108,8 +109,10 @@ class VisitAdmin(JalaliModelAdmin, VersionedAdmin):  # type: ignore[misc]  # the
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         year = year_of(today())
         reach = firms_reached(*year_bounds(year))
-        kinds = [(label, reach.by_kind[kind]) for kind, label in KINDS.items()]
-        context = {"year": year, "reached": reach.total, "kinds": kinds}
+        trained = trained_between(*year_bounds(year)).count()
+        by_kind = reach.by_kind | {COURSES: recorded_firms(reach.by_kind[COURSES], trained=trained)}
+        kinds = [(label, by_kind[kind]) for kind, label in KINDS.items()]
+        context = {"year": year, "reached": recorded_firms(reach.total, trained=trained), "kinds": kinds}
         response: HttpResponse = super().changelist_view(request, context | (extra_context or {}))
         return response
 

@@ -4,12 +4,15 @@ import datetime as dt
 from functools import partial
 from typing import Any
 
-from django.db.models import IntegerField, Subquery
+from django.db.models import IntegerField, QuerySet, Subquery
+from django.db.models.functions import NullIf
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.registries.measures import Measure
-from reach.domain.sources import KINDS, sources
+from reach.domain.sources import COURSES, KINDS, sources
+from trainings.domain.firm_counts import UNRECORDED_REASON, firms_cell, recorded_firms_in_sql, trained_between
+from trainings.models import Enrolment
 
 # A measure's query is built once and reused, so it cannot hold the time. Bids count once their request is closed.
 NO_DEADLINE_REACHED = dt.datetime(1970, 1, 1, tzinfo=dt.UTC)
@@ -30,17 +33,27 @@ def firms_by_source(plan: Any, first: Any, last: Any, *, of_plan: bool) -> list[
     ]
 
 
-def count(plan: Any, first: Any, last: Any, *, of_plan: bool) -> RowCount:
+def people_trained(plan: Any, first: Any, last: Any, *, of_plan: bool) -> QuerySet[Enrolment]:
+    people = trained_between(first, last)
+    return people.filter(course__plan=plan) if of_plan else people
+
+
+def count(plan: Any, first: Any, last: Any, *, of_plan: bool) -> NullIf:
     firms, *others = (rows for _kind, rows in firms_by_source(plan, first, last, of_plan=of_plan))
-    return RowCount(firms.union(*others).order_by())
+    trained = people_trained(plan, first, last, of_plan=of_plan)
+    return recorded_firms_in_sql(RowCount(firms.union(*others).order_by()), trained=trained)
 
 
 def breakdown(plan: Any, first: Any, last: Any, *, of_plan: bool) -> tuple[list[str], list[list[Any]]]:
     by_kind: dict[str, set[int]] = {}
     for kind, rows in firms_by_source(plan, first, last, of_plan=of_plan):
         by_kind.setdefault(kind, set()).update(row["reached"] for row in rows)
-    lines = [[str(KINDS[kind]), len(firms)] for kind, firms in by_kind.items()]
-    return [_("Type"), _("Firms")], [*lines, [_("Total, each firm once"), len(set().union(*by_kind.values()))]]
+    trained = people_trained(plan, first, last, of_plan=of_plan).count()
+    counts: dict[str, int | str] = {kind: len(firms) for kind, firms in by_kind.items()}
+    counts[COURSES] = firms_cell(len(by_kind[COURSES]), trained=trained)
+    lines = [[str(KINDS[kind]), number] for kind, number in counts.items()]
+    total = firms_cell(len(set().union(*by_kind.values())), trained=trained)
+    return [_("Type"), _("Firms")], [*lines, [_("Total, each firm once"), total]]
 
 
 MEASURES = (
@@ -49,6 +62,7 @@ MEASURES = (
         gettext_lazy("firms reached by this plan in any way"),
         partial(count, of_plan=True),
         partial(breakdown, of_plan=True),
+        unrecorded=UNRECORDED_REASON,
     ),
     Measure(
         "cluster-reach",
@@ -56,5 +70,6 @@ MEASURES = (
         partial(count, of_plan=False),
         partial(breakdown, of_plan=False),
         is_general=True,
+        unrecorded=UNRECORDED_REASON,
     ),
 )

@@ -47,6 +47,11 @@ class Line:
         return find(self.indicator.measure).label
 
     @property
+    def unrecorded(self) -> str:
+        """Why there is no count, if records are missing."""
+        return str(find(self.indicator.measure).unrecorded) if self.indicator.live is None else ""
+
+    @property
     def note(self):
         return note_of(self.indicator)
 

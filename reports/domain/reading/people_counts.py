@@ -15,6 +15,7 @@ from actionplans.registries.measures import with_live
 from members.domain.surveys.withdrawn import public_total
 from reports.domain.measures import PLEASED
 from reports.domain.reading.courses_kept import KEPT, Reach
+from trainings.domain.firm_counts import recorded_firms
 
 JOBS = "jobs"
 
@@ -70,7 +71,7 @@ OF_COURSES: dict[str, Callable[[Reach], Any]] = {
     "people-trained": lambda reach: reach.trained,
     "people-completed": lambda reach: reach.completed,
     "certificates": lambda reach: reach.certified,
-    "firms-reached": lambda reach: reach.firms,
+    "firms-reached": lambda reach: recorded_firms(reach.firms, trained=reach.trained),
     "pass-share": lambda reach: percent(*reach.results),
     "satisfaction": satisfaction,
 }
