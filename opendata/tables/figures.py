@@ -128,8 +128,12 @@ PROGRESS = Table(
             gettext_noop("Verified progress, as a percentage; null until the first verification."),
                 "41.75",
               **TWO),
-        word("status", gettext_noop("The status of the plan; null for a whole year."), list(Status),
-             words=[STATUS_WORDS[one] for one in Status], optional=True),
+        word("status",
+             gettext_noop(
+                 "Rates the plan’s verified progress alone; null for a whole year. A plan with nothing verified can be "
+                 "“not_started” although it is reported at 100 percent. Where “verified” is null, read “reported” and "
+                 "“expected_as_reported” instead."),
+             list(Status), words=[STATUS_WORDS[one] for one in Status], optional=True),
         SAMPLE,
         page_link("/progress/1403/plans/3/"),
         share("expected",
