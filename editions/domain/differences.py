@@ -138,7 +138,9 @@ def is_remeasured(change, new):
 
 def without_withheld(change):
     """None for what only the schema changed. Older reports stored money by row, and 0 for withheld or unknown."""
-    if change.path[:2] in NULLABLE_IN_5 and (change.old, change.new) == (0, None):
+    is_firms_of_course = change.section == "trainings" and change.field == "firms"  # nullable since schema 13
+    is_nullable = change.path[:2] in NULLABLE_IN_5 or is_firms_of_course
+    if is_nullable and (change.old, change.new) == (0, None):
         return None
     if change.section == "firms" and change.field in ("exports", "local_sales"):
         change = replace(change, old=change.old or None, new=change.new or None)

@@ -18,6 +18,7 @@ from persian.direction import reference
 from persian.pairs import PERSIAN
 from persian.wording import gettext as _
 from persian.wording import ngettext
+from reports.domain.wording.words import Words
 
 RETURNED, VERIFIED = Verification.Verdict.RETURNED, Verification.Verdict.VERIFIED
 MODELS = {
@@ -29,6 +30,11 @@ MODELS = {
 }
 LATE = {"at_risk", "behind", "stopped", "mostly_done", "partly_done", "not_done"}
 UNRATED = {"awaiting", "unverified", "no_final_report"}  # not known to be late, but their obstacles are worth reading
+
+
+def course_count(count: int | None, words: Words) -> str:
+    """Write a count of one or more courses. Since schema 13, their number of firms can be unknown."""
+    return _("not recorded") if count is None else words.figure(count)
 
 
 def not_recorded():

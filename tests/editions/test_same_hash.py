@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "86912d4a26376bd14bdb6515d80ae29cbae865801f5d8b003e6c075a6e29d334"
+PINNED = "eb6ff6a82ac70334753806aeed6f63c62ce8e32f76ceebf6e64b07f4eeb43002"
 
 
 def full_year(*, backwards=False):

@@ -26,6 +26,7 @@ from editions.domain.document import (
     SCHEMA_10,
     SCHEMA_11,
     SCHEMA_12,
+    SCHEMA_13,
 )
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
@@ -42,7 +43,7 @@ def validator(number):
 
 
 VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH = map(validator, range(1, 11))
-LATEST = validator(12)
+LATEST = validator(13)
 
 
 def objects(part):
@@ -71,7 +72,8 @@ def objects(part):
         (NINTH, SCHEMA_9),
         (TENTH, SCHEMA_10),
         (validator(11), SCHEMA_11),
-        (LATEST, SCHEMA_12),
+        (validator(12), SCHEMA_12),
+        (LATEST, SCHEMA_13),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -133,7 +135,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-12.json" in page
+    assert "/progress/editions/schema-13.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -147,7 +149,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-12.json" in page
+    assert "/progress/editions/schema-13.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

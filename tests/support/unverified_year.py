@@ -12,12 +12,12 @@ TODAY = "2024-10-08T09:00Z"
 REPORTED = {"Fair": 48, "Courses": 35, "Website": 20, "Survey": 100}
 
 
-def build_year(*, verified=()):
+def build_year(*, verified=(), reported=REPORTED):
     """Return the plans by title. ``verified``: the titles of those whose report is verified as it stands."""
     meeting = build.meeting(state="published", source=build.source())
     decision = build.adopted_decision(build.agenda_item(meeting))
     plans = {}
-    for title, percent in REPORTED.items():
+    for title, percent in reported.items():
         plan = build.plan(weight=Decimal(25), title=title, title_en=title)
         activity = build.activity(plan, start=dt.date(2024, 3, 21), finish=dt.date(2025, 3, 19))
         obstacle = {"obstacle": "Dust storms", "corrective_action": "Work indoors"} if title == "Website" else {}

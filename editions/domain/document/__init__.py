@@ -13,5 +13,6 @@ from editions.domain.document.building import (
     SCHEMA_10,
     SCHEMA_11,
     SCHEMA_12,
+    SCHEMA_13,
     edition_document,
 )

@@ -31,10 +31,14 @@ def courses(reader):
         Column(_("People trained"), "trained", WHOLE),
         Column(_("People who completed"), "completed", WHOLE),
         Column(_("Certificates"), "certified", WHOLE),
-        Column(_("Firms"), "firms", WHOLE),
+        Column(_("Firms"), lambda row: course_count_cell(row["firms"]), ANY),
         sample_column(),
     ]
     return table(_("Courses"), reader.document["trainings"]["courses"], columns)
+
+
+def course_count_cell(count: int | None) -> tuple[str, int | str]:
+    return (TEXT, _("not recorded")) if count is None else (WHOLE, count)
 
 
 FIRM_SUMS = ("firms", "staff", "women", "graduates", "exports", "local_sales")

@@ -14,7 +14,7 @@ from editions.documents.outputs.tables.columns import (
     exact,
     yes_or_no,
 )
-from editions.documents.outputs.tables.reach import FIRM_SUMS, firm_cell, firm_sum_titles
+from editions.documents.outputs.tables.reach import FIRM_SUMS, course_count_cell, firm_cell, firm_sum_titles
 from editions.domain.document.results import stored_purchases
 from editions.domain.handover_text import handover_sentence
 from editions.domain.headlines import full_text, year_headline
@@ -99,7 +99,7 @@ def counted(value, records):
 def training_lines(reader):
     found, part = reader.document["trainings"], _("Trainings")
     for name, word in training_words():
-        yield part, word, counted(found["sums"][name], found["courses"])
+        yield part, word, course_count_cell(found["sums"][name]) if found["courses"] else (TEXT, not_recorded())
     for grade, count in sorted(found["grades"].items()):
         title = _("Answers with grade %(grade)s of 5") % {"grade": reader.words.digits(grade)}
         yield part, title, counted(count, count is not None)
