@@ -153,6 +153,24 @@ def test_verified_zero_hides_no_plan():
     assert text.index("Survey") < text.index("Fair") < text.index("Courses")
 
 
+def test_ranking_respects_the_supervisors_cut():
+    plans = build_year(verified=["Fair"], reported=REPORTED | {"Fair": 0})
+    report_again(plans["Fair"], 30)
+    document = read_document()
+    document["plans"][0]["reported"] = "90.0000"  # as if another activity's report had been cut to 0
+
+    text = achieved(document)
+
+    assert text.index("Courses") < text.index("Fair")
+
+
+def test_schema_12_keeps_its_ranking():
+    plans = build_year(verified=["Fair"], reported=REPORTED | {"Fair": 0})
+    report_again(plans["Fair"], 90)
+
+    assert "Fair" not in achieved(read_document() | {"schema": SCHEMA_12})
+
+
 def test_plan_cut_to_zero_is_unranked():
     report_again(build_year()["Fair"], 90, verified=0)
 
