@@ -160,8 +160,7 @@ def test_a_course_from_its_announcement_to_the_figure_in_the_plan(visit, as_pers
     press(desk, "[value=take]")
     reading = IndicatorReading.objects.get()
     assert (reading.value, reading.as_of, reading.recorded_at <= timezone.now()) == (1, today(), True)
-    stranger.page.goto(f"/progress/{indicator.plan.year.year}/trainings/")
-    stranger.page.click("#counted > summary")
+    stranger.page.goto(f"/progress/{indicator.plan.year.year}/trainings/#counted")
     row = stranger.page.locator("#counted tbody tr").inner_text().replace("\n", " ")
     assert re.sub(r"\s+", " ", row).startswith("آموزش‌دیدگان نفر")
     assert [cell.split()[0] for cell in stranger.page.locator("#counted tbody td").all_inner_texts()] == ["۱", "۱"]

@@ -1,6 +1,7 @@
 """The parts of a year in a browser: a crowded calendar, the way by tabs, and what reaches paper."""
 
 from decimal import Decimal
+from itertools import pairwise
 
 import pytest
 
@@ -68,7 +69,7 @@ def test_thirty_bars_stay_apart(visit, year):
 
     assert len(boxes) == 26
     assert min(box["height"] for box in boxes) >= 3
-    assert all(upper["y"] + upper["height"] < lower["y"] for upper, lower in zip(boxes, boxes[1:], strict=False))
+    assert all(upper["y"] + upper["height"] < lower["y"] for upper, lower in pairwise(boxes))
 
 
 def test_tabs_lead_through_the_year(visit, year):

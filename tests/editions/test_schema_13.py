@@ -89,7 +89,7 @@ def test_year_counts_the_recorded_firms(course):
 def test_page_says_not_recorded(names_only):
     text = " ".join(annual_output("page", names_only, "en")["words"])
 
-    assert "Firms reached not recorded" in text
+    assert "Firms reached by courses not recorded" in text
     assert "1 October 2024 1 1 0 not recorded" in text
 
 

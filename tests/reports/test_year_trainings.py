@@ -105,13 +105,15 @@ def test_the_page_of_the_years_courses_shows_each_and_the_sums(client, django_as
 
 
 def test_names_alone_give_no_number_of_firms(client):
-    build.year()
-    make.enrolment(ended(None, day(4, 20), 1), state="completed")
+    plan = small_year().one
+    build.indicator(plan, measure="firms-reached")
+    make.enrolment(ended(plan, day(4, 20), 1), state="completed")
 
     page = shown(client.get(f"/en{TRAININGS}"))
 
     assert texts(page.one(id="sums"), class_="figure") == ["1"]
-    assert ranked(page.one(id="courses"))[0][2] == "Run by مرکز آموزش آزمایشی; ended 10 July 2024."
+    assert ranked(page.one(id="courses"))[0][2].endswith("; ended 10 July 2024.")
+    assert page.one(id="counted").rows()[1][-1] == "not recorded"
 
 
 def test_shares_of_ratings_add_up(client):

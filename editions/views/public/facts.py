@@ -6,7 +6,7 @@ from django.utils.translation import pgettext
 
 from editions.domain.document.results import stored_purchases
 from editions.domain.handover_text import handover_sentence
-from editions.domain.labels import awaits_survey, is_before_schema_12, label, says_one_course
+from editions.domain.labels import awaits_survey, is_before_schema_12, is_before_schema_13, label, says_one_course
 from editions.domain.payments import lacks_payments, shown_paid
 from editions.domain.result_lines import (
     count_words,
@@ -35,6 +35,7 @@ def facts(document, words):
         "trainings": trainings(
             document["trainings"], words, says_one_course(document), has_earlier_note=is_before_schema_12(document)
         ),
+        "has_earlier_firms_label": is_before_schema_13(document),
         "firms": firms(document["firms"], words, awaits_survey(document)),
         "withdrawals": withdrawal_notices(document),
         "results": results(document, words),
