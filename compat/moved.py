@@ -63,6 +63,7 @@ NAMES = {
     "persian.written_rules.WrittenRule": "django.db.models.CheckConstraint",
     "reports.pages.charts.SIDE": "compat.curve.SIDE",
     "reports.pages.charts.curve": "compat.curve.curve",
+    "reports.pages.trainings.SUMS": "editions.domain.document.year.SUMS",
     "reports.year_counts.compiled_counts": "compat.first_release.compiled_counts",
     "trainings.public.panels.course_panels": "trainings.views.public.views.course_panels",
 }

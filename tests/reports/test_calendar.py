@@ -107,6 +107,20 @@ def test_milestone_after_a_stop_is_not_overdue(client):
     assert diamonds(client) == ["g-mile g-overdue", "g-mile g-open", "g-mile g-open"]
 
 
+def test_stopped_plan_says_what_was_decided(client):
+    stop(plan_of({"finish": day(9, 30), "verified": 5, "as_of": day(3, 1)}), day(4, 10))
+
+    closing_line = texts(first_plan(client).one(class_="lane-end"), "p")[0]
+
+    assert closing_line.startswith("Whole plan: 5.0% done. Stopped: By council decision of")
+
+
+def test_silence_is_said_once(client):
+    plan_of({"finish": day(4, 30)})
+
+    assert texts(first_plan(client).one(class_="lane-end"), "p")[0] == "No progress has been reported."
+
+
 def test_stop_is_marked_from_its_day(client):
     stop(plan_of({"finish": day(9, 30)}), day(4, 10))
 

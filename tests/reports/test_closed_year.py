@@ -275,6 +275,7 @@ def test_one_course_on_courses_page(client):
 
     page = client.get(f"{PAGE}trainings/")
 
+    assert "1 person trained" in section(page, "sums").text
     assert "1 person completed at least one course" in section(page, "sums").text
     assert "in 1 course" in section(page, "sums").text
     assert "1 courses" not in page.text

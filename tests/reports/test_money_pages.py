@@ -85,8 +85,8 @@ def test_the_year_sums_what_was_approved_and_paid_by_institution_and_by_plan(cli
         ["Company", "70.0%", "700 of 1,000"],
     ]
     assert ranked(section(response, "money-plans")) == [
-        ["برنامه دوم", "—", "2,500 approved; no payments recorded"],
-        ["Plan one", "80.0%", "1,200 of 1,500"],
+        ["2. برنامه دوم", "—", "2,500 approved; no payments recorded"],
+        ["1. Plan one", "80.0%", "1,200 of 1,500"],
     ]
 
 
@@ -109,8 +109,8 @@ def test_a_page_of_an_earlier_day_counts_what_was_decided_and_paid_by_then(clien
     assert texts(section(response, "money"), "li") == [
         "300 rials paid, of 1,500 approved 300 of 1,500 rials (20.0%). All payments were in cash."
     ]
-    assert ranked(plans) == [["Plan one", "20.0%", "300 of 1,500"]]
-    assert plans.links() == [("Plan one", f"/en{PLAN}?as_of=1403-06-31#money")]
+    assert ranked(plans) == [["1. Plan one", "20.0%", "300 of 1,500"]]
+    assert plans.links() == [("1. Plan one", f"/en{PLAN}?as_of=1403-06-31#money")]
     assert "Each institution’s page shows its totals to date." in response.text
 
 
@@ -216,9 +216,9 @@ def test_each_number_leads_to_where_the_same_number_is_made(client, paid):
     path, _hash, anchor = links["آموزشگاه"].partition("#")
     there = shown(client.get(path)).one("table", id=anchor)
     assert [cell.text for cell in there.all("tr")[-1].all("td")][2:4] == approved_and_paid["آموزشگاه"]
-    path, _hash, anchor = links["برنامه یکم"].partition("#")
+    path, _hash, anchor = links["۱. برنامه یکم"].partition("#")
     plan = section(client.get(path), anchor)
-    assert tables(plan)[0][-1][3:5] == approved_and_paid["برنامه یکم"]
+    assert tables(plan)[0][-1][3:5] == approved_and_paid["۱. برنامه یکم"]
     decision = section(client.get(dict(plan.links())["۱۴۰۳/۰۱-۰۱"]), "money")
     assert "شرکت: ۱٬۰۰۰ ریال نقدی" in decision.text
     assert "جمع: ۱٬۵۰۰ ریال." in decision.text

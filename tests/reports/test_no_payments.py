@@ -58,7 +58,8 @@ def test_approved_amount_leads(funding):
 
 
 def test_tables_show_a_dash(funding, staff):
-    assert "Approved amounts, in whole rials. By plan برنامه آزمایشی 1 7,000,000 By" in read("progress/1403/money/")
+    assert "million rials approved. No payments recorded" in read("progress/1403/money/")
+    assert "Approved amounts, in whole rials. By plan 1. برنامه آزمایشی 1 7,000,000 By" in read("progress/1403/money/")
     assert "7,000,000 —" in read("progress/1403/plans/1/history/")
     assert read(ADMIN[1].format(plan=funding.plan_id), staff).count("7,000,000 — 7,000,000") == 2
 

@@ -90,7 +90,8 @@ def test_calendar_is_filled_as_reported(client, plans):
 def test_delays_give_both_figures(client, plans):
     rows = texts(client, f"{YEAR}plans/", "//*[@id='slipped']//ol/li")
 
-    assert rows == [f"{ROWS[0]} Corrective action: Work indoors report dated 18 September 2024", ROWS[1]]
+    website = ROWS[0].replace("Dust", "Obstacle: Dust")
+    assert rows == [f"{website} Corrective action: Work indoors report dated 18 September 2024", ROWS[1]]
 
 
 def test_delays_without_reasons_have_no_dashes(client):

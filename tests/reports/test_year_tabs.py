@@ -48,6 +48,14 @@ def test_empty_parts_have_no_tab(client):
     assert tabs(client, YEAR) == {"Overview": YEAR, "Plans": f"{YEAR}plans/"}
 
 
+def test_drafts_lead_back_to_their_year(client, facilitator):
+    build.plan(year=build.year(state="planning"))
+    client.force_login(facilitator)
+
+    assert list(tabs(client, f"{YEAR}plans/")) == ["Overview", "Plans"]
+    assert section(client.get(f"{YEAR}plans/"), "gantt").one("h2").text == "Action plans not yet approved"
+
+
 def test_empty_page_keeps_its_own_tab(client):
     small_year()
 

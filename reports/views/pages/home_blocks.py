@@ -77,7 +77,8 @@ def of_current_year(rows: HomeRows, words: Words) -> Iterator[Block]:
     when = _("in %(year)s") % {"year": words.year_name(year.year)}
     if reach.trained:
         trained = words.figure(reach.trained)
-        yield fact("", trained, _("people trained"), when, addresses.trainings(), sample=bool(reach.samples))
+        title = ngettext("person trained", "people trained", reach.trained)
+        yield fact("", trained, title, when, addresses.trainings(), sample=bool(reach.samples))
     if paid := Sums.of(money).paid:
         unit, name = unit_for(paid)
         count = len({line.funding.institution_id for line in money if line.paid})

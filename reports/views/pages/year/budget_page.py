@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from actionplans.domain.budget.money import Sums
@@ -44,7 +45,7 @@ def year_money(rows: YearRows, addresses: Addresses, words: Words) -> Block:
 
     def ranked(shares: list[Share]) -> list[Block]:
         largest_first = sorted(shares, key=lambda one: -one.sums.approved)
-        return [{"name": one.name, "url": one.url} | row(one.sums, scale, words) for one in largest_first]
+        return [{"name": numbered(one), "url": one.url} | row(one.sums, scale, words) for one in largest_first]
 
     return {
         "day": words.day(rows.money_day),
@@ -58,6 +59,10 @@ def year_money(rows: YearRows, addresses: Addresses, words: Words) -> Block:
         "funders": ranked(funders),
         "sample": any(line.funding.plan.is_sample for line in rows.money),
     }
+
+
+def numbered(one: Share) -> str:
+    return format_html("{}. {}", one.number, one.name) if one.number else one.name
 
 
 def paid_share(sums: Sums, words: Words) -> str:
