@@ -362,7 +362,7 @@ def test_nothing_can_be_sent_to_what_only_shows(client, path):
 
 
 def test_the_yearly_page_and_the_list_of_years_tell_of_editions(client, django_assert_num_queries):
-    with django_assert_num_queries(15):  # with the purchase counts and what is withheld
+    with django_assert_num_queries(18):  # with the purchase counts, what is withheld, and each year's figure
         year, index = client.get("/en/progress/1403/"), client.get("/en/progress/")
 
     (notice,) = year.context["notices"]

@@ -168,7 +168,9 @@ def test_nothing_is_continued_twice_or_backwards(desk, facilitator):
 
 
 def test_english_timelines_label_months_by_their_last_day(client):
-    plan_of(1403)
+    plan = build.plan()
+    build.activity(plan, finish=dt.date(2024, 12, 1))
+    build.approve(plan)
 
     assert texts(section(client.get("/en/progress/1403/plans/"), "gantt"), class_="s")[:3] == [
         "19 Apr",

@@ -1,5 +1,7 @@
 """The results of ten firms that report the same sales in two years, and one job fewer each in the second."""
 
+import re
+
 import pytest
 
 from council.services.modules import switch_modules
@@ -69,7 +71,9 @@ def test_published_figures_outlast_the_surveys_module(client, equal_sales):
     switch_modules(choices={"surveys": False}, by=None)
 
     assert "jobs" in headings(client)
-    assert read_public(*paths) == before
+    tabs = re.compile("(Overview|نمای کلی) (Firms|بنگاه‌ها) ")  # only the tab goes, like any menu entry
+    assert read_public(*paths) == {path: tabs.sub("", text) for path, text in before.items()}
+    assert "/en/progress/1403/firms/" in open_public("/en/progress/1403/").links
     assert PAGE in open_public("/en/council/").links
 
 
