@@ -8,10 +8,12 @@ from tests.support.journeys import Person
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 
 
-@pytest.mark.parametrize("path", ["/en/progress/1403/", "/en/progress/1403/plans/"])
-def test_drafts_have_a_true_heading(staff, path):
+@pytest.mark.parametrize(
+    ("path", "heading"), [("/en/progress/1403/", "h-plans"), ("/en/progress/1403/plans/", "h-gantt")]
+)
+def test_drafts_have_a_true_heading(staff, path, heading):
     build.plan(year=build.year(state="planning"))
-    assert Person(staff).open(path).tree.get_element_by_id("h-plans").text == "Action plans not yet approved"
+    assert Person(staff).open(path).tree.get_element_by_id(heading).text == "Action plans not yet approved"
     assert "not yet approved" not in Person().open(path).text
 
 

@@ -287,13 +287,13 @@ def test_cached_public_figures_follow(staff_client, firm, monkeypatch):
 
     def figures():
         block = section(staff_client.get("/en/progress/1403/trainings/"), "sums")
-        return [node.text for node in block.all("span", class_="fig__val")]
+        return [node.text for node in block.all(class_="figure")]
 
     before = figures()
     Upload(staff_client, course, row(firm=firm.name), row(SARA, firm=build_firms.firm().name)).write()
-    assert figures() == ["2", "2", "0", "2"]
+    assert figures() == ["2", "2"]  # people and firms
     undo(staff_client, course)
-    assert figures() == before == ["2", "2", "0", "0"]
+    assert figures() == before == ["2"]
 
 
 @pytest.mark.parametrize("state", ["open", "closed"])
