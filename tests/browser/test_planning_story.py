@@ -54,7 +54,10 @@ def test_last_years_plans_in_a_spreadsheet_become_nine_drafts(next_year, desk, a
     desk.press("بارگذاری و بررسی")
     assert axe(desk.page) == []
     no_horizontal_scroll(desk.page)
-    assert "محل اجرا" in desk.page.locator("[aria-labelledby=h-skipped]").inner_text()
+    question = desk.page.locator("[aria-labelledby=choose-title]")
+    assert "محل اجرا" in question.inner_text()
+    question.locator("select").select_option(label="لازم نیست")
+    desk.press("ادامه")
     desk.press("ورود اطلاعات")
 
     drafts = ActionPlan.objects.filter(year__year=1404, state=ActionPlan.State.DRAFT)

@@ -119,7 +119,7 @@ def check_public_figures():
     assert "80.0% reported by the secretariat" in year
     assert "17 people trained in 2 courses; 0 valid certificates" in year
     assert "reached 80% of its members" in public("results/")
-    assert "17 completed a course. 8 firms sent staff." in public("progress/1403/trainings/")
+    assert "17 people completed at least one course 8 firms whose staff" in public("progress/1403/trainings/")
     assert "Due 20 March 2025" in public("progress/1403/plans/2/")
     assert "Due 21 September 2024" in public("progress/1403/plans/2/?as_of=1403-05-31")
     assert "Joint showroom" not in public("progress/1404/")
