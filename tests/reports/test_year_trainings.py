@@ -126,7 +126,7 @@ def test_shares_of_ratings_add_up(client):
     assert texts(block, "p", class_="vh")[-1] == "Good (4 or 5): 34%. Fair (3): 33%. Poor (1 or 2): 33%."
 
 
-@pytest.mark.parametrize(("courses", "folds"), [(5, []), (6, ["Show the other two courses"])])
+@pytest.mark.parametrize(("courses", "folds"), [(4, []), (5, ["Show the other two courses"])])
 def test_long_list_is_folded(client, courses, folds):
     build.year()
     for number in range(courses):
