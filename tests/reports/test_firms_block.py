@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from members.models import Firm, ReturnRound
 from members.services import returns
+from persian.jalali import today
 from tests.members import build_firms
 from tests.reports.build_year import small_year
 from tests.reports.shown import ranked, section
@@ -134,3 +135,15 @@ def test_the_firms_pages_may_be_kept(client, case):
 
 def test_the_address_of_the_page_is_stable():
     assert reverse("reports:year_firms", args=[1403]) == FIRMS
+
+
+def test_withdrawn_jobs_leave_only_the_firms(client):
+    for _number in range(3):
+        build_firms.firm_return(build_firms.firm(sections=[build_firms.section(1)]), staff=4, women=0, graduates=0)
+    ReturnRound.objects.update(jobs_withdrawn_on=today())
+
+    response = client.get(f"/en{FIRMS}")
+
+    assert ranked(section(response, "sizes"))[0][1:] == ["withdrawn", "5 firms"]
+    assert section(response, "sizes").all("svg") == []
+    assert "These figures were withdrawn" in section(response, "sums").text

@@ -97,6 +97,13 @@ def test_firms_tab_follows_its_module(client, whole_year):
     assert "Firms" not in tabs(client, YEAR)
 
 
+def test_cluster_without_sectors_has_no_such_list(client, whole_year):
+    page = shown(client.get(f"{YEAR}firms/"))
+
+    assert page.all(id="sectors") == []
+    assert len(page.all(id="sizes")) == 1
+
+
 def test_pills_keep_the_part_and_only_their_own_day(client, whole_year):
     other_year()
 
