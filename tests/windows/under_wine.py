@@ -120,7 +120,7 @@ def stop(window):
     window.interrupt()
     _gone, alive = psutil.wait_procs(running("python.exe"), timeout=120)
     assert alive == []
-    assert re.findall(r".*(?:Traceback| ERROR ).*", window.text) == []
+    assert re.findall(r".*(?:Traceback| ERROR ).*", window.text) == [], window.text[-4000:]
 
 
 def sign_in():
