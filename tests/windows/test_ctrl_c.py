@@ -19,6 +19,7 @@ with patch("{step}", side_effect={error}):
 """
 WORKER = {"words": ["manage.py", "worker"], "step": "django.setup"}
 DEMO_SERVER = {"words": ["deploy/demo.py", "serve"], "step": "socket.create_server"}
+COMMAND = {"words": ["deploy/package/__main__.py", "start"], "step": "cluster_portal.command.go_to"}
 
 
 def run_child(**facts):
@@ -27,7 +28,7 @@ def run_child(**facts):
     return subprocess.run(command, cwd=settings.BASE_DIR, env=environment, capture_output=True, text=True, check=False)
 
 
-@pytest.mark.parametrize("child", [WORKER, DEMO_SERVER], ids=["worker", "demo server"])
+@pytest.mark.parametrize("child", [WORKER, DEMO_SERVER, COMMAND], ids=["worker", "demo server", "command"])
 def test_child_that_is_loading_stops_without_a_traceback(child):
     ended = run_child(**child, is_windows=True, error="KeyboardInterrupt")
 

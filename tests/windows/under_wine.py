@@ -7,7 +7,7 @@ import socket
 import sqlite3
 import subprocess
 import time
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from urllib.request import urlopen
 
 import psutil
@@ -103,6 +103,14 @@ def running(name):
     processes = psutil.process_iter(["name", "environ"])
     named = [process for process in processes if process.info["name"] == name]
     return [process for process in named if (process.info["environ"] or {}).get("WINEPREFIX") == str(PREFIX)]
+
+
+def has_spawned_child():
+    for process in running("python.exe"):
+        with suppress(psutil.NoSuchProcess):
+            if "--multiprocessing-fork" in process.cmdline():
+                return True
+    return False
 
 
 def opened():
@@ -215,6 +223,13 @@ def test_second_click_only_opens_the_browser():
 
     assert opened() == [f"http://localhost:{PORT}"] * 2
     assert len(running("pythonw.exe")) == 2
+
+
+def test_ctrl_c_while_the_worker_loads():
+    window = Window(DOUBLE_CLICK, FOLDER)
+    window.wait_until(has_spawned_child)
+
+    stop(window)
 
 
 def test_plan_photo_and_import():
