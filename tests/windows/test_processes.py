@@ -8,7 +8,7 @@ import subprocess
 import sys
 import time
 from itertools import count
-from unittest.mock import Mock, call
+from unittest.mock import Mock, call, patch
 
 import pytest
 from django.conf import settings
@@ -92,12 +92,11 @@ def test_worker_that_is_loading_ends_without_a_traceback(capfd):
     assert capfd.readouterr().err == ""
 
 
-def test_interrupted_wait_stops_the_child(monkeypatch):
+def test_interrupted_wait_stops_the_child():
     worker, reader = start_worker()
     assert reader.recv() == "ready"
 
-    with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
-        patch.setattr(worker, "is_alive", Mock(side_effect=[True, KeyboardInterrupt]))
+    with patch.object(worker, "is_alive", side_effect=[True, KeyboardInterrupt]), pytest.raises(KeyboardInterrupt):
         worker.join()
 
     worker.join(supervisor.END_WITHIN)
