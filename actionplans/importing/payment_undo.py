@@ -9,18 +9,14 @@ from accounts.models import User
 from actionplans.importing.undo import closed_years
 from actionplans.models import Payment
 from actionplans.services.line_payments import PAYMENTS_IMPORT
-from actionplans.services.payments import reverse_payments, withhold_notes
-from core.governance import gettext as _
+from actionplans.services.payments import reverse_payments
 from filing.models import ImportBatch
 from spreadsheets.importing.undo import Undo
 
 
 class UndoPayments(Undo[User]):
     kind = PAYMENTS_IMPORT
-    effect = gettext_lazy(
-        "Each payment will be reversed and excluded from all totals. All the imported notes will be withheld from the "
-        "public. Your reason will be public."
-    )
+    effect = gettext_lazy("Each payment will be reversed and excluded from all totals. Your reason will be public.")
     permission = "actionplans.reverse_payment"
 
     def rows(self, batch: ImportBatch) -> Any:
@@ -31,5 +27,3 @@ class UndoPayments(Undo[User]):
 
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         reverse_payments(ids=batch.created, reason=reason, by=by)
-        # The typed reason may name the same person, and could not be withheld where it replaces a note.
-        withhold_notes(ids=batch.created, reason=_("The import was undone."), by=by)

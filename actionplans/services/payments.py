@@ -15,8 +15,6 @@ from actionplans.models import Funding, Payment, PaymentReversal
 from actionplans.services.funding import RECORDED, REVERSED, held, held_all
 from filing.same_payment import Entry, Ledger, ask_if_separate
 from filing.services import record_changes
-from filing.withholding.registry import contents
-from filing.withholding.services import withhold_texts
 from persian import clock
 
 
@@ -95,12 +93,3 @@ def reverse_payments(*, ids: Collection[int], reason: str, by: User) -> None:
     payments = list(rows.order_by("funding_id", "pk"))
     PaymentReversal.objects.bulk_create(PaymentReversal(payment=one, reason=reason, by=by) for one in payments)
     audit(payments, fundings, by=by, old=RECORDED, new=REVERSED, why_of=lambda _payment: reason)
-
-
-@transaction.atomic
-def withhold_notes(*, ids: Collection[int], reason: str, by: User) -> None:
-    """Withhold the notes of these payments, reversed or not. Empty and withheld ones are left alone."""
-    content = contents()["payment"]
-    rows = content.rows().filter(pk__in=ids)
-    keys = count_keys(Funding.objects.filter(pk__in=rows.values("funding")).select_related("plan__year"))
-    withhold_texts(content=content, rows=rows, reason=reason, by=by, key_of=lambda payment: keys[payment.pk])

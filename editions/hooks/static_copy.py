@@ -17,6 +17,6 @@ def waiting_items(user: Any) -> list[WaitingItem]:
     last: Any = StaticCopy.objects.finished().first()
     if last is None or not last.is_outdated:
         return []
-    hint = _("Something was withheld after the last copy was made. The copy on the website may still show it.")
+    hint = _("Something became private after the last copy was made. The copy on the website may still show it.")
     url = reverse("admin:static_copy")
     return [WaitingItem(1, _("Make a new copy for the website"), url, hint, kind=Kind.WARNING)]

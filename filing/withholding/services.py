@@ -1,15 +1,14 @@
 """Withhold and restore public content."""
 
-from collections.abc import Callable
 from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from filing.models import Withholding
-from filing.services import record_change, record_changes
+from filing.services import record_change
 from filing.withholding.registry import Content, contents
 from persian import clock
 from persian.text import normalise
@@ -39,19 +38,6 @@ def withhold(*, content: Content, row: Any, reason: str, by: Any, with_copies: b
             audit(kind, one, "withheld", reason, by)
         elif one is row:
             raise ValidationError(_("This is already withheld."), code="withheld")
-
-
-@transaction.atomic
-def withhold_texts(
-    *, content: Content, rows: QuerySet[Any], reason: str, by: Any, key_of: Callable[[Any], str]
-) -> None:
-    """``withhold`` for many of ``content.rows()``, skipping those that are withheld. ``key_of``: a row's audit key."""
-    facts = build_facts(content, reason, by)
-    withheld = Withholding.objects.filter(model=content.model._meta.label_lower).values("row_id")
-    found = list(rows.exclude(pk__in=withheld))
-    new = [Withholding(**content.target(row), **facts) for row in found]
-    Withholding.objects.bulk_create(new, ignore_conflicts=True)  # a colleague may withhold one meanwhile
-    record_changes(found, by=by, old="", new="text withheld", why_of=lambda _row: reason, key_of=key_of)
 
 
 @transaction.atomic

@@ -1,19 +1,19 @@
-"""A payment's note and the reason for its reversal are announced as public, and can be withheld."""
+"""A payment's note is private. The reason for its reversal is public, and can be withheld."""
 
 import pytest
+from django.contrib.auth.models import Permission
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
 from actionplans import services
-from actionplans.hooks.public_content import PAYMENT
 from actionplans.models import Payment
-from filing.models import ImportBatch, StateChange, Withholding
-from filing.withholding.services import withhold
+from filing.models import StateChange, Withholding
 from tests.actionplans import build_money
 from tests.spreadsheets.sheets import xlsx
 from tests.support import build
 from tests.support.forms import submit_form
+from tests.support.static_copy import make_copy
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 IMPORT = "/en/admin/actionplans/payment/import/"
@@ -59,20 +59,59 @@ def press(page, act, values=None):
     return page.form(button=("act", act)).submit({"act": act, **(values or {})})
 
 
-def undo_url():
-    return f"{IMPORT}?undo={ImportBatch.objects.get().pk}"
-
-
-def test_note_is_withheld_and_restored(desk, funding):
-    payment = build.payment(funding, note=SECRET)
-    assert step_url("withhold", "payment", payment) in desk.get(payments_url(funding)).text
-
-    submit_form(desk, step_url("withhold", "payment", payment), {"reason": WHY}).accepted()
+def test_typed_note_is_private(desk, funding):
+    values = {"amount": "1000", "paid_on": "1403/04/01", "note": SECRET}
+    submit_form(desk, payments_url(funding), values).accepted()
     assert public_pages_with(SECRET) == []
-    assert public_pages_with(WHY) == PUBLIC
+    assert SECRET in desk.get(payments_url(funding)).text
 
-    submit_form(desk, step_url("restore", "payment", payment), {"reason": "Checked"}).accepted()
-    assert public_pages_with(SECRET) == PUBLIC
+
+def test_imported_note_is_private(desk, funding):
+    press(preview(desk, SECRET), "write")
+    assert Payment.objects.get().note == SECRET
+    assert public_pages_with(SECRET) == []
+
+
+def test_import_leaves_the_purpose_alone(desk, funding):
+    press(preview(desk, SECRET), "write")
+    assert Payment.objects.get().funding.subject == funding.subject
+
+
+def test_open_data_keeps_an_empty_note(client, funding):
+    build.payment(funding, note=SECRET)
+    assert client.get("/api/v1/payments", follow=True).json()["rows"][0]["note"] == ""
+
+
+def test_website_copy_has_no_note(funding):
+    build.payment(funding, 7_654_321, note=SECRET)
+    copy = make_copy()
+    assert copy.containing("7654321")
+    assert copy.containing(SECRET) == []
+
+
+def test_note_is_not_searched_or_logged(desk, client, funding):
+    press(preview(desk, f"Payee {SECRET}"), "write")
+    assert SECRET not in client.get("/en/search/", {"q": "Payee"}).text
+    assert SECRET not in str(list(StateChange.objects.values()))
+
+
+def test_plan_tab_needs_the_payments_permission(desk, facilitator, funding):
+    build.payment(funding, note=SECRET)
+    url = reverse("admin:actionplans_plan_budget", args=[funding.plan_id])
+    assert SECRET in desk.get(url).text
+    permission = Permission.objects.get(content_type__app_label="actionplans", codename="view_payment")
+    permission.group_set.clear()
+    page = desk.get(url)
+    assert page.status_code == 200
+    assert SECRET not in page.text
+
+
+def test_stored_withholding_of_a_note_is_harmless(desk, funding):
+    payment = build.payment(funding, note=SECRET)
+    Withholding.objects.create(model="actionplans.payment", row_id=payment.pk, reason=WHY, role="facilitator")
+    assert public_pages_with(WHY) == []
+    assert SECRET in desk.get(payments_url(funding)).text
+    assert desk.get(reverse("admin:actionplans_payment_change", args=[payment.pk])).status_code == 200
 
 
 def test_reversal_reason_is_withheld(desk, facilitator, funding):
@@ -87,58 +126,8 @@ def test_reversal_reason_is_withheld(desk, facilitator, funding):
     assert public_pages_with(WHY) == PUBLIC
 
 
-def test_same_note_is_withheld_too(desk, funding):
-    first, _second = (build.payment(funding, note=SECRET) for _part in range(2))
-    submit_form(desk, step_url("withhold", "payment", first), {"reason": WHY}).accepted()
-    assert public_pages_with(SECRET) == []
-
-
-def test_clerk_still_reads_the_note(desk, facilitator, funding):
-    payment = build.payment(funding, note=SECRET)
-    withhold(content=PAYMENT, row=payment, reason=WHY, by=facilitator)
-    page = desk.get(payments_url(funding)).text
-    assert SECRET in page
-    assert WHY in page
-    assert step_url("restore", "payment", payment) in page
-
-
-def test_supervisor_cannot_withhold_a_note(supervisor_client, funding):
-    url = step_url("withhold", "payment", build.payment(funding, note=SECRET))
+def test_supervisor_cannot_withhold_a_reason(supervisor_client, facilitator, funding):
+    reversal = services.reverse_payment(payment=build.payment(funding), reason=SECRET, by=facilitator)
+    url = step_url("withhold", "payment-reversal", reversal)
     assert url not in supervisor_client.get(payments_url(funding)).text
     assert supervisor_client.get(url).status_code == 403
-
-
-def test_preview_announces_the_column(desk, funding):
-    assert "The text under “شرح” will be public" in preview(desk, SECRET).text
-
-
-def test_column_can_be_left_out(desk, funding):
-    matching = press(preview(desk, SECRET), "match")
-    [box] = matching.tree.xpath("//select[option[@value='note'][@selected]]/@name")
-    page = confirm_received(press(matching, "answer", {box: ""}))
-    assert "will be public" not in page.text
-    press(page, "write")
-    assert Payment.objects.get().note == ""
-
-
-def test_undo_withholds_every_note(desk, facilitator, funding):
-    press(preview(desk, f"{SECRET} 1", f"{SECRET} 2"), "write")
-    services.reverse_payment(payment=Payment.objects.earliest("pk"), reason="Entered twice", by=facilitator)
-    assert "All the imported notes will be withheld" in desk.get(undo_url()).text
-
-    submit_form(desk, undo_url(), {"reason": "Wrong file"}).accepted()
-
-    assert public_pages_with(SECRET) == []
-    logged = StateChange.objects.filter(new="text withheld").values_list("object_key", flat=True)
-    assert sorted(logged) == ["1403/1/f1/p1", "1403/1/f1/p2"]
-
-
-def test_undo_skips_empty_and_withheld_notes(desk, facilitator, funding):
-    build.payment(funding, note="Typed by hand")
-    press(preview(desk, "Voucher 1", None, "Voucher 2"), "write")
-    withhold(content=PAYMENT, row=Payment.objects.get(note="Voucher 1"), reason=WHY, by=facilitator)
-
-    submit_form(desk, undo_url(), {"reason": "Wrong file"}).accepted()
-
-    assert list(Withholding.objects.order_by("pk").values_list("reason", flat=True)) == [WHY, "The import was undone."]
-    assert StateChange.objects.filter(new="text withheld").count() == 2

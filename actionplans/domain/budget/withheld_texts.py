@@ -1,4 +1,4 @@
-"""Withheld texts of payments."""
+"""Withheld reasons for reversing payments."""
 
 from collections.abc import Sequence
 
@@ -7,7 +7,6 @@ from filing.withholding import Withheld
 
 
 def mask_payments(payments: Sequence[Payment], withheld: Withheld) -> Sequence[Payment]:
-    """Apply ``Withheld.mask`` to the payments and their loaded reversals. Do not save these rows."""
-    withheld.mask(payments)
+    """Apply ``Withheld.mask`` to the payments' loaded reversals. Do not save these rows."""
     withheld.mask(payment.reversal for payment in payments if hasattr(payment, "reversal"))
     return payments

@@ -2,9 +2,11 @@
 
 import datetime as dt
 import io
+from importlib import import_module
 
 import pytest
 import time_machine
+from django.apps import apps
 from django.core.exceptions import PermissionDenied
 from django.core.management import CommandError, call_command
 from django.utils import timezone
@@ -152,6 +154,18 @@ def test_withholding_withdraws_the_zip_and_asks_for_a_new_one(desk, facilitator,
 
     assert download(desk, job) is None
     assert "That copy can no longer be downloaded" in desk.get(PAGE).text
+    assert REQUEST in desk.get("/en/admin/").text
+    assert download(desk, make(facilitator))
+    assert REQUEST not in desk.get("/en/admin/").text
+
+
+@pytest.mark.usefixtures("quick")
+def test_upgrade_outdates_earlier_copies(desk, facilitator):
+    job = make(facilitator)
+
+    import_module("editions.migrations.0011_recall_static_copies").recall_copies(apps, None)
+
+    assert download(desk, job) is None
     assert REQUEST in desk.get("/en/admin/").text
     assert download(desk, make(facilitator))
     assert REQUEST not in desk.get("/en/admin/").text

@@ -1,4 +1,4 @@
-"""A clerk publishes files, payments' notes and test records by mistake, and takes them down again."""
+"""A clerk publishes files, reasons for reversals and test records by mistake, and takes them down again."""
 
 from functools import partial
 
@@ -21,13 +21,14 @@ from tests.support.world import PDF
 from tests.trainings import build_jobs
 from trainings.models import Vacancy
 
+PAYEE = "Private payee"
 PAGES = {Need: "market:need_detail", Finding: "market:finding_detail", Vacancy: "trainings:job_detail"}
 
 
 class Takedowns(Simulation):
     """``files``: the content of each piece of evidence. ``records``: whether each still exists.
 
-    ``texts``: for each text about a payment, the name of its content, its row, and whether it is withheld.
+    ``texts``: for each reason for a reversal, its row and whether it is withheld. A payment's note is never public.
     ``copy``: the last copy for a website, and ``withheld_before_copy`` the keys of the withholdings that it respects.
     """
 
@@ -71,21 +72,20 @@ class Takedowns(Simulation):
 
     @action(weight=3)
     def publish_payment(self):
-        facts = {"amount": 1000, "paid_on": self.plan.year.end, "note": self.unique("Payee")}
+        facts = {"amount": 1000, "paid_on": self.plan.year.end, "note": self.unique(PAYEE)}
         payment = services.record_payment(funding=self.funding, by=self.clerk, **facts)
-        self.texts[payment.note] = ("payment", payment, False)
         if self.chance(0.5):
             reversal = services.reverse_payment(payment=payment, reason=self.unique("Reason"), by=self.clerk)
-            self.texts[reversal.reason] = ("payment-reversal", reversal, False)
+            self.texts[reversal.reason] = (reversal, False)
 
     @action(weight=5)
     def withhold_or_restore_payment_text(self):
         text = self.pick(self.texts)
-        name, row, is_withheld = self.texts[text]
-        form = self.open("filing_restore" if is_withheld else "filing_withhold", name, row.pk).form("reason")
-        self.send(form, {"reason": "Personal details"})
-        self.texts[text] = (name, row, not is_withheld)
-        self.reach(f"withheld: {name}")
+        row, is_withheld = self.texts[text]
+        step = "filing_restore" if is_withheld else "filing_withhold"
+        self.send(self.open(step, "payment-reversal", row.pk).form("reason"), {"reason": "Personal details"})
+        self.texts[text] = (row, not is_withheld)
+        self.reach("withheld: payment-reversal")
 
     @action(weight=3)
     def publish_records(self):
@@ -123,8 +123,8 @@ class Takedowns(Simulation):
         self.reach("copy: outdated" if is_outdated else "copy: offered")
         if not is_outdated:
             copy = Copy(response.getvalue())
-            texts = [text for text, (_name, _row, is_withheld) in self.texts.items() if is_withheld]
-            assert [text for text in texts if copy.containing(text)] == []
+            texts = [text for text, (_row, is_withheld) in self.texts.items() if is_withheld]
+            assert [text for text in (PAYEE, *texts) if copy.containing(text)] == []
             # A file that was uploaded again after its withholding is public as the new evidence.
             public = {content for row, content in self.files.items() if row not in self.withheld}
             withheld = set(self.files.values()) - public
@@ -141,7 +141,8 @@ class Takedowns(Simulation):
     def only_unwithheld_payment_texts_are_public(self):
         for address in (f"/en/progress/1403/plans/{self.plan.number}/history/", "/api/v1/payments"):
             page = self.browser().client.get(address, follow=True).text
-            for text, (_name, _row, is_withheld) in self.texts.items():
+            assert PAYEE not in page
+            for text, (_row, is_withheld) in self.texts.items():
                 assert (text in page) != is_withheld, f"{text} in {address}"
 
     @invariant(every=5)
