@@ -1,6 +1,8 @@
 """Tell another spelling of a name from another person's name."""
 
 import re
+from collections import defaultdict
+from collections.abc import Iterable
 
 from persian.text import search_key
 from persian.typos import distance
@@ -46,3 +48,31 @@ def is_other_gender(one: str, other: str) -> bool:
 
 def letters_only(name: str) -> str:
     return re.sub(r"\W", "", name)
+
+
+class SimilarNames:
+    """Finds the names that differ from one only in titles, spaces and signs, or of which one is just the surname."""
+
+    def __init__(self, names: Iterable[str] = ()) -> None:
+        self.by_letters: dict[str, dict[str, None]] = defaultdict(dict)
+        self.by_surname: dict[str, dict[str, None]] = defaultdict(dict)
+        for name in names:
+            self.add(name)
+
+    def add(self, name: str) -> None:
+        if words := untitled_words(name):
+            self.by_letters["".join(words)][name] = None
+            self.by_surname[words[-1]][name] = None
+
+    def find(self, name: str) -> list[str]:
+        """Return the closest first; the name itself is among them if it was added."""
+        words = untitled_words(name)
+        if not words:
+            return []
+        by_surname = self.by_surname if len(words) == 1 else self.by_letters
+        found = self.by_letters.get("".join(words), {}) | by_surname.get(words[-1], {})
+        return [other for other in found if not is_other_gender(name, other)]
+
+
+def untitled_words(name: str) -> list[str]:
+    return re.findall(r"\w+", TITLE.sub("", search_key(name)))

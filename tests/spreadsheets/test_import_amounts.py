@@ -158,14 +158,33 @@ def test_bands_in_different_units_are_refused(desk):
     assert [row for row, _head, _why in wizard.problems] == [2, 4]
 
 
-def test_implausible_amounts_fractions_and_wrong_totals_stand_above_the_button_even_beyond_fifty_rows(desk):
-    rows = [IN_RIALS, *(paid(10_000_000 + number) for number in range(60)), paid(120), paid(9_000_000.5)]
-    wizard = Wizard(desk, "payments", [*rows, ["جمع کل", None, 700_000_000]])
+def test_fraction_of_a_rial_is_stated(desk):
+    wizard = Wizard(desk, "payments", [IN_RIALS, paid(9_000_000.5)])
 
-    assert [line.split(":")[0] for line in wizard.items("warnings")] == ["ردیف ۶۳", "ردیف ۶۴", "ردیف ۶۲"]
-    assert all(
-        wizard.page.text.index(line) < wizard.page.text.index('value="write"') for line in wizard.items("warnings")
-    )
+    assert "ردیف ۲: مبلغ به نزدیک‌ترین ریال گرد می‌شود." in wizard.items("notes")
+    assert amounts(wizard) == [9_000_001]
+
+
+WRONG_TOTAL = [IN_RIALS, paid(12_000_000), paid(30_000_000), ["جمع کل", None, 15_000_000]]
+
+
+def test_outdated_total_is_asked_about(desk):
+    wizard = Wizard(desk, "payments", WRONG_TOTAL)
+
+    assert wizard.form("write") is None
+    assert amounts(wizard.choose("rows")) == [12_000_000, 30_000_000]
+
+
+def test_right_total_refuses_the_rows(desk):
+    wizard = Wizard(desk, "payments", WRONG_TOTAL).choose("total")
+
+    assert [row for row, _head, _why in wizard.problems] == [4]
+
+
+def test_skipped_rows_explain_a_total(desk):
+    wizard = Wizard(desk, "payments", WRONG_TOTAL).press("match").press("answer", {"skip-0": "3"})
+
+    assert amounts(wizard) == [12_000_000]
 
 
 def test_sheets_of_one_meaning_are_joined_and_all_others_are_named_or_asked(desk):
@@ -203,10 +222,10 @@ def test_a_merged_note_is_joined_with_each_rows_own(desk):
 def test_hidden_rows_are_asked_about_and_named(desk, case):
     page = Page([IN_RIALS, paid(12_000_000), paid(90_000_000), paid(30_000_000, TOWNS)], hidden=[3])
     for ending, write in WRITERS.items():
-        for answer, card, expected in [("omit", "skipped", [12, 30]), ("include", "warnings", [12, 90, 30])]:
+        for answer, card, expected in [("omit", "skipped", [12, 30]), ("include", "notes", [12, 90, 30])]:
             with case(ending=ending, answer=answer):
                 wizard = Wizard(desk, "payments", write(page), f"a.{ending}").choose().choose(answer)
-                assert [line[:6] for line in wizard.items(card)] == ["ردیف ۳"]
+                assert [line[:6] for line in wizard.items(card) if line.startswith("ردیف")] == ["ردیف ۳"]
                 assert amounts(wizard) == [one * 10**6 for one in expected]
 
 

@@ -28,7 +28,7 @@ def refusal(content):
 @pytest.mark.parametrize("prefix", ["", "x:", "main.1:"])
 def test_far_cells_are_seen_under_any_prefix(prefix):
     assert refusal(far_cell("ZZ1000", prefix)) == limits.too_many_columns().messages
-    assert refusal(far_cell("A99999", prefix)) == limits.too_many_rows().messages
+    assert refusal(far_cell("A99999", prefix)) == limits.too_many_rows(far_row=99999).messages
     refuse_hostile(far_cell("BZ20000", prefix), "a.xlsx")
 
 
@@ -46,7 +46,7 @@ def test_prefixed_rows_are_counted_once():
     row = "<x:row></x:row>"
 
     refuse_hostile(workbook(row * MAX_ROWS, prefix="x:"), "a.xlsx")
-    assert refusal(workbook(row * 2 * MAX_ROWS, prefix="x:")) == limits.too_many_rows().messages
+    assert refusal(workbook(row * 2 * MAX_ROWS, prefix="x:")) == limits.too_many_rows(far_row=2 * MAX_ROWS).messages
 
 
 def test_prefixed_texts_are_counted(monkeypatch):
