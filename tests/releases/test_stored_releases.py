@@ -17,7 +17,7 @@ from django.utils.html import strip_tags
 
 from accounts.domain import roles
 from accounts.models import User
-from actionplans.models import ActionPlan
+from actionplans.models import ActionPlan, ProgressEntry
 from council.models import Decision, Seat
 from council.services import adopt_decision, move_meeting
 from council.services.decisions import VOTES
@@ -43,8 +43,9 @@ COMMITS = [
     "f92ed8ed",
     "9b8d6ee2",
     "7cdbb238",
+    "f038e5bd",
 ]
-WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb"}  # they added no table or column, and changed no row
+WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb", "f038e5bd"}  # they added no table or column, and changed no row
 if connection.vendor == "postgresql":
     COMMITS = [commit for commit in COMMITS if commit not in WITHOUT_SAMPLE]
 # The others are upgraded by ``make test-extended``.
@@ -79,6 +80,10 @@ HANDED_OVER_SHA256 = {
     "report.xlsx": "cfd5594188268b60bbdabcb067439397a57e323481a633455c1eff7b8232a5c5",
     "report.csv": "8026781f7bcb696fe5d0f1cebd7d45936f6bf5f52249f9014485413267981230",
 }
+# An office with a supervisor: three reports for one activity and day, amended budgets and reversed payments.
+SUPERVISED_OFFICE = "f038e5bd", "used"
+# The offices without a certificate, which would name the host that they were served under.
+HOSTS = {SMALL_OFFICE: "localhost", SUPERVISED_OFFICE: "127.0.0.1"}
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -120,7 +125,7 @@ def cases(commits):
 def release(request, django_db_setup, django_db_blocker, tmp_path_factory):
     """The stored database, upgraded, for the tests of this file."""
     folder, commit, name = tmp_path_factory.mktemp("release"), request.param, STORED[connection.vendor]
-    options = {"fails_at": FAILS_AT.get(commit), "host": "localhost" if (commit, name) == SMALL_OFFICE else None}
+    options = {"fails_at": FAILS_AT.get(commit), "host": HOSTS.get((commit, name))}
     with django_db_blocker.unblock(), stored.opened(commit, name, folder, **options) as found:
         yield found
 
@@ -208,6 +213,7 @@ def test_it_opens_whole(release):
         PLANNING_OFFICE: check_planning_office,
         LATE_OFFICE: check_late_office,
         HANDED_OVER_OFFICE: check_handed_over_office,
+        SUPERVISED_OFFICE: check_supervised_office,
     }
     offices.get((release.commit, STORED[connection.vendor]), check_sample)(visitor)
 
@@ -322,6 +328,20 @@ def check_handed_over_office(visitor):
         response = Client().get(page)
         assert response.status_code == 200
         assert not re.search(rb"Zq(confidential|paynote|responsible|hiddenfirm)", response.getvalue()), page
+
+
+def check_supervised_office(visitor):
+    assert len(visitor.met) > 60
+    for email in ("clerk@office.example", "sup@office.example"):
+        check_desks(User.objects.get(email=email), DESKS["admin"])
+    plans = [f"/progress/1405/plans/{number}/" for number in range(1, 8)]
+    assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    reports = ProgressEntry.objects.filter(activity=2, as_of=dt.date(2026, 12, 21)).order_by("pk")
+    assert list(reports.values_list("percent", "verifications__verdict", "verifications__is_withdrawal")) == [
+        (85, "returned", True),
+        (58, "returned", None),
+        (58, None, None),
+    ]
 
 
 def check_files(address, digests):
