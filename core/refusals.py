@@ -16,18 +16,9 @@ class BlockedError(ValidationError):
         self.url = url
 
 
-def require_reason(why: str, message: Any = "", *, field: str = "why", code: str | None = "reason") -> str:
-    """Return the normalised reason. A blank one raises ValidationError for ``field``.
-
-    Up to 0.6.0 some services raised a plain error, so this one has a plain error's attributes too, with ``code``.
-    """
+def require_reason(why: str, message: Any = "", *, field: str = "why") -> str:
+    """Return the normalised reason. A blank one raises ValidationError for ``field``."""
     reason: str = normalise(why)
     if not reason:
-        message = message or _("Enter a reason.")
-        error = ValidationError({field: ValidationError(message, code="reason")})
-        error.message = message
-        error.code = code
-        error.params = None
-        error.error_list = [ValidationError(message, code=code)]
-        raise error
+        raise ValidationError({field: ValidationError(message or _("Enter a reason."), code="reason")})
     return reason

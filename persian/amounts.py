@@ -123,7 +123,7 @@ def unclear(typed: str) -> ValidationError:
 
 
 def head_factor(head: str) -> int:
-    """Rials per unit under a column heading such as «بودجه (میلیون ریال)». Part of the released API."""
+    """Rials per unit under a column heading such as «بودجه (میلیون ریال)»."""
     found = COUNTED_IN.search(plain(head))
     if found is None:
         return 1

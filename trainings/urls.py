@@ -28,7 +28,6 @@ urlpatterns = [
     path("certificates/<str:code>/", certifying.certificate_check, name="certificate_check"),
     path("certificates/<str:code>/certificate.pdf", certifying.certificate_file, name="certificate_pdf"),
     path("trainings/feedback/<str:token>/", asking.feedback, name="feedback"),
-    path("trainings/door/<slug:slug>/", door.door_course, name="door"),
     path("trainings/door/<slug:slug>/<int:session>/", door.door_session, name="door_session"),
     path("trainings/door/<slug:slug>/<int:session>/list.pdf", door.door_list, name="door_list"),
     path("trainings/teacher/<str:token>/", door.teacher_start, name="teacher"),

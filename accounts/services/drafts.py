@@ -63,14 +63,6 @@ def open_draft(rows: QuerySet[Any], token: str, request: HttpRequest | None = No
         raise
 
 
-def find_draft(rows: QuerySet[Any], token: str) -> tuple[Any, bool]:
-    """``open_draft()``, with (None, False) for any link that is refused."""
-    try:
-        return open_draft(rows, token)
-    except LinkRefusedError:
-        return None, False
-
-
 def draft_at(rows: QuerySet[Any], key: str) -> Any:
     try:
         return rows.filter(pk=uuid.UUID(bytes=base64.urlsafe_b64decode(key + "=="))).first()

@@ -31,13 +31,13 @@ def lock_holder(address: str) -> User | None:
 
 @transaction.atomic
 def account_for(
-    *, address: str, full_name: str, same_person: str | None, by: User | None, is_proved: bool = False, **defaults: Any
+    *, address: str, full_name: str, same_person: str, by: User | None, is_proved: bool = False, **defaults: Any
 ) -> User:
     """This person's account, locked until the caller's transaction ends. Raises ValidationError.
 
-    ``same_person`` is the answer from a ``SamePersonForm``, empty until it is given. None takes whichever account has
-    the address, for programs written before 0.10.0. ``by`` is the member of staff who typed the address, or None for
-    somebody who has just verified it. ``is_proved`` and ``defaults`` apply to a new account.
+    ``same_person`` is the answer from a ``SamePersonForm``, empty until it is given. ``by`` is the member of staff
+    who typed the address, or None for somebody who has just verified it. ``is_proved`` and ``defaults`` apply to a new
+    account.
     """
     if user := claim_address(address, full_name, same_person, by):
         return user
@@ -54,12 +54,12 @@ def account_for(
     return created
 
 
-def claim_address(address: str, full_name: str, same_person: str | None, by: User | None) -> User | None:
+def claim_address(address: str, full_name: str, same_person: str, by: User | None) -> User | None:
     """The person's existing account, or None once the address is free for a new one."""
     [(field, value)] = canonical(address).items()
     holder = lock_holder(address)
-    if holder is None or same_person is None:
-        return holder
+    if holder is None:
+        return None
     if check_holder(holder, value, full_name, same_person, for_staff=by is not None):
         return holder
     release_address(holder, field, full_name, by)

@@ -21,7 +21,7 @@ def lead_to_screen(request: HttpRequest, name: str, **query: str) -> HttpRespons
 
 
 def replaced_by(name: str) -> View:
-    """The view for the URL of a page that no longer exists."""
+    """The view for the URL of a page that no longer exists, but that sent to-do messages link to."""
     return require_safe(lambda request: lead_to_screen(request, name))
 
 

@@ -56,10 +56,6 @@ class Plot:
             f'<line class="axis" x1="{x:.4g}%" x2="{x:.4g}%" y1="{self.y(low):.4g}%" y2="{self.y(high):.4g}%"/>'
         )
 
-    def horizontal(self, left: float, right: float, value: Number, css: str) -> None:
-        y = f"{self.y(value):.4g}%"
-        self.elements.append(f'<line class="{css}" x1="{left:.4g}%" x2="{right:.4g}%" y1="{y}" y2="{y}"/>')
-
     def line(self, points: Sequence[Point]) -> None:
         self.elements.append(STRETCHED.format(f'<polyline points="{self._coordinates(points)}"/>'))
 

@@ -49,7 +49,7 @@ def close_action_item(*, item, state, by, note="", on=None):
 @transaction.atomic
 def reopen_action_item(*, item, by, why):
     """It was closed too early; it stands on the next agenda again. What its owner reported is past and in the book."""
-    require_reason(why, _("Give a reason for reopening the action item."), code=None)
+    require_reason(why, _("Give a reason for reopening the action item."))
     nothing = {"report": "", "reported_at": None, "reported_by": None}
     return move(item, State.OPEN, by=by, why=why, closed_on=None, closing_note="", **nothing)
 

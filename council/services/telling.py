@@ -13,7 +13,7 @@ from council.notifications.message_kinds import MINUTES
 from persian.jalali import format_day, today
 from post.models import Message
 from post.outcome import can_reach, queue
-from post.services import letter, put
+from post.services import letter
 
 NEWS_FOR = dt.timedelta(days=180)  # minutes of an older meeting are entered for the record
 
@@ -39,11 +39,6 @@ def is_theirs(task: ActionItem, guest: Guest) -> bool:
     held = [seat for seat in guest.seats if seat.is_in_force(today())]
     institutions = {seat.institution_id for seat in held if seat.institution_id and seat.alternate_for_id is None}
     return task.seat_id in {seat.pk for seat in held} or task.institution_id in institutions
-
-
-def tell(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: list[ActionItem]) -> None:
-    """Send the minutes to one member."""
-    put(compose(guest, meeting, decisions, tasks))
 
 
 def compose(guest: Guest, meeting: Meeting, decisions: list[Decision], tasks: list[ActionItem]) -> Message:

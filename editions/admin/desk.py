@@ -109,7 +109,6 @@ class ProposeForm(forms.Form):
 
 
 FREEZE = "editions.freeze_edition"
-State = YearEdition.State
 frame = framed(YearEdition)
 
 

@@ -40,9 +40,6 @@ def panel(template, rows):
     return {"template": template, "context": {"editions": rows, "is_sample": is_sample}} if rows else None
 
 
-State = YearEdition.State
-
-
 def years_without_edition():
     """Closed years with no final annual report; one that was withdrawn does not count."""
     frozen = YearEdition.objects.frozen().filter(year=OuterRef("pk"), taken_back__isnull=True)

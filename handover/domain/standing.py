@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from django.utils.translation import gettext as _
 
-from handover.models import BEST, Criterion, Duty
+from handover.models import BEST, Duty
 from persian.numbers import number
 
 
@@ -19,13 +19,8 @@ class Readiness:
     is_sample: bool = False
 
 
-def readiness(day):
-    """The standing at the end of a day, with the criteria as they are now. One query."""
-    return readiness_of(list(Criterion.objects.with_newest(day)))
-
-
 def readiness_of(criteria):
-    """The same of criteria that were read ``with_newest()``. What is not assessed counts as 0. No query."""
+    """The standing of criteria that were read ``with_newest()``. What is not assessed counts as 0. No query."""
     must_haves = [row for row in criteria if row.must_have]
     return Readiness(
         share=share_of([(row.weight, row.score) for row in criteria]),

@@ -17,7 +17,6 @@ from filing.services import record_change
 from handover.models import RoleTransfer
 
 TRANSFER_ROLE = "handover.transfer_role"
-DESKS = set(roles.ADMIN_ROLES)
 APART = {roles.FACILITATOR, roles.STAFF}  # who reports; the supervisor verifies, and nobody verifies their own
 
 

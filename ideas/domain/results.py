@@ -5,8 +5,6 @@ from decimal import Decimal
 
 from ideas.models import QUESTIONS, IdeaScore
 
-CENT = Decimal("0.01")
-
 
 @dataclass(frozen=True)
 class Line:

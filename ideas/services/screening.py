@@ -5,11 +5,12 @@ from django.db import transaction
 from django.utils import timezone
 
 from core.governance import gettext as _
+from filing.services import require_step
 from ideas.models import Idea
 from ideas.notifications.letters import tell_submitter
 from ideas.services.conflicts import refuse_handling
 from ideas.services.scoring import reveal_when_complete
-from ideas.services.states import lock_idea, move_idea, require_step, require_words
+from ideas.services.states import lock_idea, move_idea, require_words
 
 State = Idea.State
 

@@ -1,8 +1,7 @@
 """An idea's way from state to state: under lock, with its line in the book."""
 
 from core.refusals import require_reason
-from filing import services
-from filing.services import move_row
+from filing.services import move_row, require_step
 from ideas.models import Idea
 
 
@@ -10,11 +9,6 @@ def lock_idea(idea):
     """The idea's row as it stands now, held until the transaction ends."""
     rows = Idea.objects.select_for_update(of=("self",)).select_related("call", "firm", "user")
     return rows.get(pk=idea.pk)
-
-
-def require_step(idea, state):
-    """``filing.services.require_step()``, for callers that name the argument as the first release did."""
-    services.require_step(idea, state)
 
 
 def move_idea(idea, state, *, by, why="", **fields):

@@ -4,4 +4,4 @@ Import from the module of the event (``members.services.review``), so that rooms
 """
 
 from members.services.directory import publish_firm, publish_firms, rebuild_directory
-from members.services.states import lock_firm, move_firm, require_step
+from members.services.states import lock_firm, move_firm

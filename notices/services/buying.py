@@ -53,19 +53,14 @@ def is_over(notice: Notice) -> bool:
     return notice.last_day is not None and notice.last_day < today()
 
 
-def note_purchase(*, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: User) -> Notice:
-    """Record the purchase and its optional unit price, and notify the participants.
-
-    Idempotent. Raises ValidationError, by field where possible.
-    """
-    return note_and_tell(notice=notice, bought=bought, bought_on=bought_on, price=price, by=by)[0]
-
-
 @transaction.atomic
 def note_and_tell(
     *, notice: Notice, bought: str, bought_on: dt.date, price: int | None, by: User
 ) -> tuple[Notice, Outcome]:
-    """``note_purchase()``, with what was queued."""
+    """Record the purchase and its optional unit price, and notify the participants.
+
+    Idempotent. Raises ValidationError, by field where possible.
+    """
     found = Notice.objects.select_for_update(of=("self",)).get(pk=notice.pk)
     bought = normalise(bought)
     if (found.bought, found.bought_on, found.price) == (bought, bought_on, price):

@@ -18,6 +18,7 @@ from actionplans.domain.progress.arithmetic import (
     Status,
     YearFacts,
 )
+from actionplans.domain.progress.status_rules import rating
 from actionplans.domain.progress.weight_totals import days_off_balance
 from persian import jalali
 from persian.numbers import largest_remainder
@@ -141,22 +142,18 @@ def test_before_its_first_day_an_activity_has_no_share():
 
 
 @pytest.mark.parametrize(
-    ("stopped_on", "planned", "verified", "status"),
+    ("planned", "verified", "status"),
     [
-        (APPROVED_ON, 50, 100, Status.STOPPED),
-        (APPROVED_ON + dt.timedelta(days=1), 50, 100, Status.DONE),
-        (None, 0, 0, Status.NOT_STARTED),
-        (None, 0, 1, Status.ON_TRACK),
-        (None, 99, 89, Status.ON_TRACK),
-        (None, 99, Fraction(8899, 100), Status.AT_RISK),
-        (None, 100, 80, Status.AT_RISK),
-        (None, 100, Fraction(7999, 100), Status.BEHIND),
+        (0, 0, Status.NOT_STARTED),
+        (0, 1, Status.ON_TRACK),
+        (99, 89, Status.ON_TRACK),
+        (99, Fraction(8899, 100), Status.AT_RISK),
+        (100, 80, Status.AT_RISK),
+        (100, Fraction(7999, 100), Status.BEHIND),
     ],
 )
-def test_the_first_status_that_fits_is_taken_unrounded(stopped_on, planned, verified, status):
-    found = arithmetic.status_of(
-        stopped_on=stopped_on, day=APPROVED_ON, planned=Fraction(planned), verified=Fraction(verified)
-    )
+def test_rating_is_unrounded(planned, verified, status):
+    found = rating(Fraction(planned), Fraction(verified))
 
     assert found == status
 

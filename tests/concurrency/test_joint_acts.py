@@ -9,7 +9,7 @@ from market.services.answers import file_answer
 from market.services.joint import ask_partner, confirm_partner
 from notices.models import Notice
 from notices.services import answer_notice
-from notices.services.buying import note_purchase
+from notices.services.buying import note_and_tell
 from persian.jalali import today
 from post.models import Message
 from tests.concurrency.test_edit_plan import at_once
@@ -64,7 +64,7 @@ def test_a_purchase_that_two_note_at_once_has_one_result_that_is_told_once(firms
         Notice.objects.filter(pk=call.pk).update(last_day=day - dt.timedelta(days=1))
         noted = {"notice": call, "bought_on": day, "price": None, "by": firms[0].person}
 
-        done = at_once(*(trying(note_purchase, bought=text, **noted) for text in ("از تهران", "از اهواز")))
+        done = at_once(*(trying(note_and_tell, bought=text, **noted) for text in ("از تهران", "از اهواز")))
 
         assert sorted(done) == ["done", "refused"]
         assert Message.objects.filter(key__startswith=f"notice-bought/{call.pk}/").count() == 1

@@ -27,7 +27,7 @@ def test_revocation_frees_the_rule(staff_client, staff):
 
 def test_removed_representative_is_told(staff):
     user = build.user(language="en")
-    agent = appoint_agent(institution=build.institution(), contact=user.email, full_name="", by=staff)
+    agent = appoint_agent(institution=build.institution(), contact=user.email, full_name=user.full_name, by=staff)
 
     dismiss_agent(agent=agent, by=staff)
 

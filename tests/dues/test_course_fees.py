@@ -25,7 +25,7 @@ from tests.trainings import build_trainings
 from trainings.domain.links import learner_token
 from trainings.importing.undo import UndoEnrolments
 from trainings.services import batches, places
-from trainings.services.changes import tell_changes
+from trainings.services.changes import announce_changes
 from trainings.services.undo import reopen_course, restore_enrolment
 
 pytestmark = pytest.mark.usefixtures("english")
@@ -64,7 +64,7 @@ def test_a_new_fee_asks_whom_it_applies_to(facilitator, course, paid, answer, ow
     asked.form("fee").submit({"fee_applies_to": answer}).accepted()
 
     assert (account(paid).balance, account(enrol(course)).balance) == (owed, 1_200_000)
-    assert [tell_changes(course=course, by=facilitator) for _twice in range(2)] == [told, 0]
+    assert [announce_changes(course=course, by=facilitator).queued for _twice in range(2)] == [told, 0]
 
 
 def test_later_messages_state_each_learners_own_fee(facilitator, course, paid):
@@ -74,7 +74,7 @@ def test_later_messages_state_each_learners_own_fee(facilitator, course, paid):
     later = enrol(course)
     edit(facilitator, course, place="Hall 2").accepted()
 
-    assert tell_changes(course=course, by=facilitator) == 3
+    assert announce_changes(course=course, by=facilitator).queued == 3
     assert ["Fee: 900,000" in last_message(one) for one in (paid, later)] == [True, False]
     assert account(without_stored_fee).fee == 900_000
 

@@ -11,7 +11,7 @@ from django.db import DatabaseError, IntegrityError, transaction
 from filing.append_only import AppendOnlyError
 from filing.models import StateChange, StoredFile
 from handover import services
-from handover.domain.standing import readiness
+from handover.domain.standing import readiness_of
 from handover.models import Assessment, AssessmentEvidence, Criterion
 from persian.jalali import today
 from tests.handover import build_handover as build_here
@@ -174,18 +174,18 @@ def test_readiness_is_the_weighted_share_of_the_scores_of_the_day(django_assert_
     build_here.assessment(half, 4, as_of=build_here.DAY + dt.timedelta(days=1))
 
     with django_assert_num_queries(1):
-        found = readiness(build_here.DAY)
+        found = readiness_of(list(Criterion.objects.with_newest(build_here.DAY)))
 
     assert (found.share, found.met, found.must_haves) == (Decimal(55), 1, 2)
-    later = readiness(build_here.DAY + dt.timedelta(days=1))
+    later = readiness_of(list(Criterion.objects.with_newest(build_here.DAY + dt.timedelta(days=1))))
     assert (later.share, later.met) == (Decimal(80), 2)
 
 
 def test_before_the_first_score_readiness_is_nothing_and_without_criteria_it_is_none():
-    assert readiness(build_here.DAY).share is None
+    assert readiness_of(list(Criterion.objects.with_newest(build_here.DAY))).share is None
 
     build_here.criterion(score=4)
-    assert readiness(build_here.DAY - dt.timedelta(days=1)).share == 0
+    assert readiness_of(list(Criterion.objects.with_newest(build_here.DAY - dt.timedelta(days=1)))).share == 0
 
 
 def test_a_later_score_of_an_earlier_day_does_not_take_the_place_of_a_newer_day():

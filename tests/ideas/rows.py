@@ -22,7 +22,6 @@ def rows(cast, firm):
         "ideas:submit_send token": token,
         "ideas:track code": asked.code,
         "ideas:track_answer code": question.code,
-        "admin:ideas_idea_desk pk": asked.pk,
         "admin:ideas_idea_undo pk": asked.pk,
         "admin:ideas_propose pk": Decision.objects.filter(state="proposed").latest("pk").pk,
     }

@@ -71,7 +71,7 @@ def test_the_desks_take_it(client, facilitator, council_member):
     }  # fmt: skip
     client.force_login(facilitator)
     for act, state in states.items():
-        page = f"/admin/ideas/idea/{build_ideas.idea(state=state).pk}/desk/"
+        page = f"/admin/ideas/idea/{build_ideas.idea(state=state).pk}/change/"
         assert client.post(page, fields | {"act": act}).status_code in (302, 404, 422), act
     propose = client.post(f"/admin/ideas/idea/propose/{decision.pk}/", {"ideas": NUL, "act": NUL, "reason": NUL})
     assert propose.status_code == 422

@@ -23,18 +23,6 @@ def test_open_states_share_a_tab(client, long_lists):
     assert client.get(f"{IDEAS}/?state__exact=screened").context["cl"].result_count == 1
 
 
-def test_desk_url_leads_to_the_record(client):
-    idea = build_ideas.idea()
-    assert client.get(f"{IDEAS}/{idea.pk}/desk/").url == f"{IDEAS}/{idea.pk}/change/"
-
-
-def test_desk_url_takes_actions(client):
-    idea = build_ideas.idea()
-    client.post(f"{IDEAS}/{idea.pk}/desk/", {"act": "pass"})
-    idea.refresh_from_db()
-    assert idea.state == "screened"
-
-
 def test_row_button_removes_its_scorer(client, supervisor, staff, council_member):
     idea = build_ideas.idea(state="screened")
     build_ideas.score(idea, supervisor)

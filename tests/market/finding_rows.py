@@ -8,6 +8,5 @@ def rows(cast, firm):
     row = make.finding("accepted")
     return {
         "market:finding_detail number": row.number,
-        "admin:market_finding_desk pk": row.pk,
         "admin:market_finding_mistake pk": row.pk,
     }

@@ -33,7 +33,7 @@ def desk(client, facilitator):
     client.force_login(facilitator)
 
     def send(finding, act, **data):
-        return client.post(f"{LIST}{finding.pk}/desk/", {"act": act} | {f"{act}-{k}": v for k, v in data.items()})
+        return client.post(f"{LIST}{finding.pk}/change/", {"act": act} | {f"{act}-{k}": v for k, v in data.items()})
 
     return send
 
@@ -132,7 +132,7 @@ def test_the_desk_takes_a_finding_its_whole_way(desk, client):
     row.refresh_from_db()
     assert (row.state, row.closing_reading, row.closing_note) == (State.CLOSED, proof, "رفع شد")
     assert desk(row, "reopen", why="زود بسته شد").status_code == 302
-    assert client.post(f"{LIST}{row.pk}/desk/", {"act": "unlink", "link": row.links.get().pk}).status_code == 302
+    assert client.post(f"{LIST}{row.pk}/change/", {"act": "unlink", "link": row.links.get().pk}).status_code == 302
     row.refresh_from_db()
     assert (row.state, row.links.count()) == (State.ACCEPTED, 0)
     assert desk(row, "reject", why="تکراری").status_code == 302
@@ -184,7 +184,7 @@ def test_a_reason_is_asked_for(desk, act):
 def test_an_unknown_act_does_nothing(client, facilitator, act):
     client.force_login(facilitator)
     row = make.finding()
-    response = client.post(f"{LIST}{row.pk}/desk/", {"act": act})
+    response = client.post(f"{LIST}{row.pk}/change/", {"act": act})
     assert (response.status_code, Finding.objects.get().state) == (422, State.IDENTIFIED)
 
 
@@ -192,7 +192,7 @@ def test_an_unknown_act_does_nothing(client, facilitator, act):
 def test_a_link_that_is_none_is_not_found(client, facilitator, link):
     client.force_login(facilitator)
     row, _plan = make.addressed()
-    assert client.post(f"{LIST}{row.pk}/desk/", {"act": "unlink", "link": link}).status_code == 404
+    assert client.post(f"{LIST}{row.pk}/change/", {"act": "unlink", "link": link}).status_code == 404
 
 
 def test_no_text_is_a_fault_of_a_form():
@@ -230,7 +230,7 @@ def test_who_reads_the_desk_and_who_acts(client, cast):
         client.logout() if person is None else client.force_login(person)
         if client.get(f"{LIST}{row.pk}/change/").status_code == 200:
             reads.add(role)
-        if client.post(f"{LIST}{row.pk}/desk/", {"act": "x"}).status_code == 422:
+        if client.post(f"{LIST}{row.pk}/change/", {"act": "x"}).status_code == 422:
             acts.add(role)
     assert reads == {"council_member", "supervisor", "facilitator", "staff"}
     assert acts == {"facilitator", "staff"}

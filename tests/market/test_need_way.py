@@ -11,7 +11,7 @@ from django.utils import timezone
 from filing.models import StateChange, StoredFile
 from market.models import Need, NeedAnswer
 from market.services import answers, needs
-from market.services.needs import close_needs, decide_need, draft_need, extend_deadline, open_need, withdraw_need
+from market.services.needs import add_to_need, close_needs, decide_need, draft_need, open_need, withdraw_need
 from members.models import Firm
 from persian.jalali import today
 from post.models import Message
@@ -132,13 +132,13 @@ def test_a_deadline_only_becomes_later_and_only_before_it(staff):
     need = build_needs.need()
     answer = build_needs.answer(need, build_needs.firm_of(build.user(email="karun@example.org")))
 
-    assert refused(extend_deadline, need=need, deadline=need.deadline - HOUR, by=staff) == ["deadline"]
-    moved = extend_deadline(need=need, deadline=need.deadline + HOUR, by=staff)
+    assert refused(add_to_need, need=need, deadline=need.deadline - HOUR, by=staff) == ["deadline"]
+    moved = add_to_need(need=need, deadline=need.deadline + HOUR, by=staff)
     assert moved.deadline == need.deadline + HOUR
     letter = Message.objects.get(key=f"need-addendum/{need.pk}/{need.addenda.get().pk}/{answer.firm_id}")
     assert letter.to == "karun@example.org"
     build_needs.past(need)
-    assert refused(extend_deadline, need=need, deadline=timezone.now() + HOUR, by=staff) == "over"
+    assert refused(add_to_need, need=need, deadline=timezone.now() + HOUR, by=staff) == "over"
 
 
 @pytest.mark.parametrize(

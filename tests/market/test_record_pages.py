@@ -29,11 +29,6 @@ def test_row_button_unlinks_its_plan(client):
     assert not finding.links.exists()
 
 
-def test_desk_url_leads_to_the_record(client):
-    finding = build_findings.finding()
-    assert client.get(f"{FINDINGS}/{finding.pk}/desk/").url == f"{FINDINGS}/{finding.pk}/change/"
-
-
 @pytest.mark.parametrize("is_reporter", [True, False])
 def test_note_is_hidden_from_the_reporter(client, staff, facilitator, is_reporter):
     case = build_cases.row(state="rejected", note="Doubtful", filed_by=staff if is_reporter else facilitator)

@@ -5,7 +5,7 @@ import re
 from django.urls import reverse
 from django.utils.datastructures import MultiValueDict
 
-from accounts.services.drafts import find_draft
+from accounts.services.drafts import open_draft
 from members.models import RegistrationDraft
 from members.services.drafts import mark_of
 from members.views.registration.steps import BY_KEY, typed_in
@@ -70,7 +70,7 @@ def seen(client, token, step):
 
 
 def draft_of(token):
-    return find_draft(RegistrationDraft.objects, token)[0]
+    return open_draft(RegistrationDraft.objects, token)[0]
 
 
 def fill(client, token, step, **changes):

@@ -4,10 +4,10 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
-from accounts.services.drafts import draft_token
-from members.models import Firm
+from accounts.services.drafts import draft_token, open_draft
+from members.models import Firm, RegistrationDraft
 from tests.members.registering import EMAIL, address, link_in, send
-from tests.members.test_registration_links import find_draft, ready
+from tests.members.test_registration_links import ready
 from tests.support import build
 from tests.support.outbox import last_message
 
@@ -26,7 +26,7 @@ def test_a_mailed_link_stops_opening_when_the_account_at_its_address_is_closed(c
     user = build.user(email=EMAIL)
     _token, draft, _code = ready(client)
     mailed = mailed_tokens(draft)
-    assert [find_draft(token) for token in mailed] == [(draft, True)] * 2
+    assert [open_draft(RegistrationDraft.objects, token) for token in mailed] == [(draft, True)] * 2
 
     type(user).objects.filter(pk=user.pk).update(is_active=False)
 

@@ -13,8 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.services.contact_codes import code_hash, confirm_by_code, confirm_contact
-from accounts.services.drafts import draft_token
-from accounts.services.drafts import find_draft as find_in
+from accounts.services.drafts import draft_token, open_draft
 from accounts.views.guards.door import may_open, remember
 from members.models import Firm, FirmDocument, RegistrationDraft
 from members.services.drafts import forget_drafts, send_code
@@ -25,10 +24,6 @@ from tests.members.registering import EMAIL, address, begin, fill, fill_all, lin
 from tests.support.outbox import code_in, last_message
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("registration_choices")]
-
-
-def find_draft(token):
-    return find_in(RegistrationDraft.objects, token)
 
 
 def wrong(code):
@@ -55,7 +50,7 @@ def test_a_forged_an_expired_and_a_foreign_link_get_a_page_that_says_what_to_do(
         response = client.get(reverse("members:register_open", args=[link]))
         assert (response.status_code, response.templates[0].name) == (404, "members/register_closed.html")
         assert reverse("members:register_start") in response.content.decode()
-    assert find_draft(token) == (draft, False)
+    assert open_draft(RegistrationDraft.objects, token) == (draft, False)
 
 
 def test_a_link_of_29_days_still_opens(client):
@@ -63,7 +58,7 @@ def test_a_link_of_29_days_still_opens(client):
     signer = signing.TimestampSigner(salt="members.registration", sep=".")
     signer.timestamp = lambda: signing.b62_encode(int(timezone.now().timestamp()) - 29 * 24 * 3600)
 
-    assert find_draft(signer.sign(token.partition(".")[0])) == (draft, False)
+    assert open_draft(RegistrationDraft.objects, signer.sign(token.partition(".")[0])) == (draft, False)
 
 
 def test_a_used_link_leads_to_the_tracking_page(client):

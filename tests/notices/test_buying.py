@@ -142,7 +142,7 @@ def test_what_was_bought_is_noted_once_after_the_last_day_and_told_to_who_takes_
     client.post(page, facts)
     Notice.objects.update(last_day=today())
     with pytest.raises(ValidationError) as refusal:
-        buying.note_purchase(notice=call, bought="زود", bought_on=today(), price=None, by=firms[0].person)
+        buying.note_and_tell(notice=call, bought="زود", bought_on=today(), price=None, by=firms[0].person)
     assert refusal.value.code == "early"
 
     over(call)
@@ -155,7 +155,7 @@ def test_what_was_bought_is_noted_once_after_the_last_day_and_told_to_who_takes_
     letter = Message.objects.get(key__startswith="notice-bought/")
     assert (letter.to, "۵۰ پروانه" in letter.body, "۹۰۰٬۰۰۰" in letter.body) == (firms[1].person.email, True, True)
     with pytest.raises(ValidationError) as refusal:
-        buying.note_purchase(notice=call, bought="دیگر", bought_on=today(), price=None, by=firms[0].person)
+        buying.note_and_tell(notice=call, bought="دیگر", bought_on=today(), price=None, by=firms[0].person)
     assert refusal.value.code == "done"
     assert "۵۰ پروانه" in client.get(link(call, firms[1])).text
 

@@ -16,8 +16,8 @@ from tests.notices.build_follows import READER, an_hour_ago, follower, next_morn
 from tests.support import build
 from tests.trainings import build_jobs, build_trainings
 from trainings.models import Course, Vacancy
-from trainings.services.courses import cancel_course
-from trainings.services.vacancies import close_vacancy
+from trainings.services.courses import cancel_and_tell
+from trainings.services.vacancies import close_and_tell
 
 pytestmark = pytest.mark.django_db
 NEW = "new@example.org"
@@ -77,8 +77,8 @@ def test_followers_who_heard_of_a_course_or_job_hear_that_it_is_off_and_later_on
     follower("jobs", "courses")
     Follow.objects.update(begun_at=announced - dt.timedelta(days=1))
     follower("jobs", "courses", contact="late@example.org")
-    cancel_course(course=build_trainings.course(title="شبکه", opened_at=announced), by=staff, why="سیل")
-    close_vacancy(vacancy=build_jobs.vacancy(posted_at=announced), taken_on=0, from_course=0, by=staff)
+    cancel_and_tell(course=build_trainings.course(title="شبکه", opened_at=announced), by=staff, why="سیل")
+    close_and_tell(vacancy=build_jobs.vacancy(posted_at=announced), taken_on=0, from_course=0, by=staff)
     for model in (Course, Vacancy):
         model.objects.exclude(revised_at=None).update(revised_at=an_hour_ago())
 

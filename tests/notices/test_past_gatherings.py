@@ -99,7 +99,7 @@ def test_only_the_secretariat(gathering):
     with pytest.raises(ValidationError, match="has expired"):
         services.correct_notice(notice=gathering, values={"title": "Fair"}, by=agent)
     with pytest.raises(ValidationError, match="not yet taken place"):
-        services.cancel_notice(notice=gathering, why="No", by=agent)
+        services.cancel_and_tell(notice=gathering, why="No", by=agent)
 
 
 @pytest.mark.parametrize(("days_ago", "count"), [(6, 1), (7, 0)])

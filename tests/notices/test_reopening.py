@@ -9,7 +9,7 @@ from django.urls import reverse
 from members.models import Firm, Network
 from notices import services
 from notices.models import Notice
-from notices.services.buying import note_purchase
+from notices.services.buying import note_and_tell
 from notices.services.reopening import reopen_notice
 from persian.jalali import today
 from post.delivery import deliver_due
@@ -44,7 +44,7 @@ def subjects(mailoutbox):
 def cancelled(firm, staff, subjects):
     notice = build_notices.notice(staff, day=5, title="Fair")
     subjects()
-    return services.cancel_notice(notice=notice, why="Rain", by=staff)
+    return services.cancel_and_tell(notice=notice, why="Rain", by=staff)[0]
 
 
 @pytest.fixture
@@ -55,7 +55,7 @@ def bought(firm, staff, subjects):
     notice = build_notices.notice(staff, title="Paper", **facts)
     services.answer_notice(notice=notice, firm=firm, is_coming=True, people=0, amount=30)
     Notice.objects.update(last_day=today() - dt.timedelta(days=1))
-    note_purchase(notice=notice, bought="A3", bought_on=today(), price=5, by=staff)
+    note_and_tell(notice=notice, bought="A3", bought_on=today(), price=5, by=staff)
     subjects()
     return notice
 
@@ -93,7 +93,7 @@ def test_outcome_can_be_recorded_again(bought, staff, subjects):
     reopen_notice(notice=bought, why="Wrong size", by=staff)
     assert subjects() == ["Outcome withdrawn: Paper"]
 
-    note_purchase(notice=bought, bought="A4", bought_on=today(), price=5, by=staff)
+    note_and_tell(notice=bought, bought="A4", bought_on=today(), price=5, by=staff)
     assert subjects() == ["Joint purchase completed: Paper"]
 
 

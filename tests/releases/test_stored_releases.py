@@ -82,6 +82,7 @@ HANDED_OVER_SHA256 = {
 }
 # An office with a supervisor: three reports for one activity and day, amended budgets and reversed payments.
 SUPERVISED_OFFICE = "f038e5bd", "used"
+WITHOUT_DIRECTORY = {HANDED_OVER_OFFICE, SUPERVISED_OFFICE}  # no firm is listed, so they had no counts
 # The offices without a certificate, which would name the host that they were served under.
 HOSTS = {SMALL_OFFICE: "localhost", SUPERVISED_OFFICE: "127.0.0.1"}
 STORED = {"sqlite": "used", "postgresql": "sample"}
@@ -191,7 +192,7 @@ def test_it_opens_whole(release):
         now["auth_group"]["id"] -= Group.objects.get(name=roles.TREASURER).pk
     if (release.commit, STORED[connection.vendor]) in (ENDED_OFFICE, PLANNING_OFFICE):
         now["members_directoryentry"]["is_stale"] -= 3  # its firms last confirmed their details over a year ago
-    if (release.commit, STORED[connection.vendor]) == HANDED_OVER_OFFICE:  # no firm is listed, so it had no counts
+    if (release.commit, STORED[connection.vendor]) in WITHOUT_DIRECTORY:
         assert list(DirectoryCell.objects.values_list("count", flat=True)) == [0]
         now["members_directorycell"] = release.stood["members_directorycell"]
     lost = {

@@ -25,7 +25,7 @@ from trainings.domain.hires import hires_breakdown
 from trainings.hooks.panels import feedback_panel
 from trainings.models import CourseFeedback
 from trainings.services.feedback import receive_feedback
-from trainings.services.vacancies import close_vacancy
+from trainings.services.vacancies import close_and_tell
 
 pytestmark = pytest.mark.django_db
 JOBS = ("survey snapshots", "closing of surveys", "publication of feedback", "publication of hires")
@@ -160,7 +160,7 @@ def test_hires_are_plain_sum(calendar, size, staff):
     for firm in calendar.most_of(members(size)):
         hired.append(calendar.random.randint(1, 4))
         vacancy = build_jobs.vacancy(firm)
-        calendar.within(20, close_vacancy, vacancy=vacancy, taken_on=hired[-1], from_course=1, by=staff)
+        calendar.within(20, close_and_tell, vacancy=vacancy, taken_on=hired[-1], from_course=1, by=staff)
 
     calendar.play(20 + 89)
     assert hires_breakdown(None, year.start, year.end)[1] == []

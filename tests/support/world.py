@@ -136,7 +136,6 @@ def make_world(cast):
         "admin:filing_storedfile_change object_id": Evidence.objects.get().file_id,
         "admin:filing_storedfile_delete object_id": Evidence.objects.get().file_id,
         "admin:filing_storedfile_history object_id": Evidence.objects.get().file_id,
-        "admin:actionplans_amend pk": plan.pk,
         "admin:actionplans_edit pk": plan.pk,
         "admin:actionplans_plan_activities pk": plan.pk,
         "admin:actionplans_plan_indicators pk": plan.pk,
@@ -202,7 +201,7 @@ def make_world(cast):
         **ideas_rows.rows(cast, firm),
         **handover_rows.rows(cast, firm),
         **edition_rows.rows(cast, firm),
-        **{f"trainings:{name} slug": course.slug for name in ("door", "door_session", "door_list")},
+        **{f"trainings:{name} slug": course.slug for name in ("door_session", "door_list")},
         "session": course.sessions.first().pk,
         **{f"admin:trainings_course_{name} pk": course.pk for name in COURSE_DESKS},
         **{

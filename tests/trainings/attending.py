@@ -15,5 +15,5 @@ def marks(session):
     return dict(session.attendances.values_list("enrolment_id", "is_present"))
 
 
-def door(course, session=None):
-    return f"/trainings/door/{course.slug}/" + (f"{session.pk}/" if session else "")
+def door(course, session):
+    return f"/trainings/door/{course.slug}/{session.pk}/"

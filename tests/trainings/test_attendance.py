@@ -6,6 +6,7 @@ import re
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone, translation
 
 from persian.jalali import format_day, today
@@ -182,7 +183,7 @@ def test_the_pages_at_the_door_cost_the_same_for_one_and_for_three(
     session = course.sessions.first()
     record_attendance(session=session, marks={row.pk: True for row in people}, by=facilitator)
     client.force_login(facilitator)
-    register = client.get(door(course)).url
+    register = reverse("admin:trainings_course_attendance", args=[course.pk])
     client.get(register)
 
     with django_assert_num_queries(12):

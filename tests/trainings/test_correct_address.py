@@ -9,7 +9,7 @@ from filing.models import StateChange
 from post.models import Message
 from tests.support import build
 from tests.trainings import build_trainings as make
-from trainings.domain.links import find_learner, learner_token
+from trainings.domain.links import OWN_COURSES, learner_token
 from trainings.services.learners import erase_learner
 from trainings.services.places import enrol
 
@@ -48,7 +48,7 @@ def test_the_turn_stays_and_both_addresses_are_told(client, waiting):
     assert RIGHT not in farewell.body
     [letter] = Message.objects.filter(to=RIGHT)
     assert letter.subject.startswith("شما در فهرست انتظار هستید")
-    assert find_learner(re.search(r"/trainings/mine/([^/]+)/", letter.body)[1]) == learner
+    assert OWN_COURSES.open(re.search(r"/trainings/mine/([^/]+)/", letter.body)[1]).subject == learner
     assert Client().get(f"/trainings/mine/{old_link}/").status_code == 404
     line = StateChange.objects.latest("pk")
     assert (line.model, line.new) == ("trainings.learner", "address corrected")

@@ -196,7 +196,7 @@ def test_cancellation_is_undone(submit, facilitator):
     course = make.course(seats=2)
     for state in ("confirmed", "offered", "waiting"):
         make.enrolment(course, state=state)
-    courses.cancel_course(course=course, by=facilitator, why="Mistake")
+    courses.cancel_and_tell(course=course, by=facilitator, why="Mistake")
 
     submit(course, "act/reinstate", "Undo the cancellation", why="Mistake")
 
@@ -251,7 +251,7 @@ def test_correction_warns_that_it_gives_a_place(client, staff):
 def test_learner_erased_meanwhile_gets_no_place_back(staff):
     course = make.course(seats=1)
     first, _second = enrol(course), enrol(course)
-    courses.cancel_course(course=course, by=staff, why="Mistake")
+    courses.cancel_and_tell(course=course, by=staff, why="Mistake")
     erase_learner(learner=first.learner, by=build.user(is_superuser=True))
 
     undo.reinstate_course(course=course, by=staff)
@@ -276,7 +276,7 @@ def test_past_course_moved_to_the_future_records_fees(db):
 
 def test_undoing_needs_a_reason(submit, staff):
     withdrawn = places.withdraw(enrolment=enrol(make.course()))
-    cancelled = courses.cancel_course(course=make.course(), by=staff, why="Mistake")
+    cancelled, _outcome = courses.cancel_and_tell(course=make.course(), by=staff, why="Mistake")
     announced = make.course()
 
     assert "Enter a reason" in submit(withdrawn.course, "desk", "Restore the enrolment", why=" ").text

@@ -66,7 +66,7 @@ def test_copy_closes_before_first_session(staff, typed, closes_in):
 def test_teacher_hears_of_cancellation(staff):
     course = make.course(teacher_contact=TEACHER)
 
-    courses.cancel_course(course=course, by=staff, why="Flooded hall")
+    courses.cancel_and_tell(course=course, by=staff, why="Flooded hall")
     assert "Flooded hall" in news().get().body
 
     undo.reinstate_course(course=course, by=staff)

@@ -8,7 +8,7 @@ import time_machine
 from tests.support import build
 from tests.support.feeds import events, root_of
 from tests.trainings import build_trainings
-from trainings.services.courses import cancel_course
+from trainings.services.courses import cancel_and_tell
 
 pytestmark = pytest.mark.django_db
 ATOM = "{http://www.w3.org/2005/Atom}"
@@ -42,7 +42,7 @@ def test_each_session_of_a_course_is_an_entry_with_its_own_name(client, course):
 
 def test_a_cancelled_course_is_taken_out_of_calendars(client, course):
     before = events(client, "/trainings/programming/course.ics")[0]
-    cancel_course(course=course, by=None, why="مدرس نیامد")
+    cancel_and_tell(course=course, by=None, why="مدرس نیامد")
 
     after = events(client, "/trainings/programming/course.ics")[0]
 

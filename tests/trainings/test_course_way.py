@@ -15,7 +15,7 @@ from trainings.models import Course, Enrolment, SessionAttendance
 from trainings.services import courses
 from trainings.services.courses import (
     announce_course,
-    cancel_course,
+    cancel_and_tell,
     clashes,
     close_course,
     copy_course,
@@ -164,9 +164,9 @@ def test_everybody_is_told_once_why_a_course_is_cancelled(by):
     course = make.course()
     kept = [Enrolment.State.CONFIRMED, Enrolment.State.OFFERED, Enrolment.State.WAITING, Enrolment.State.WITHDRAWN]
     rows = [make.enrolment(course, state=state) for state in kept]
-    assert refused(cancel_course, course=course, by=by, why="  ").error_dict["why"][0].code == "reason"
+    assert refused(cancel_and_tell, course=course, by=by, why="  ").error_dict["why"][0].code == "reason"
 
-    cancel_course(course=course, by=by, why="استاد بیمار است")
+    cancel_and_tell(course=course, by=by, why="استاد بیمار است")
 
     course.refresh_from_db()
     assert (course.state, course.cancelled_because) == ("cancelled", "استاد بیمار است")
@@ -174,14 +174,14 @@ def test_everybody_is_told_once_why_a_course_is_cancelled(by):
     letters = Message.objects.order_by("key").values_list("key", flat=True)
     assert sorted(letters) == sorted(f"enrolment/{row.pk}/cancelled/" for row in rows[:3])
     assert all("استاد بیمار است" in body for body in Message.objects.values_list("body", flat=True))
-    assert refused(cancel_course, course=course, by=by, why="باز").code == "wrong_state"
+    assert refused(cancel_and_tell, course=course, by=by, why="باز").code == "wrong_state"
 
 
 @pytest.mark.parametrize("state", ["draft", "closed", "cancelled"])
 def test_what_was_not_announced_or_is_over_is_not_cancelled(by, state):
     course = make.course(state, days=(-2, -1), cancelled_because="دلیل" if state == "cancelled" else "")
 
-    assert refused(cancel_course, course=course, by=by, why="دلیل").code == "wrong_state"
+    assert refused(cancel_and_tell, course=course, by=by, why="دلیل").code == "wrong_state"
 
 
 def test_the_database_keeps_no_cancelled_course_without_a_reason():

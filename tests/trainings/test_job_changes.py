@@ -127,7 +127,7 @@ def test_a_queued_application_does_not_reach_a_colleague_who_has_left(firm, boss
 
 def test_an_edit_of_a_job_that_a_colleague_has_closed_shows_what_was_typed(client, job, boss):
     client.force_login(boss)
-    vacancies.close_vacancy(vacancy=job, taken_on=0, from_course=0, by=boss)
+    vacancies.close_and_tell(vacancy=job, taken_on=0, from_course=0, by=boss)
 
     response = client.post(job_page("job_edit", job), job_form(job, text="Typed words"))
 
@@ -171,6 +171,6 @@ def test_closing_an_expired_job_that_was_paused_tells_applicants_who_may_be_wait
     sent()
     set_state(firm, state)
 
-    vacancies.close_vacancy(vacancy=job, taken_on=0, from_course=0, by=boss)
+    vacancies.close_and_tell(vacancy=job, taken_on=0, from_course=0, by=boss)
 
     assert sent() == [("applicant", "No longer available: Intern")] * is_told

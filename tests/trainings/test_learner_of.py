@@ -3,6 +3,7 @@
 import pytest
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
+from django.test import Client
 from django.utils import timezone, translation
 
 from accounts.registries.personal_data import pseudonymise_user
@@ -10,7 +11,7 @@ from post.models import Message
 from tests.members import build_firms
 from tests.support import build
 from tests.trainings import build_trainings as make
-from trainings.domain.links import find_learner, learner_token
+from trainings.domain.links import OWN_COURSES, learner_token
 from trainings.domain.recipients import told_of_place
 from trainings.models import Certificate, Course, CourseFeedback, Enrolment, EnrolmentRequest, Learner
 from trainings.services import learners
@@ -220,7 +221,7 @@ def test_letters_to_a_firm_lose_the_name_and_it_is_told_nothing_more_of_the_numb
     person = learner_of(full_name="سارا کریمی", firm=firm)
     mine = enrol(course=course, learner=person, door="firm", firm=firm, by=by)
     link = learner_token(person, *told_of_place(mine))
-    assert find_learner(link) == person
+    assert OWN_COURSES.open(link).subject == person
     assert "سارا" in Message.objects.get(to="firm@example.org").body
     Course.objects.filter(pk=course.pk).update(state="running")
 
@@ -228,4 +229,4 @@ def test_letters_to_a_firm_lose_the_name_and_it_is_told_nothing_more_of_the_numb
     withdraw(enrolment=mine)
 
     assert list(Message.objects.values_list("to", "body", "state")) == [("firm@example.org", "", "dropped")]
-    assert find_learner(link) is None
+    assert Client().get(f"/trainings/mine/{link}/").status_code == 404

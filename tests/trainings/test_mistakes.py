@@ -63,7 +63,7 @@ def test_certificate_keeps_its_result(staff):
     with pytest.raises(ValidationError, match="valid certificate"):
         places.withdraw(enrolment=row)
     with pytest.raises(ValidationError, match="valid certificate"):
-        courses.cancel_course(course=row.course, by=staff, **WHY)
+        courses.cancel_and_tell(course=row.course, by=staff, **WHY)
     row.attendances.update(is_present=False)
     with pytest.raises(ValidationError, match="valid certificate"):
         demote(enrolment=row, by=staff, **WHY)
@@ -192,7 +192,7 @@ def test_outdated_certificate_stays_revoked(staff, case):
 def test_vacancy_is_reopened(firm_a, ends_in):
     vacancy = build_jobs.vacancy(build_jobs.offering_firm(firm_a), ends_in=ends_in)
     application = build_jobs.application(vacancy, language="en")
-    vacancies.close_vacancy(vacancy=vacancy, taken_on=1, from_course=1, people={application.pk}, by=firm_a)
+    vacancies.close_and_tell(vacancy=vacancy, taken_on=1, from_course=1, people={application.pk}, by=firm_a)
 
     confirm(firm_a, "trainings:job_reopen", vacancy.number)
 
@@ -203,7 +203,7 @@ def test_vacancy_is_reopened(firm_a, ends_in):
 
 
 def test_published_hires_are_final(staff):
-    vacancy = vacancies.close_vacancy(vacancy=build_jobs.vacancy(), taken_on=1, from_course=0, by=staff)
+    vacancy, _outcome = vacancies.close_and_tell(vacancy=build_jobs.vacancy(), taken_on=1, from_course=0, by=staff)
     PublishedHires.objects.create(vacancy=vacancy, offers=1, taken_on=1, from_course=0, counted_on=today())
 
     with pytest.raises(ValidationError, match="published total"):

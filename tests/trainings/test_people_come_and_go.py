@@ -31,7 +31,7 @@ from trainings.models import Application, Learner
 from trainings.notifications.reminders import remind
 from trainings.services.addresses import correct_address
 from trainings.services.changes import GRACE, tell_due_changes
-from trainings.services.courses import cancel_course
+from trainings.services.courses import cancel_and_tell
 from trainings.services.enrolling import enrol_person
 from trainings.services.places import enrol, withdraw
 from trainings.services.requests import forget_requests, invite_colleague
@@ -108,7 +108,7 @@ def test_a_new_address_gets_the_messages_and_the_old_ones_links_only_unsubscribe
     sent()
 
     move()
-    cancel_course(course=course, by=staff, why="Flood")
+    cancel_and_tell(course=course, by=staff, why="Flood")
 
     assert [status(*link) for link in links] == [404, 404, 403, 403]
     assert [one for one in sent() if "Nets" in one[1]] == [("new", "Course cancelled: Nets")]
@@ -152,7 +152,7 @@ def test_who_had_enrolled_under_both_addresses_keeps_both_places(course, staff, 
     sent()
 
     client = move()
-    cancel_course(course=course, by=staff, why="Flood")
+    cancel_and_tell(course=course, by=staff, why="Flood")
 
     assert status("mine_open", token) == 404
     assert ("new", "Course cancelled: Nets") in sent()
@@ -196,7 +196,7 @@ def test_a_former_colleague_loses_the_link_and_messages_of_somebody_they_enrolle
     assert status("mine_open", old_learner_token(enrolment.learner)) == 403
 
     Representative.objects.filter(user=boss).update(left_at=timezone.now())
-    cancel_course(course=course, by=staff, why="Flood")
+    cancel_and_tell(course=course, by=staff, why="Flood")
 
     assert Client().get(link).status_code == 404
     assert [name for name, _subject in sent()] == ["stays"]
@@ -324,7 +324,7 @@ def test_invited_colleague_hears_of_each_cancellation_and_undo(course, firm, bos
     sent()
 
     for _round in range(2):
-        cancel_course(course=course, by=staff, why="Mistake")
+        cancel_and_tell(course=course, by=staff, why="Mistake")
         forget_requests()
         assert sent() == [("new", "Course cancelled: Nets")]
         reinstate_course(course=course, by=staff)
@@ -338,7 +338,7 @@ def test_undo_drops_unsent_messages(course, firm, boss, staff, sent):
     place(course, "ali")
 
     for _round in range(2):
-        cancel_course(course=course, by=staff, why="Mistake")
+        cancel_and_tell(course=course, by=staff, why="Mistake")
         reinstate_course(course=course, by=staff)
 
     assert sent() == [("ali", "The course is no longer cancelled: Nets"), ("new", "Course invitation: Nets")]

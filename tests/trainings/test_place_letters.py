@@ -9,7 +9,7 @@ from icalendar import Calendar
 from post.models import Message
 from tests.support import build
 from tests.trainings import build_trainings as make
-from trainings.services.courses import cancel_course, close_course, start_course
+from trainings.services.courses import cancel_and_tell, close_course, start_course
 from trainings.services.places import accept_offer, enrol, settle_courses, withdraw
 
 pytestmark = pytest.mark.django_db
@@ -82,7 +82,7 @@ def test_a_cancelled_course_leaves_the_calendar():
     made = course()
     row = enrol(course=made, learner=make.learner(), door="public")
 
-    cancel_course(course=made, by=build.user(), why="استاد بیمار است")
+    cancel_and_tell(course=made, by=build.user(), why="استاد بیمار است")
 
     events = Calendar.from_ical(letters(row)[-1].attachment).events
     assert {str(event["STATUS"]) for event in events} == {"CANCELLED"}

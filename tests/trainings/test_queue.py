@@ -13,7 +13,7 @@ from tests.support import build
 from tests.trainings import build_trainings as make
 from tests.trainings.enrolling import states
 from trainings.models import Course, Enrolment
-from trainings.services.courses import cancel_course, start_course
+from trainings.services.courses import cancel_and_tell, start_course
 from trainings.services.places import EnrolmentRefused, accept_offer, enrol, promote, settle_courses, withdraw
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("cluster")]
@@ -206,7 +206,7 @@ def test_open_offers_end_when_the_course_begins():
 def test_of_a_cancelled_course_no_offer_is_taken_up_passed_on_or_told_of_again():
     course, (first, second, third, _last) = full()
     withdraw(enrolment=first)
-    cancel_course(course=course, by=build.user(), why="استاد بیمار است")
+    cancel_and_tell(course=course, by=build.user(), why="استاد بیمار است")
 
     assert refused(accept_offer, enrolment=second) == "past"
     assert refused(promote, enrolment=third, by=build.user()) == "past"

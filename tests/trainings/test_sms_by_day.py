@@ -12,7 +12,7 @@ from tests.post.rounds import work_once
 from tests.support import build
 from tests.trainings import build_trainings as make
 from trainings.models import EnrolmentRequest
-from trainings.services.courses import cancel_course
+from trainings.services.courses import cancel_and_tell
 
 pytestmark = pytest.mark.django_db
 TEHRAN = dt.timezone(dt.timedelta(hours=3, minutes=30))
@@ -50,7 +50,7 @@ def test_a_course_that_is_called_off_at_night_is_told_at_once_only_when_it_is_ne
     with time_machine.travel(MIDNIGHT, tick=False):
         course = make.course(days=(first_day,))
         make.enrolment(course, make.learner(mobile=MOBILE))
-        cancel_course(course=course, by=build.user(), why="کلاس تعطیل است")
+        cancel_and_tell(course=course, by=build.user(), why="کلاس تعطیل است")
         work_once()
 
     assert Message.objects.get(key__contains="cancelled").state == state

@@ -86,8 +86,3 @@ def summed(kind, distributions):
     }
     answers = sum(part.answers for part in parts)
     return Distribution(kind, answers, questions, courses=len(parts), left_out=len(distributions) - len(parts))
-
-
-def distributions_of(courses):
-    """The sums over courses by kind; None for a kind with too few answers. Released in 0.1.0."""
-    return {kind: summed(kind, by_course.values()) for kind, by_course in read_distributions(courses).items()}

@@ -4,7 +4,7 @@ import datetime as dt
 
 from django.utils.translation import gettext_lazy as _
 
-from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, PlainLink, read_legacy
+from accounts.domain.links import Claim, PersonalLink, PlainLink, read_legacy
 from members.models import Firm
 from trainings.domain.recipients import acting_for
 from trainings.models import Course, CourseFeedback, Enrolment, EnrolmentRequest, Learner
@@ -44,14 +44,6 @@ def learner_token(learner, recipient=None):
     if recipient is None:
         return OWN_COURSES.token(learner.pk, address=learner.address)
     return OWN_COURSES.token(learner.pk, user=recipient.user, address=recipient.address)
-
-
-def find_learner(token):
-    """The person behind a link; None for what is forged, expired, or was sent to an address they no longer have."""
-    try:
-        return OWN_COURSES.open(token).subject
-    except LinkRefusedError:
-        return None
 
 
 STOP = PlainLink("trainings.stop")

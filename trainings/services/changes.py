@@ -87,14 +87,9 @@ def postpone_closing_day(course: Course, former_start: dt.date | None) -> dt.dat
     return stored.closes_on
 
 
-def tell_changes(*, course: Course, by: User) -> int:
-    """Send the changes and a calendar entry to everybody with outdated details. Idempotent; returns the count."""
-    return announce_changes(course=course, by=by).queued
-
-
 @transaction.atomic
 def announce_changes(*, course: Course, by: User | None) -> Outcome:
-    """``tell_changes()``, with who cannot be reached."""
+    """Send the changes and a calendar entry to everybody with outdated details. Idempotent."""
     course = lock_course(course)
     if course.state not in HELD:
         return Outcome()

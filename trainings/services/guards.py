@@ -3,13 +3,7 @@
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from core.refusals import require_reason
 from trainings.models import Certificate, Course, Enrolment
-
-
-def required_reason(why: str, message: str = "") -> str:
-    """``require_reason`` with the error code that this app's services were released with."""
-    return require_reason(why, message, code="required")
 
 
 def require_sessions(course: Course) -> None:

@@ -7,11 +7,12 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from core import modules
+from core.refusals import require_reason
 from filing.services import record_change
 from trainings.models import Course, Enrolment
 from trainings.notifications.places import FEE_DECIDED, drop_unsent, tell
 from trainings.services import places
-from trainings.services.guards import require_no_certificate, required_reason
+from trainings.services.guards import require_no_certificate
 
 State = Enrolment.State
 
@@ -34,7 +35,7 @@ def check_fee_choice(enrolment: Enrolment) -> None:
 def decide_fee(*, enrolment: Enrolment, stands: bool, why: str, by: User) -> None:
     """Decide whether the fee outlasts a withdrawal, or correct that. Idempotent."""
     enrolment = places.lock_enrolment(enrolment)
-    why = required_reason(why)
+    why = require_reason(why)
     check_fee_choice(enrolment)
     if enrolment.is_fee_undecided or enrolment.fee_stands != stands:
         enrolment.fee_stands = stands
@@ -56,7 +57,7 @@ def check_demotion(enrolment: Enrolment) -> None:
 def demote(*, enrolment: Enrolment, why: str, by: User, removes_place: bool = False) -> None:
     """Undo ``promote()``: the learner waits at the old position. ``removes_place`` undoes its ``adds_place``."""
     enrolment = places.lock_enrolment(enrolment)
-    why = required_reason(why)
+    why = require_reason(why)
     check_demotion(enrolment)
     course = enrolment.course
     if removes_place and course.seats == 1:

@@ -68,7 +68,7 @@ def reopen_month(request: HttpRequest, year: int, month: int) -> HttpResponse:
 @read_or_write
 @may_open
 def monthly_close(request: HttpRequest) -> HttpResponse:
-    """Earlier releases closed and reopened months on a page of its own."""
+    """To-do messages that were already sent link to this address."""
     query = request.GET.dict() | ({"year": year} if (year := request.POST.get("year")) else {})
     return lead_to(request, reverse(LIST, query=query))
 

@@ -35,16 +35,6 @@ def find_session(request, slug, session):
 
 
 @never_cache
-@require_safe
-@login_required
-@permission_required(PERMISSION, raise_exception=True)
-def door_course(request, slug):
-    courses = Course.objects.visible_to(request.user)
-    course = get_object_or_404(courses.exclude(state=Course.State.DRAFT), slug=slug)
-    return redirect("admin:trainings_course_attendance", course.pk)
-
-
-@never_cache
 @read_or_write
 @login_required
 @permission_required(PERMISSION, raise_exception=True)
