@@ -100,7 +100,7 @@ def unpacked(monkeypatch):
     [
         (many_rows, "a.xlsx"), (far_row, "a.xlsx"), (far_column, "a.xlsx"), (ratio, "a.xlsx"), (large_part, "a.xlsx"),
         (entities, "a.xlsx"), (hidden_entities, "a.xlsx"), (not_a_zip, "a.xlsx"), (long_text, "a.csv"),
-        (lambda: b"a" * (MAX_BYTES + 1), "a.csv"), (lambda: b"a,\xff", "a.csv"), (lambda: b"a,\0", "a.csv"),
+        (lambda: b"a" * (MAX_BYTES + 1), "a.csv"), (lambda: b"\xff\xfea", "a.csv"), (lambda: b"a,\0", "a.csv"),
         (lambda: b"%PDF-1.7", "a.pdf"), (lambda: b"<html>", "a.xls"),
     ],
 )  # fmt: skip

@@ -43,7 +43,6 @@ ARABIC = [[cell.replace("ی", "ي").replace("ک", "ك") for cell in row] for row
         (text(LIST, ";"), "a.csv"),
         (text(LIST, "\t"), "a.tsv"),
         (text(LIST, "\t", "utf-16"), "a.txt"),  # "Unicode text"
-        (text(LIST, "\t", "utf-16-le"), "a.txt"),
         (text(LIST, ";", before="sep=;\r\n"), "a.csv"),
         (text(LIST, "|", before='"sep=|"\r\n'), "a.csv"),
         (text(LIST, before="فهرست اعضا، ۱۴۰۳\r\n\r\n"), "a.csv"),

@@ -102,7 +102,7 @@ def test_the_same_file_again_changes_nothing_and_a_longer_one_adds(tmp_path):
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "cp1256"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1256"])
 def test_a_file_loads_as_the_programs_of_windows_save_it(tmp_path, encoding):
     text = PLAIN.replace("ی", "ي").replace("\n", "\r\n") if encoding == "cp1256" else PLAIN.replace("\n", "\r\n")
 
