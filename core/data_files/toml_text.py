@@ -1,6 +1,6 @@
-"""A lenient TOML parser that reports every error with its line.
+"""Parse TOML with Persian digits, and find the line of each error and key.
 
-``tomllib`` stops at the first error, so that statement is repaired, or reported and dropped, and parsing is retried.
+``tomllib`` stops at the first error, so that line is reported and left out, and parsing is retried.
 """
 
 import re
@@ -15,142 +15,95 @@ from django.utils.translation import gettext as _
 from persian.digits import to_latin
 
 MOST_MISTAKES = 100
-PLACE = re.compile(r"\(at line (\d+), column \d+\)")
-ASSIGNMENT = re.compile(r"(\s*[\w.-]+\s*=\s*)(.*?)(\s*(?:#.*)?)")
-TEXT = re.compile(r"""("(?:[^"\\]|\\.)*"|'[^']*')""")
-DAY = re.compile(r"\b(\d{4}[-/.]\d{1,2}[-/.]\d{1,2})\b")
-CURLY = re.compile(r"[«“”„](.*)[»“”]")
+ERROR_LINE = re.compile(r"\(at line (\d+), column \d+\)")
+STRING_OR_COMMENT = re.compile(r'''("""(?:[^\\]|\\[\s\S])*?"""|\'\'\'[\s\S]*?\'\'\'|"(?:[^"\\\n]|\\.)*"|'.*?'|#.*)''')
 KEY_PARTS = re.compile(r"[^.\[\]]+|\[\d+\]")
 
 
 @dataclass
 class Reading:
-    """The parsed table, the errors as (line, reason), and the repaired text."""
+    """The parsed table, the errors as (line, reason), and the lines that could and could not be parsed."""
 
-    table: dict[str, Any]
-    text: str
+    lines: list[str]
+    table: dict[str, Any] = field(default_factory=dict)
     mistakes: list[tuple[int, str]] = field(default_factory=list)
-    left_out: dict[int, str] = field(default_factory=dict)
+    left_out: str = ""
     is_too_deep: bool = False
 
     def misses(self, key: str) -> bool:
-        """Whether the key was in a dropped line or table header, and so should not be reported as missing."""
-        table, _dot, name = key.rpartition(".")
-        first = self.line_of(table)
-        lines = self.text.split("\n")
-        last = next(
-            (number for number, line in enumerate(lines, 1) if number > first and line.startswith("[")), len(lines)
-        )
-        return any(
-            re.search(rf"\b{re.escape(name)}\b", line) and (first <= number < last or line.startswith("["))
-            for number, line in self.left_out.items()
-        )
+        """Whether a line that was left out names the key, which should then not be reported as missing."""
+        return key.rpartition(".")[2] in re.findall(r"\w+", self.left_out)
 
     def line_of(self, key: str) -> int:
         """The line where ``meeting[0].agenda[2].kind`` begins, or the table above it where it is missing; 0 for none.
 
         It is the first line after which the text, cut off there, holds the key.
         """
-        lines = self.text.split("\n")
         parts = KEY_PARTS.findall(key)
         while parts and not holds(self.table, parts):
             parts.pop()
         if not parts:
             return 0
-        return bisect_left(range(len(lines)), x=True, key=lambda count: holds(whole_beginning(lines, count), parts))
+        counts = range(len(self.lines))
+        return bisect_left(counts, x=True, key=lambda count: holds(whole_beginning(self.lines, count), parts))
 
 
 def read_toml(text: str) -> Reading:
     """Parse the whole text. Decimals stay exact."""
-    reading = Reading({}, text.replace("\r\n", "\n") + "\n")
-    try:
-        read_statements(reading)
-    except RecursionError:
-        reading.table = {}
-        reading.is_too_deep = True
+    pieces = STRING_OR_COMMENT.split(text.replace("\r\n", "\n"))
+    pieces[::2] = map(to_latin, pieces[::2])
+    reading = Reading([*"".join(pieces).split("\n"), ""])
+    for _attempt in range(MOST_MISTAKES):
+        try:
+            reading.table = parse(reading.lines)
+            break
+        except tomllib.TOMLDecodeError as error:
+            leave_out(reading, str(error))
+        except RecursionError:
+            reading.is_too_deep = True
+            break
     return reading
 
 
-def read_statements(reading: Reading) -> None:
-    for _attempt in range(MOST_MISTAKES):
-        try:
-            reading.table = parse(reading.text)
-        except tomllib.TOMLDecodeError as error:
-            mend_or_leave_out(reading, error)
-        else:
-            break
-    reading.mistakes.sort()
+def parse(lines: list[str]) -> dict[str, Any]:
+    return tomllib.loads("\n".join(lines), parse_float=Decimal)
 
 
-def parse(text: str) -> dict[str, Any]:
-    return tomllib.loads(text, parse_float=Decimal)
-
-
-def mend_or_leave_out(reading: Reading, error: tomllib.TOMLDecodeError) -> None:
-    lines = reading.text.split("\n")
-    found = PLACE.search(str(error))
-    last = int(found[1]) if found else len(lines)
-    mended = mend(lines[last - 1])
-    if mended != lines[last - 1]:
-        lines[last - 1] = mended
-    else:
-        first = statement_start(lines, last)
-        reading.mistakes.append((first, reason(lines[first - 1 : last], str(error))))
-        end = last if first == last or not begins_statement(lines[last - 1]) else last - 1
-        if lines[first - 1].lstrip().startswith("["):  # else its keys would count for the table above
-            end = next((n for n in range(end, len(lines)) if lines[n].startswith("[")), len(lines))
-        reading.left_out |= dict(enumerate(lines[first - 1 : end], first))
-        lines[first - 1 : end] = [""] * (end - first + 1)
-    reading.text = "\n".join(lines)
-
-
-def mend(line: str) -> str:
-    """Repair Persian digits, dates and curly quotes outside strings: ``years = ۳`` → ``years = 3``."""
-    parts = ASSIGNMENT.fullmatch(line)
-    if parts is None:
-        return line
-    before, value, after = parts.groups()
-    curly = CURLY.fullmatch(value)
-    if curly and not re.search(r'["\\]', curly[1]):
-        return f'{before}"{curly[1]}"{after}'
-    pieces = TEXT.split(value)
-    pieces[::2] = [DAY.sub(r'"\1"', to_latin(piece)) for piece in pieces[::2]]
-    return before + "".join(pieces) + after
-
-
-def begins_statement(line: str) -> bool:
-    return re.match(r"\s*(\[\[?[\w.-]+\]\]?|[\w.-]+\s*=)", line) is not None
-
-
-def statement_start(lines: list[str], last: int) -> int:
-    """The first line of the statement that ends, or fails, in line ``last``: all before it can be read by itself."""
-    long_texts = [number for number, line in enumerate(lines[:last], 1) if '"""' in line or "'''" in line]
-    if long_texts and not is_whole("\n".join(lines[: long_texts[-1]])):
-        return long_texts[-1]  # an unclosed multi-line string
-    first = last
-    while first > 1 and not is_whole("\n".join(lines[: first - 1])):
-        first -= 1
-    while first < last and not lines[first - 1].partition("#")[0].strip():
-        first += 1
-    return first
-
-
-def is_whole(text: str) -> bool:
+def try_parse(lines: list[str]) -> dict[str, Any] | None:
     try:
-        parse(text)
+        return parse(lines)
     except tomllib.TOMLDecodeError:
-        return False
-    return True
+        return None
+
+
+def leave_out(reading: Reading, error: str) -> None:
+    """Report the statement that failed, and blank it."""
+    lines = reading.lines
+    found = ERROR_LINE.search(error)
+    last = int(found[1]) if found else len(lines)
+    first = next(number for number in range(last, 0, -1) if try_parse(lines[: number - 1]) is not None)
+    is_header = lines[first - 1].lstrip().startswith("[")
+    if "Cannot overwrite" in error or "Cannot declare" in error:
+        name = lines[first - 1].partition("=")[0].strip(" []")
+        reason = _("“%(name)s” appears twice. Remove one of them.") % {"name": name}
+    elif is_header:
+        reason = _("Write section headers like [cluster] or [[institution]].")
+    else:
+        reason = _(
+            "This cannot be read. Write a key, an equals sign and a value. Put text and Jalali dates between two "
+            'straight quotation marks (name = "…"), and close every bracket.'
+        )
+    reading.mistakes.append((first, reason))
+    # After a wrong header or an unclosed value, nothing shows which table the lines below belong to.
+    end = len(lines) if is_header or first < last else last
+    reading.left_out += "\n".join(["", *lines[first - 1 : end]])
+    lines[first - 1 : end] = [""] * (end - first + 1)
 
 
 def whole_beginning(lines: list[str], count: int) -> dict[str, Any]:
     """Parse the first ``count`` lines, extended to the end of an unfinished value."""
-    for end in range(count, len(lines) + 1):
-        try:
-            return parse("\n".join(lines[:end]))
-        except tomllib.TOMLDecodeError:
-            continue
-    return {}
+    tables = (try_parse(lines[:end]) for end in range(count, len(lines) + 1))
+    return next((table for table in tables if table is not None), {})
 
 
 def holds(table: Any, parts: list[str]) -> bool:
@@ -165,29 +118,3 @@ def holds(table: Any, parts: list[str]) -> bool:
         else:
             return False
     return True
-
-
-def reason(statement: list[str], error: str) -> str:
-    """Guess the statement's mistake and suggest a fix."""
-    line = statement[0].strip()
-    name, equals, value = (part.strip() for part in line.partition("="))
-    if re.search("Cannot overwrite|Cannot declare|Duplicate", error):
-        return _("“%(name)s” appears twice. Remove one of them.") % {"name": name.strip("[]")}
-    if line.startswith("["):
-        return _("Write section headers like [cluster] or [[institution]].")
-    if equals and not value:
-        return _("The value is missing. Add it after the equals sign, or put # at the start of the line.")
-    if not equals or ('"' in value[1:] and value[0] not in "\"'[{"):
-        words = _("Write a key, an equals sign and a value, such as %(example)s, or start a comment with #.")
-        return words % {"example": 'name = "…"'}
-    return reason_of_value(name, value, is_long=len(statement) > 1)
-
-
-def reason_of_value(name: str, value: str, *, is_long: bool) -> str:
-    if is_long or value.startswith(("[", "{", '"""', "'''")):
-        return _("A closing bracket or quotation mark is missing.")
-    if value.startswith(('"', "'")):
-        words = _("The text has no closing quotation mark, or has one inside it. Write it like this: %(example)s.")
-        return words % {"example": f'{name} = "…"'}
-    text = value.partition("#")[0].strip()
-    return _("Put the text in quotation marks: %(example)s.") % {"example": f'{name} = "{text}"'}

@@ -8,6 +8,7 @@ from django.core.management import CommandError, call_command
 from django.utils import translation
 
 from core.command_name import COMMAND
+from core.data_files.toml_text import read_toml
 from council.models import Cluster, Institution, ProgramYear, Section, Source
 from members.models import Capability
 from ops.loading.council import DataFileError
@@ -112,17 +113,17 @@ def test_a_file_loads_as_the_programs_of_windows_save_it(tmp_path, encoding):
 
 
 @pytest.mark.django_db
-def test_digits_days_and_quotation_marks_are_understood_as_a_persian_keyboard_writes_them(tmp_path):
-    text = PLAIN.replace("1404", "۱۴۰۴ # سال ۱").replace("= 3", '= "۳"').replace('"یزد"', "«یزد»")
+def test_digits_may_be_persian(tmp_path):
+    text = PLAIN.replace("1404", "۱۴۰۴ # سال ۱").replace("= 3", '= "۳"')
     source = '[source]\ntitle = "خبر ۱"\nnumber = "1"\nagency = "خبرگزاری"\npublished_on = '
     (tmp_path / "news-1.fa.txt").write_text("متن", encoding="utf-8")
-    days = ["۱۴۰۴/۰۲/۳۱", "1404-02-31", "1404-02-30", '"2025-05-21"', "2025-05-21"]
+    days = ['"۱۴۰۴/۰۲/۳۱"', '"1404/02/30"', "۲۰۲۵-۰۵-۲۱", '"2025-05-21"', "2025-05-21"]
 
     for day in days:
         Source.objects.all().delete()
         load_cluster(written(tmp_path, text + source + day + "\n"))
         found = jalali.to_jalali(Source.objects.get().published_on)
-        assert found == (1404, 2, 30 if day.endswith("30") else 31), day
+        assert found == (1404, 2, 30 if "/30" in day else 31), day
 
     assert (Cluster.objects.get().first_year, Cluster.objects.get().years) == (1404, 3)
     assert Source.objects.get().title == "خبر ۱"
@@ -145,9 +146,11 @@ kind = 7
 tags = ["x",
 [[section]]
 name = "s"
-[[section]
-name = "t"
 """
+UNREADABLE = (
+    "This cannot be read. Write a key, an equals sign and a value. Put text and Jalali dates between two straight "
+    'quotation marks (name = "…"), and close every bracket.'
+)
 
 
 @pytest.mark.django_db
@@ -155,17 +158,35 @@ def test_one_run_tells_every_mistake_with_its_line_and_what_to_write(tmp_path):
     told = refusal(written(tmp_path, WRONG))
 
     assert told == [
-        'Line 1, cluster.name: This key is missing. Use name = "…".',
         "Line 2, cluster.nam: Unknown key. Did you mean “name”?",
-        'Line 3: Put the text in quotation marks: province = "یزد".',
+        f"Line 3: {UNREADABLE}",
         "Line 5, cluster.years: Expected a whole number.",
-        'Line 8: The text has no closing quotation mark, or has one inside it. Write it like this: name = "…".',
+        f"Line 8: {UNREADABLE}",
         "Line 10: “kind” appears twice. Remove one of them.",
         "Line 14, institution[1].kind: Expected text in quotation marks.",
-        "Line 15: A closing bracket or quotation mark is missing.",
-        "Line 18: Write section headers like [cluster] or [[institution]].",
+        f"Line 15: {UNREADABLE}",
     ]
     assert Cluster.objects.count() == 0
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ('[[section]\nname = "t"', "Write section headers like [cluster] or [[institution]]."),
+        ("[cluster]\nyears = 3", "“cluster” appears twice. Remove one of them."),
+        ("purpose = «پوشاک»", UNREADABLE),
+        ('purpose = """پوشاک\n[[section]]\nname = "t"', UNREADABLE),
+    ],
+)
+def test_syntax_error_is_told_once(tmp_path, text, reason):
+    assert refusal(written(tmp_path, f"{PLAIN}{text}\n")) == [f"Line 6: {reason}"]
+
+
+def test_digits_in_texts_stay_persian():
+    text = 'a = ۱ # "\nb = "۲\\"۲"\nc = \'۳\'\nd = """\n۴ "۴"\n"""\ne = [\n  ۵,\n]'
+
+    assert read_toml(text).table == {"a": 1, "b": '۲"۲', "c": "۳", "d": '۴ "۴"\n', "e": [5]}
 
 
 @pytest.mark.django_db
