@@ -14,10 +14,9 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
-from core.db.numbering import insert_with_unique
-from core.db.slugs import free_slug
 from council.domain.institution_names import match_institution
 from council.models import Institution
+from council.services.new_records import add_institution
 from persian.forms import NormalisedCharField
 
 NAME_LENGTH = 200
@@ -72,12 +71,11 @@ class InstitutionField(forms.ModelChoiceField):
         if not isinstance(value, TypedName):
             return super().to_python(value)
         name = NormalisedCharField(max_length=NAME_LENGTH).clean(value.text)
-        return match_institution(name, Institution.objects.all()) or add_institution(name)
+        return match_institution(name, Institution.objects.all()) or add_until_saved(name)
 
 
-def add_institution(name: str) -> Institution:
-    row = Institution(name=name, kind=Institution.Kind.OTHER)
-    insert_with_unique(row, "key", lambda: free_slug(row, "key", ["name"]))
+def add_until_saved(name: str) -> Institution:
+    row = add_institution(name)
     _added.get([]).append(row)
     return row
 

@@ -8,13 +8,14 @@ from django.utils.translation import gettext_lazy as _
 
 from council.domain.institution_names import all_names
 from council.models import Institution
+from council.services.new_records import add_institution
+from spreadsheets.importing.additions import NEW, Addable, name_key
 from spreadsheets.importing.rows import Line
-from spreadsheets.importing.spec import AddLink
+from spreadsheets.importing.spec import Checked
 from spreadsheets.reading.columns import head_key
 
-# An import creates no institution itself, because an institution is public at once.
-ADD_INSTITUTION = AddLink(
-    _("Add an institution that is not listed"), "admin:council_institution_add", "council.add_institution"
+ADD_INSTITUTION = Addable(
+    Institution, add_institution, _("“%(name)s” will be added as a new institution. Its name is public.")
 )
 
 
@@ -38,14 +39,32 @@ class Institutions:
         exact = [(key, name) for key, one in self.by_key.items() for name in all_names(one) if name in text]
         return names_of(exact, tuple) | self.words
 
-    def one(self, line: Line, name: str, *, add_link: AddLink = ADD_INSTITUTION, **asked: Any) -> Institution | None:
-        words = self.words_for(line.quiet().text(name))
-        return self.by_key.get(line.choice(name, words, self.choices, add_link=add_link, **asked))
+    def one(self, line: Line, name: str, *, add_link: Addable = ADD_INSTITUTION, **asked: Any) -> Institution | None:
+        text = line.quiet().text(name)
+        if text.startswith(NEW) and not line.has(name):  # typed once for all rows
+            return self.get(text, line.checked)
+        answer = line.choice(name, self.words_for(text), self.choices, add_link=add_link, **asked)
+        return self.get(answer, line.checked)
 
     def several(self, line: Line, name: str) -> list[Institution]:
         words = self.words_for(line.quiet().text(name))
-        keys = line.several(name, words, self.choices, add_link=ADD_INSTITUTION)
-        return [self.by_key[key] for key in keys if key in self.by_key]
+        answers = line.several(name, words, self.choices, add_link=ADD_INSTITUTION)
+        return list(dict.fromkeys(filter(None, (self.get(answer, line.checked) for answer in answers))))
+
+    def get(self, answer: str, checked: Checked) -> Institution | None:
+        """Return the institution that an answer names. One that is to be added is a placeholder."""
+        name = answer.removeprefix(NEW)
+        if not (answer.startswith(NEW) and name):
+            return self.by_key.get(answer)
+        if found := self.by_name.get(name_key(name)):
+            return found
+        placeholder: Institution = checked.add_new(ADD_INSTITUTION, name)
+        placeholder.key = NEW + placeholder.name
+        return placeholder
+
+    @cached_property
+    def by_name(self) -> dict[str, Institution]:
+        return {name_key(name): one for one in self.by_key.values() for name in all_names(one)}
 
 
 def names_of(rows: Iterable[Any], names: Callable[[Any], tuple[str, ...]]) -> dict[str, str]:

@@ -1,8 +1,15 @@
-"""What an import offers for a sector that the cluster does not have."""
+"""Sectors that a file names and the cluster lacks."""
+
+from collections.abc import Iterable
 
 from django.utils.translation import gettext_lazy as _
 
-from spreadsheets.importing.spec import AddLink
+from council.models import Section
+from council.services.new_records import add_sector
+from spreadsheets.importing.additions import Addable, name_key
 
-# An import creates no sector itself, because a sector is public at once.
-ADD_SECTOR = AddLink(_("Add a sector that is not listed"), "admin:council_section_add", "council.add_section")
+ADD_SECTOR = Addable(Section, add_sector, _("“%(name)s” will be added as a new sector. Its name is public."))
+
+
+def find_sector(name: str, sectors: Iterable[Section]) -> Section | None:
+    return next((one for one in sectors if name_key(name) in map(name_key, (one.name, one.name_en))), None)

@@ -14,7 +14,7 @@ from dues.domain.balances import Account
 from dues.models import Payment
 from filing.models import ListWord
 from members.models import Firm
-from spreadsheets.importing.saved_answers import recalled, remember
+from spreadsheets.importing.saved_answers import recall_words, remember
 from spreadsheets.importing.spec import Answers
 
 KEY = "dues.payers"
@@ -28,7 +28,7 @@ def digest(name: str) -> str:
 def remembered_payers(accounts: Iterable[Account]) -> dict[str, Firm]:
     """By the ``digest`` of the name. One query."""
     firms = {str(payment.pk): account.subject.firm for account in accounts for payment in account.received}
-    return {name: firms[pk] for name, pk in recalled(KEY, ()).words.get(COLUMN, {}).items() if pk in firms}
+    return {name: firms[pk] for name, pk in recall_words(KEY).get(COLUMN, {}).items() if pk in firms}
 
 
 def remember_payers(payments: Mapping[str, Payment]) -> None:

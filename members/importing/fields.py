@@ -18,12 +18,14 @@ PROSE = ("name", "name_en", "guild", "city", "address", "about", "about_en", "co
 LABELS = {
     "size": _("Number of employees, or size"),
     "sections": _("Sectors"),
+    "state": _("Status (whether the row counts)"),
     "contact_person": _("Manager or contact person"),
     "contact_phone": _("Mobile or contact phone"),
 }
 HOLDS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("name", "contact_person", "contact_email", "city", "address", "about", "sections"), (TEXT,)),
     **dict.fromkeys(("national_id", "licence_number", "postal_code", "contact_phone", "size"), (FIGURES,)),
+    "state": (TEXT,),
     "founded": (FIGURES, DATES),
     "active_since": (DATES,),
 }

@@ -66,6 +66,9 @@ class UndoFirms(Undo[User]):
     def undo(self, batch: ImportBatch, *, by: User, reason: str) -> None:
         for chunk in in_chunks(batch.created):
             close_applications(list(Firm.objects.filter(pk__in=chunk, state=Firm.State.APPLIED)), by, reason)
+            # A closed application does not keep a sector in use that came with it.
+            added = [pk for _label, pk in batch.added]
+            Firm.sections.through.objects.filter(firm__in=chunk, section__in=added).delete()
         for chunk in in_chunks(list(map(int, batch.changed))):
             restore(list(Firm.objects.filter(pk__in=chunk)), batch.changed, by)
         publish_firms(Firm(pk=pk) for pk in map(int, batch.changed))

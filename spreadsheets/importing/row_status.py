@@ -3,14 +3,16 @@
 import re
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from spreadsheets.importing.rows import MOST_ASKED, Line
 from spreadsheets.importing.spec import Missing
 from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
-from spreadsheets.reading.columns import head_key, question_key
+from spreadsheets.reading.columns import Column, head_key, question_key
 from spreadsheets.reading.extra_rows import LETTER
 from spreadsheets.reading.table import Table
 
+STATUS = Column("status", gettext_lazy("Status"), ("وضعیت",), label=gettext_lazy("Status (whether the row counts)"))
 COUNTS = "import"
 SKIPPED = "skip"
 MOST_LAST_ROWS = 5

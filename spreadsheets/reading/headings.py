@@ -1,6 +1,7 @@
 """Finds the headings of a list, which may follow titles and take several rows."""
 
 import re
+import zlib
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import islice, takewhile, zip_longest
@@ -8,7 +9,7 @@ from typing import Any
 
 from persian.text import normalise
 from spreadsheets.reading.cells import FULL_WIDTH, LOST, Fault, cell_text, is_blank, is_merged
-from spreadsheets.reading.columns import PASSED, Columns, column_letter
+from spreadsheets.reading.columns import PASSED, Columns, column_letter, head_key
 from spreadsheets.reading.extra_rows import LETTER, is_nothing, why_under_heads, with_unit
 from spreadsheets.reading.limits import MAX_COLUMNS
 
@@ -91,6 +92,19 @@ def find_headings(rows: Sequence[Sequence[Any]], columns: Columns, chosen: int |
     for row in rows[last + 1 : last + 1 + len(below)]:
         texts = [with_unit(text, cell) for text, cell in zip_longest(texts, row[: len(texts)], fillvalue="")]
     return Headings(with_letters(texts, columns), first, last, below)
+
+
+def identify_layout(rows: Iterable[Sequence[Any]]) -> str:
+    """Return a key that the same rows of headings have in every file; '' for no rows."""
+    lines = ["|".join(head_key(text_of(cell)) for cell in row[:MAX_COLUMNS]).rstrip("|") for row in rows]
+    text = "\n".join(lines)
+    return f"{zlib.crc32(text.encode()):x}" if lines else ""
+
+
+def list_possible_layouts(rows: Sequence[Sequence[Any]]) -> set[str]:
+    """Return the key of each run of rows that could be the headings."""
+    starts = range(min(len(rows), SEARCHED))
+    return {identify_layout(rows[start : start + count]) for start in starts for count in range(1, MOST_ROWS + 1)}
 
 
 def with_letters(texts: list[str], columns: Columns) -> list[str]:

@@ -52,4 +52,4 @@ class Steps:
 
     def write(self):
         assert self.checked.is_good, (self.checked.problems, self.questions)
-        wizard.recorded(self.request(), self.importer.undo, self.sent, self.importer.write(self.checked))
+        wizard.write_file(self.request(), self.importer, self.sent, self.checked)
