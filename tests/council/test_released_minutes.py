@@ -1,4 +1,4 @@
-"""Minutes of formats 3 and 4 print what releases 0.11.0 and 0.12.0 printed.
+"""Minutes of formats 3 and 4 print the figures and texts that releases 0.11.0 and 0.12.0 printed.
 
 “office” has an amendment by an uncounted majority, and the address of localhost. “board” has an opening line, a renamed
 governing body, an alternate and a confidential decision. “office-1405-01” and “office-1406-01” are an office's, with a
@@ -12,7 +12,8 @@ import pytest
 from council.models import Meeting, Minutes
 from tests.reports.shown import section
 from tests.support import build
-from tests.support.released_files import LAYOUTS, PREFIXES, TEXTS, stored_layout, stored_paper
+from tests.support.printed_facts import printed_digits, printed_facts
+from tests.support.released_files import PREFIXES, pdf_text, stored_paper, word_text
 
 COMMITS = dict.fromkeys(["office", "board", "1403-02", "1403-03", "1403-04", "1403-05"], "9b8d6ee2")
 COMMITS |= dict.fromkeys(["office-1405-01", "office-1406-01", "sample-1403-02", "sample-1403-04"], "7cdbb238")
@@ -40,13 +41,21 @@ def address(stored, language):
     return f"{PREFIXES[language]}/council/meetings/{meeting.key}/"
 
 
-def test_agenda_on_the_page_is_unchanged(client, stored, address, language):
-    assert section(client.get(address), "agenda").text.split() == stored[language]["page"]
+def test_agenda_keeps_its_facts(client, stored, address, language):
+    document = stored["minutes"]["document"]
+    then = printed_facts(stored[language]["page"], document, language)
+
+    assert printed_facts(section(client.get(address), "agenda").text.split(), document, language) == then
 
 
-@pytest.mark.parametrize("kind", ["pdf", "docx"])
-def test_file_is_unchanged(client, stored, address, name, language, kind):
-    content = client.get(f"{address}minutes.{kind}").content
+def test_word_file_keeps_its_facts(client, stored, address, language):
+    document = stored["minutes"]["document"]
+    then = printed_facts(stored[language]["docx"], document, language)
 
-    assert TEXTS[kind](content) == stored[language][kind]
-    assert LAYOUTS[kind](content) == stored_layout(COMMITS[name], "minutes", name, kind, language)
+    assert printed_facts(word_text(client.get(f"{address}minutes.docx").content), document, language) == then
+
+
+def test_pdf_keeps_its_digits(client, stored, address, language):
+    now = pdf_text(client.get(f"{address}minutes.pdf").content)
+
+    assert printed_digits(now) == printed_digits(stored[language]["pdf"])

@@ -1,4 +1,4 @@
-"""Stored reports, minutes and certificates with a pasted text, as files of their own format or of the next one."""
+"""Stored reports, minutes and certificates with a pasted text, as files."""
 
 import datetime as dt
 import json
@@ -37,16 +37,15 @@ def annual_document() -> Any:
     return document
 
 
-def annual(kind: str, number: int) -> bytes:
+def annual(kind: str) -> bytes:
     document = annual_document()
-    document["schema"] = document["schema"].replace("/11", f"/{number}")
     if kind == "docx":
         return report_word(document, SHA256, get_language())
     content: bytes = (report_pdf if kind == "pdf" else workbook)(document, SHA256, "", get_language())
     return content
 
 
-def closing(kind: str, number: int) -> bytes:
+def closing(kind: str) -> bytes:
     stored = stored_report(COMMIT, "mixed-closed")
     document = annual_document()
     published_at = dt.datetime.fromisoformat(stored["published_at"])
@@ -61,16 +60,13 @@ def closing(kind: str, number: int) -> bytes:
         frozen_at=published_at,
     )
     stored["closing"]["texts"]["relevance"] = PAIR
-    version = ClosingVersion.objects.create(
-        number=1, document=stored["closing"] | {"format": number}, published_at=published_at
-    )
+    version = ClosingVersion.objects.create(number=1, document=stored["closing"], published_at=published_at)
     return (closing_pdf if kind == "pdf" else closing_word)(version, is_draft=False)
 
 
-def minutes(kind: str, number: int) -> bytes:
+def minutes(kind: str) -> bytes:
     stored = stored_paper(COMMIT, "minutes", "office")
     document = stored["minutes"]["document"]
-    document["format"] = number
     document["agenda"][0] |= {"title": PASTED, "text": PASTED}
     build.cluster(**stored["cluster"])
     Cluster.objects.update(name=Value(PASTED), name_en="")  # as an earlier release stored it
@@ -81,9 +77,8 @@ def minutes(kind: str, number: int) -> bytes:
     return content
 
 
-def certificate(_kind: str, number: int) -> bytes:
+def certificate(_kind: str) -> bytes:
     payload = stored_paper(COMMIT, "certificates", "signed")["payload"]
-    payload["format"] = number
     payload["course"] |= {"title": PASTED, "title_en": ""}
     content: bytes = certificate_pdf(payload, SHA256)
     return content

@@ -1,4 +1,4 @@
-"""Current formats, and papers that are never frozen, get today's runs, signs and number formats."""
+"""Papers of earlier formats, and those that are never frozen, get today's runs, signs and number formats."""
 
 from io import BytesIO
 
@@ -20,7 +20,6 @@ from tests.support.released_files import pdf_text
 from tests.support.report_outputs import SHA256
 from tests.support.word_text import Word
 
-CURRENT = {"annual": 12, "closing": 7, "minutes": 4, "certificate": 3}
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("language")]
 
 
@@ -37,7 +36,7 @@ def make_file(name, kind):
         )
     if name == "plans":
         return {"pdf": plans_pdf, "docx": plans_word}[kind](plan_document())
-    return PAPERS[name](kind, CURRENT[name])
+    return PAPERS[name](kind)
 
 
 def current_document():
@@ -53,7 +52,7 @@ def plan_document():
     return read_draft(year, build.user(is_superuser=True))
 
 
-@pytest.mark.parametrize("name", [*CURRENT, "status", "plans"])
+@pytest.mark.parametrize("name", [*PAPERS, "status", "plans"])
 def test_pdf_prints_pasted_signs(name):
     printed = "".join(pdf_text(make_file(name, "pdf")))
 

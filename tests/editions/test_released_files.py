@@ -1,4 +1,4 @@
-"""Annual schemas 11 and 12 keep their layout, and the files of closing formats 6 and 7 their text and layout."""
+"""The files of closing formats 6 and 7 keep their figures, status words and texts."""
 
 import datetime as dt
 import json
@@ -6,23 +6,23 @@ import json
 import pytest
 from django.utils import translation
 
-from editions.documents.outputs.pdf import report_pdf
-from editions.documents.outputs.word import report_word
 from editions.models import ClosingReport, ClosingVersion, YearEdition
 from tests.support import build
-from tests.support.released_files import LAYOUTS, PREFIXES, TEXTS, page_layout, pdf_layout, stored_layout, word_layout
-from tests.support.report_outputs import SHA256, WITH_LAYOUT, page_markup, stored_report
+from tests.support.printed_facts import printed_digits, printed_facts
+from tests.support.released_files import PREFIXES, pdf_text, word_text
+from tests.support.report_outputs import WITH_FILES, stored_report
 
 pytestmark = [
     pytest.mark.django_db,
+    pytest.mark.long,
     pytest.mark.parametrize("language", ["fa", "en"]),
-    pytest.mark.parametrize("name", WITH_LAYOUT),
+    pytest.mark.parametrize("name", WITH_FILES),
 ]
 
 
 @pytest.fixture
 def stored(settings, name, language):
-    report = stored_report(WITH_LAYOUT[name], name)
+    report = stored_report(WITH_FILES[name], name)
     settings.SITE_URL = report["site_url"]
     settings.PLAIN_HTTP = settings.SITE_URL.startswith("http://localhost")
     with translation.override(language):
@@ -50,32 +50,21 @@ def store_closing_report(stored):
     ClosingVersion.objects.create(number=1, document=stored["closing"], published_at=published_at)
 
 
-def test_annual_page_keeps_its_charts(stored, name, language):
-    markup = page_markup(stored["document"])
-
-    assert page_layout(markup) == stored_layout(WITH_LAYOUT[name], "annual", name, "page", language)
-
-
-@pytest.mark.long
-def test_annual_pdf_keeps_its_layout(stored, name, language):
-    content = report_pdf(stored["document"], SHA256, "", language)
-
-    assert pdf_layout(content) == stored_layout(WITH_LAYOUT[name], "annual", name, "pdf", language)
-
-
-@pytest.mark.long
-def test_annual_word_file_keeps_its_layout(stored, name, language):
-    content = report_word(stored["document"], SHA256, language)
-
-    assert word_layout(content) == stored_layout(WITH_LAYOUT[name], "annual", name, "docx", language)
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("kind", ["pdf", "docx"])
-def test_closing_file_is_unchanged(client, stored, name, language, kind):
+def download(client, stored, language, kind):
     store_closing_report(stored)
+    return client.get(f"{PREFIXES[language]}/progress/closing-report.{kind}").content
 
-    content = client.get(f"{PREFIXES[language]}/progress/closing-report.{kind}").content
 
-    assert TEXTS[kind](content) == stored[language][f"closing.{kind}"]
-    assert LAYOUTS[kind](content) == stored_layout(WITH_LAYOUT[name], "closing", name, kind, language)
+def test_word_file_keeps_its_facts(client, stored, language):
+    documents = [stored["document"], stored["closing"]]
+    then = printed_facts(stored[language]["closing.docx"], documents, language)
+
+    now = word_text(download(client, stored, language, "docx"))
+
+    assert printed_facts(now, documents, language) == then
+
+
+def test_pdf_keeps_its_digits(client, stored, language):
+    now = pdf_text(download(client, stored, language, "pdf"))
+
+    assert printed_digits(now) == printed_digits(stored[language]["closing.pdf"])

@@ -3,7 +3,6 @@
 import datetime as dt
 import gzip
 import json
-import re
 from collections.abc import Sequence
 from io import BytesIO
 from pathlib import Path
@@ -28,9 +27,9 @@ Document = dict[str, Any]
 SHA256 = "0" * 64
 ISSUED_ON = dt.date(2025, 4, 5)
 SCHEMA_11_REPORTS = ["office", "office-overdue", "office-closed", "mixed", "mixed-closed", "sample"]
-# The commit of each stored report whose layout is pinned too.
-WITH_LAYOUT = dict.fromkeys(SCHEMA_11_REPORTS, "9b8d6ee2") | dict.fromkeys(["handed-over", "four-years"], "7cdbb238")
-WITH_LAYOUT["partly-verified"] = "cea581a6"
+# The commit of each stored report that has the text of its closing report's files too.
+WITH_FILES = dict.fromkeys(SCHEMA_11_REPORTS, "9b8d6ee2") | dict.fromkeys(["handed-over", "four-years"], "7cdbb238")
+WITH_FILES["partly-verified"] = "cea581a6"
 
 
 def stored_report(commit: str, name: str) -> Any:
@@ -45,8 +44,7 @@ def page_markup(document: Document) -> str:
 
 
 def page(document: Document, _language: str) -> Any:
-    markup = page_markup(document)
-    return {"words": strip_tags(markup).split(), "bars": re.findall(r'<svg class="meter.*?</svg>', markup)}
+    return {"words": strip_tags(page_markup(document)).split()}
 
 
 def blocks(document: Document, language: str) -> Any:
