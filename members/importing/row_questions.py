@@ -19,6 +19,7 @@ from spreadsheets.importing.row_status import (
     ask_if_record,
     counts_by_status,
     find_odd_last_rows,
+    has_plain_name,
     skip_letterless_name,
 )
 from spreadsheets.importing.rows import Line
@@ -56,12 +57,13 @@ class RowQuestions:
 
     def list_firms(self, sheet: Sheet) -> Iterator[tuple[int, dict[str, Any]]]:
         """Yield the number and cells of each row that is a firm to import, as far as that is settled."""
-        odd_rows = find_odd_last_rows(sheet.table, "name") | find_bare_names(sheet.table)
+        odd_rows = find_footers(sheet.table) | find_bare_names(sheet.table)
         for number, cells in sheet.table.listed():
             line = Line(sheet, number, dict(cells), self.checked, self.answers)
-            if skip_letterless_name(line, "name"):
+            is_exported = line.has("tracking_code") or line.has(PAGE.name)
+            if not is_exported and skip_letterless_name(line, "name"):
                 continue
-            may_be_remark = number in odd_rows and line.has("name") and not is_identified(line)
+            may_be_remark = number in odd_rows and line.has("name") and not (is_exported or is_identified(line))
             if may_be_remark and ask_if_record(line, "name") != COUNTS:
                 continue
             if self.is_current(line):
@@ -124,11 +126,24 @@ def ask_kind(line: Line, name: str) -> str:
 
 
 def is_identified(line: Line) -> bool:
-    """Whether the row has a code, a long number or an email address, which no remark has."""
-    if line.has("tracking_code") or line.has(PAGE.name):
-        return True
+    """Whether the row has a long number or an email address, which no remark has."""
     quiet = line.quiet()
     return any(NUMBER_OR_ADDRESS.search(to_latin(quiet.text(name))) for name in IDENTIFYING if line.has(name))
+
+
+def find_footers(table: Table) -> set[int]:
+    """Return the odd last rows, apart from those with a plain name and most of the first row's details."""
+    rows = dict(table.rows)
+    footers = set()
+    for number in find_odd_last_rows(table, "name"):
+        is_sparse = count_values(rows[number]) * 2 <= count_values(table.rows[0][1])
+        if is_sparse or not has_plain_name(table, rows[number], "name"):
+            footers.add(number)
+    return footers
+
+
+def count_values(cells: tuple[Any, ...]) -> int:
+    return sum(not says_nothing(unmerged(cell)) for cell in cells)
 
 
 def find_bare_names(table: Table) -> set[int]:

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy
 
 from spreadsheets.importing.rows import MOST_ASKED, Line
 from spreadsheets.importing.spec import Missing
-from spreadsheets.reading.cells import cell_text, says_nothing, unmerged
+from spreadsheets.reading.cells import says_nothing, unmerged
 from spreadsheets.reading.columns import Column, head_key, question_key
 from spreadsheets.reading.extra_rows import LETTER
 from spreadsheets.reading.table import Table
@@ -60,9 +60,12 @@ def find_odd_last_rows(table: Table, name: str) -> set[int]:
 
 def list_traits(table: Table, cells: tuple[object, ...], name: str) -> set[int]:
     filled = {place for place, cell in enumerate(cells) if not says_nothing(unmerged(cell))}
+    return filled | {PLAIN_NAME} if has_plain_name(table, cells, name) else filled
+
+
+def has_plain_name(table: Table, cells: tuple[object, ...], name: str) -> bool:
     text = table.values(cells).get(name)
-    is_plain = isinstance(text, str) and not FIGURE_OR_LABEL.search(cell_text(text))
-    return filled | {PLAIN_NAME} if is_plain else filled
+    return isinstance(text, str) and not FIGURE_OR_LABEL.search(text)
 
 
 def ask_if_record(line: Line, name: str) -> str:

@@ -1,5 +1,5 @@
 """Read uploaded spreadsheets and CSV files: one reader for every import. An app only defines its columns.
 
-``sheets.read_sheets`` is the entry point. ``limits`` rejects oversized files first, ``delimited`` and ``workbooks``
-know the formats, and ``headings`` and ``extra_rows`` find the shape of the table.
+``source.open_source`` and ``sheets.find_sheets`` are the entry points. ``limits`` rejects oversized files first,
+``delimited`` and ``workbooks`` know the formats, and ``headings`` and ``extra_rows`` find the shape of the table.
 """

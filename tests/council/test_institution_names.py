@@ -47,7 +47,7 @@ def test_import_prefers_the_exact_spelling(desk, towns):
 def test_imported_seat_takes_the_exact_spelling(staff_client):
     joined = build.institution("joined", JOINED)
     rows = [["نام", "سمت", "نهاد", "تاریخ شروع"], ["سارا احمدی", "نهاد پشتیبان", JOINED, "1403/01/15"]]
-    Wizard(staff_client, "seats", rows).write()
+    Wizard(staff_client, "seats", rows).choose("yes").write()
     assert joined.seats.count() == 1
 
 

@@ -76,7 +76,7 @@ def test_list_fills_number_and_city(client, staff):
     wizard = Wizard(client, "firms", content("Company,National ID,City", f"Looms,{NUMBER},Yazd"), "a.csv")
     wizard.press("answer", {"alike-2": "same"})
     assert NUMBER in wizard.previewed
-    assert len(wizard.items("warnings")) == 2
+    assert len(wizard.items("notes")) == 2
     wizard.write()
     assert stored(firm) == ("company", NUMBER, None, "Yazd")
     assert DirectoryEntry.objects.get().city == "Yazd"
@@ -181,7 +181,7 @@ def test_preview_shows_every_value(staff):
 def test_only_listed_cities_are_called_public(staff):
     member("A"), member("B", is_listed=False), member("C", shows_city=False), member("D")
     checked = check(staff, "Company,City,Licence", "A,Yazd,", "B,Yazd,", "C,Yazd,", "D,,123456")
-    assert list(checked.layout.warnings) == [f"Rows 2 to 5: {FILLS_BLANKS}", f"Row 2: {PUBLIC_CITY}"]
+    assert list(checked.layout.row_notes) == [f"Rows 2 to 5: {FILLS_BLANKS}", f"Row 2: {PUBLIC_CITY}"]
 
 
 def test_edit_after_the_preview_is_kept(staff):

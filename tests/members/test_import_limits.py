@@ -10,8 +10,8 @@ from django.core.exceptions import ValidationError
 from spreadsheets.reading import limits
 from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_BYTES, MAX_ROWS, refuse_hostile
-from spreadsheets.reading.table import read_table
 from tests.members.build_sheets import csv_bytes, firm_row, xlsx
+from tests.spreadsheets.reading import read_table
 from tests.support.processes import MEGABYTE, peak_memory
 
 COLUMNS = Columns([Column("name", "نام بنگاه"), Column("city", "شهر")])

@@ -99,7 +99,7 @@ def test_match_gains_number_and_keeps_name(send, staff, state, name):
     elif state == "edited":
         edit_member(firm=Firm.objects.get(), values={"city": "Yazd"}, by=staff, seen=0)
     later = send([name, NUMBER, PHONE]).press("answer", {"alike-2": "same"})
-    assert f"Row 2: {NAME_KEPT}" in later.items("warnings")
+    assert f"Row 2: {NAME_KEPT}" in later.items("notes")
     later.write()
     assert list(Firm.objects.values_list("name", "national_id")) == [(SHORT, NUMBER)]
     assert check([name, NUMBER, PHONE]).counts == {"new": 0, "changed": 0, "unchanged": 1}
@@ -159,11 +159,29 @@ def test_member_added_after_the_preview_is_asked_about(send):
     assert len(boxes(wizard.press("write"))) == 1
 
 
-def test_similar_new_rows_get_a_warning():
-    assert list(check([SHORT, NUMBER, PHONE], [LONG, "", PHONE]).layout.warnings) == [
-        f"Row 3: “{LONG}” resembles “{SHORT}” in row 2. If they are one firm, skip one row."
-    ]
-    assert not check([SHORT, NUMBER], [LONG, OTHER_NUMBER]).layout.warnings
+def test_similar_new_rows_are_asked_about():
+    [question] = check([SHORT, NUMBER, PHONE], [LONG, "", PHONE]).layout.missing
+
+    assert question.title == f"Row 3: Is “{LONG}” the same firm as “{SHORT}” in row 2?"
+
+
+def test_numbered_rows_are_different_firms():
+    assert not check([SHORT, NUMBER], [LONG, OTHER_NUMBER]).questions
+
+
+@pytest.mark.parametrize(
+    ("rows", "answer", "names"),
+    [
+        ([[LONG], [SHORT]], "same", [LONG]),
+        ([[LONG, "", PHONE], [SHORT, NUMBER, PHONE]], "same", [SHORT]),
+        ([[LONG], [SHORT]], "other", [LONG, SHORT]),
+    ],
+)
+def test_similar_new_rows_follow_the_answer(rows, answer, names):
+    checked = check(*rows, values={"row_similar_all": answer})
+
+    assert [row.name for row in checked.rows] == names
+    assert not checked.questions
 
 
 def test_producers_are_not_matched_by_part():
@@ -173,7 +191,7 @@ def test_producers_are_not_matched_by_part():
     people = csv_bytes([["Sara Ahmadi", PHONE], ["Sara Ahmadian", "09169990000"]], ["Company", "Contact phone"])
     checked = check_file(people, "people.csv")
     assert asked(checked) == []
-    assert "resembles" not in "".join(checked.layout.warnings)
+    assert not [one for one in checked.layout.missing if "similar" in one.name]
     assert asked(check(["Maryam Ahmadi Carpets", NUMBER])) == ["Ahmadi"]
     assert not possible_duplicates(firm)
 

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from members.domain.merging_details import merged_details
-from members.importing.checking import TAKEN_AS_PRODUCER, check_file
+from members.importing.checking import check_file
 from members.importing.standing import is_undone
 from members.models import Firm, FirmReview, ImportJob
 from members.services.import_approval import approvable, approve_imported
@@ -127,11 +127,26 @@ def test_number_must_fit_the_type():
         (["Reza", "", ""], "producer"),
     ],
 )
-def test_guessed_producer_is_announced(cells, kind):
+def test_possible_producer_is_asked_about(cells, kind):
     build_firms.allow_producers()
     checked = check([*cells, "09160000001"], heads=["Name", "Size", "Manager", "Mobile"])
     assert checked.rows[0].firm.legal_kind == kind
-    assert (str(TAKEN_AS_PRODUCER) in str(list(checked.layout.warnings))) == (kind == "producer")
+    assert bool(checked.questions) == (kind == "producer")
+
+
+@pytest.mark.parametrize(("answer", "kind"), [("firm", "company"), ("producer", "producer")])
+def test_answer_settles_a_possible_producer(answer, kind):
+    build_firms.allow_producers()
+    checked = check(["Looms", "09160000001"], heads=["Name", "Mobile"], values={"row_producer_all": answer})
+    assert checked.rows[0].firm.legal_kind == kind
+    assert not checked.questions
+
+
+def test_list_of_people_needs_no_question():
+    build_firms.allow_producers()
+    checked = check(["Reza Kian", "09160000001"], heads=["Full Name", "Mobile"])
+    assert checked.rows[0].firm.legal_kind == "producer"
+    assert not checked.questions
 
 
 def test_landlines_belong_to_firms():

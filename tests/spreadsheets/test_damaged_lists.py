@@ -7,7 +7,8 @@ from django.core.exceptions import ValidationError
 
 from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import refuse_hostile
-from spreadsheets.reading.table import faults_told, read_table
+from spreadsheets.reading.table import faults_told
+from tests.spreadsheets.reading import read_table
 from tests.spreadsheets.workbooks import WRITERS, Formatted, Page, percent
 from tests.support.costly_files import damaged_copies
 

@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from spreadsheets.reading.cells import LOST, Fault, unmerged
 from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_ROWS, MAX_TAGS, refuse_hostile
-from spreadsheets.reading.table import read_table
+from tests.spreadsheets.reading import read_table
 
 PAGE = """<!DOCTYPE html><title>x</title><style>td {}</style><h1>به تومان</h1>
 <table><tr><td><TABLE>

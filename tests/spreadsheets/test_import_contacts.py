@@ -61,7 +61,7 @@ def test_firms_trainee_needs_no_contact(desk):
 
 
 def test_seat_comes_without_bad_email(desk):
-    Wizard(
-        desk, "seats", [["Name", "Role", "From", "Email"], ["Sara", "cluster actor", "1404/01/01", "sara@"]]
+    Wizard(desk, "seats", [["Name", "Role", "From", "Email"], ["Sara", "cluster actor", "1404/01/01", "sara@"]]).choose(
+        "yes"
     ).accept()
     assert not Seat.objects.get(person="Sara").email

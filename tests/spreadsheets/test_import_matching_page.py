@@ -122,7 +122,8 @@ def test_shares_heading_is_no_name_for_an_institution(desk):
     wizard = Wizard(desk, "plans", [["Plan", "Activity", "Firms’ share (rials)"], ["Fair", "Stand", 500_000]])
     wizard.press("answer", {"column-0-2": "funder_share"})
 
-    assert wizard.document.xpath("//main//a[@target='_blank']/@href") == ["/en/admin/council/institution/add/"]
+    assert "Add as new" not in wizard.questions["meaning-0"]
+    assert "new-meaning-0" in wizard.form("answer").fields
 
 
 def test_question_for_a_title_unfolds_the_columns(desk):

@@ -7,7 +7,8 @@ from django.core.exceptions import ValidationError
 from openpyxl import Workbook
 
 from spreadsheets.reading.columns import Column
-from spreadsheets.reading.sheets import Kind, read_sheets
+from spreadsheets.reading.sheets import Kind
+from tests.spreadsheets.reading import read_sheets
 from tests.spreadsheets.sheets import text, xlsx
 
 ORDERS = Kind("orders", "سفارش", (Column("order", "شماره", is_required=True), Column("client", "مشتری", ("نام",))))

@@ -11,8 +11,8 @@ from openpyxl.styles import Border, Side
 from spreadsheets.reading.cells import LOST, Fault
 from spreadsheets.reading.columns import Column, Columns
 from spreadsheets.reading.limits import MAX_BYTES, MAX_ROWS, OLD_EXCEL, refuse_hostile
-from spreadsheets.reading.table import read_table
 from tests.filing.office_files import old_office
+from tests.spreadsheets.reading import read_table
 from tests.spreadsheets.sheets import HEADS, ROWS, ods, text, xlsx
 
 COLUMNS = [Column("name", "نام", ("نام شرکت", "Company")), Column("city", "شهر"), Column("phone", "تلفن", ("Mobile",))]

@@ -30,7 +30,10 @@ def percent(number):
 
 @dataclass
 class Page:
-    """A sheet. ``merged``: ranges such as ``A1:C1``; ``hidden``, ``grouped``: row numbers."""
+    """A sheet. ``merged``: ranges such as ``A1:C1``; ``hidden``, ``grouped``: row numbers.
+
+    ``hidden_columns``: their letters, for XLSX only.
+    """
 
     rows: list
     name: str = "Sheet1"
@@ -38,6 +41,7 @@ class Page:
     hidden: list = field(default_factory=list)
     is_visible: bool = True
     grouped: list = field(default_factory=list)
+    hidden_columns: str = ""
 
 
 def as_xlsx(*pages):
@@ -53,6 +57,8 @@ def as_xlsx(*pages):
                     cell.number_format = value.code
             sheet.row_dimensions[number].hidden = number in page.hidden
             sheet.row_dimensions[number].outlineLevel = int(number in page.grouped)
+        for letter in page.hidden_columns:
+            sheet.column_dimensions[letter].hidden = True
         for cells in page.merged:
             sheet.merge_cells(cells)
     out = io.BytesIO()
