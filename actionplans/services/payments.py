@@ -22,9 +22,8 @@ def ledgers_of(fundings: Collection[Funding]) -> dict[Funding, Ledger]:
     """The given rows of one budget line share a ledger, in which a spread payment counts as its sum. One query."""
     keys = {funding.pk: line_key(funding) for funding in fundings}
     entries = defaultdict(list)
-    rows = Payment.objects.counting().filter(funding__in=fundings).order_by("pk")
-    for funding, amount, day in rows.values_list("funding", "amount", "paid_on"):
-        entries[keys[funding]].append(Entry(amount, day, debt=funding))
+    for row in Payment.objects.counting().filter(funding__in=fundings).order_by("pk"):
+        entries[keys[row.funding_id]].append(Entry(row.amount, row.paid_on, debt=row.funding_id, row=row))
     ledgers = {key: Ledger(entries[key]) for key in set(keys.values())}
     return {funding: ledgers[keys[funding.pk]] for funding in fundings}
 
@@ -39,6 +38,12 @@ def lock_line(funding: Funding) -> list[Any]:
 def ask_about_similar(funding: Funding, *, amount: int, paid_on: dt.date) -> None:
     """Call it in the transaction that records a typed payment. Raises ValidationError if it may be a duplicate."""
     ask_if_separate(ledgers_of(lock_line(funding))[funding].find(Entry(amount, paid_on)))
+
+
+def copy_payment(payment: Payment, amount: int) -> Payment:
+    """An unsaved payment to take the place of one that is reversed."""
+    facts = {name: getattr(payment, name) for name in ("funding", "paid_on", "note", "file_id")}
+    return Payment(amount=amount, **facts)
 
 
 def check_without_balance(payment: Payment) -> None:

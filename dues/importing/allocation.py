@@ -1,6 +1,5 @@
 """What a transfer pays first: the years that the file names, else the one debt that it equals, else the oldest."""
 
-import datetime as dt
 import re
 from collections import defaultdict
 
@@ -22,16 +21,14 @@ from persian.digits import localised
 from persian.numbers import rial
 from persian.text import search_key
 from spreadsheets.importing.spec import Missing
-from spreadsheets.payments.duplicates import IMPORT, SKIP, Transfer
-from spreadsheets.payments.records import IMPLAUSIBLE
 from spreadsheets.payments.remarks import COURSE
 from spreadsheets.payments.statement import Statement
+from spreadsheets.payments.transfers import IMPORT, SKIP, Transfer
 from spreadsheets.reading.columns import question_key
 from trainings.models import Enrolment
 
 DUES = re.compile("عضویت|معوق|dues|membership")
 NAMES_COURSE = re.compile(rf"\b(?!دوره (?:عضویت|مالی|1[34]\d\d))(?:{COURSE})")
-LONG_AGO = dt.timedelta(days=365)  # such a course's fee was probably paid without being recorded
 ALL_COURSES = "courses"
 
 
@@ -88,9 +85,6 @@ class Debts:
             self.splits[transfer] = split
         for subject, part in split.parts.items():
             self.left[subject] -= part
-        is_tiny = any(entry.amount * IMPLAUSIBLE <= account.fee for account in accounts)
-        if is_tiny and self.left[accounts[0].subject]:
-            transfer.line.warn(_("The amount is a thousandth of the fee or less. Check the unit."))
 
     def split(self, transfer: Transfer, accounts: list[Account]) -> Split | None:
         """None if it is skipped or asked about. A surplus may be a mistake of unit, so it has no answer for all."""
@@ -111,10 +105,7 @@ class Debts:
         text %= {"member": transfer.payer, "amount": rial(entry.amount), "balance": rial(entry.amount - result.surplus)}
         hint = split_advice(splits) if proposed else f"{text} {split_advice(splits)}"
         choices = split_labels(splits, names_learners=self.sees_courses) | {SKIP: _("Skip it")}
-        answer = transfer.line.decide("surplus", str(transfer), choices, hint, proposed=proposed)
-        if answer == SKIP:
-            transfer.line.skip(_("You chose to skip it."))
-        return splits.get(answer)
+        return splits.get(transfer.ask("surplus", choices, hint))
 
     def total(self, accounts: list[Account]) -> int:
         return sum(self.left[account.subject] for account in accounts)
@@ -135,16 +126,12 @@ class Debts:
         unpaid_courses = self.filter_unpaid(self.courses[transfer.payer])
         fees = [self.left[account.subject] for account in unpaid_courses]
         fits_only_fees = self.total(self.dues[transfer.payer]) < amount <= sum(fees)
-        if fits_only_fees:
+        if fits_only_fees or is_sum_of_fees(amount, fees):
             return self.ask_purpose(transfer, description)
-        if is_sum_of_fees(amount, fees):
-            are_old = all(is_old_course(account, transfer.entry.paid_on) for account in unpaid_courses)
-            return self.ask_purpose(transfer, description, proposed=IMPORT if are_old else "")
         return None
 
-    def ask_purpose(self, transfer: Transfer, description: str, *, proposed: str = "") -> list[Account] | None:
+    def ask_purpose(self, transfer: Transfer, description: str) -> list[Account] | None:
         """Return the course fees that the user chose, None for dues, or an empty list if skipped or unanswered."""
-        line = transfer.line
         offered = {}
         if self.sees_courses:
             courses = self.courses[transfer.payer]
@@ -153,14 +140,12 @@ class Debts:
         choices = {IMPORT: _("Dues"), **labels, SKIP: _("Not dues: skip it")}
         question = _("This could be a course fee or another payment. What is it for?")
         hint = f"{question} {description[:200]}".strip()
-        answer = line.decide("purpose", str(transfer), choices, hint, proposed=proposed)
+        answer = transfer.ask("purpose", choices, hint, for_all=_("All possible course fees that you leave unanswered"))
         if answer == IMPORT:
             return None
         if answer in offered:
             _label, accounts = offered[answer]
             return accounts
-        if answer == SKIP:
-            line.skip(_("You chose to skip it."))
         return []
 
     def course_choices(self, unpaid: list[Account], amount: int) -> dict[str, tuple[str, list[Account]]]:
@@ -226,13 +211,10 @@ class Debts:
 
     @staticmethod
     def may_overflow(transfer: Transfer, years: list[int], balance: int) -> bool:
-        return transfer.is_wanted(
-            "rest",
-            _("Only %(balance)s is owed for %(year)s.") % {"balance": rial(balance), "year": listed(years)},
-            skip=_("Skip it"),
-            keep=_("Use the rest for other years, oldest first"),
-            for_all=_("All payments above their year’s balance that you leave unanswered"),
-        )
+        choices = {SKIP: _("Skip it"), IMPORT: _("Use the rest for other years, oldest first")}
+        hint = _("Only %(balance)s is owed for %(year)s.") % {"balance": rial(balance), "year": listed(years)}
+        for_all = _("All payments above their year’s balance that you leave unanswered")
+        return transfer.ask("rest", choices, hint, for_all=for_all) == IMPORT
 
 
 def is_described_as_course(transfer: Transfer, statement: Statement, description_key: str) -> bool:
@@ -251,11 +233,6 @@ def is_sum_of_fees(amount: int, fees: list[int]) -> bool:
     if amount == sum(fees):
         return True
     return any(amount % fee == 0 and amount <= fee * fees.count(fee) for fee in fees)
-
-
-def is_old_course(account: Account, paid_on: dt.date) -> bool:
-    starts_on = account.subject.course.starts_on
-    return starts_on is not None and paid_on - starts_on > LONG_AGO
 
 
 def years_of_title(statement: Statement, unpaid: list[Account]) -> list[int]:

@@ -16,6 +16,7 @@ from persian.text import plain
 from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.rows import Line
 from spreadsheets.payments.statement import description_of, values_of
+from spreadsheets.payments.transfers import SKIP
 from spreadsheets.reading.columns import head_key
 
 BANK_WORDS = FORMS | set(
@@ -38,6 +39,8 @@ LONG_NUMBER = re.compile(r"\d{5,}")  # banks leave no space between a card numbe
 LONGEST_NAME = 8  # words
 MOST_WORDS = 80
 SHORTEST_CODE = 7  # digits
+SUGGESTED = "suggested"
+ANOTHER = "another"
 
 
 def name_key(text: str) -> str:
@@ -94,6 +97,7 @@ class Payers:
     def __init__(self, firms: list[Firm], remembered: dict[str, Firm]) -> None:
         self.remembered = remembered
         self.confirmed: dict[tuple[str, int], str] = {}
+        self.first_rows: dict[tuple[str, Firm], Line] = {}
         self.aliases: dict[Firm, list[str]] = defaultdict(list)
         self.firms = {str(firm.pk): firm for firm in firms}
         self.choices = tuple((key, str(firm)) for key, firm in self.firms.items())
@@ -138,7 +142,7 @@ class Payers:
             text = _("“%(payer)s” is read as “%(member)s”, as confirmed in an earlier import.")
             line.checked.note(text % {"payer": clue.name, "member": earlier})
             return earlier
-        return self.ask(line, clue, earlier, is_from_bank=is_from_bank)
+        return self.ask(line, clue, earlier)
 
     def names_in(self, line: Line, firm: Firm) -> list[str]:
         """The member's names and people, and a stranger's name that the user matched to it."""
@@ -177,26 +181,40 @@ class Payers:
             start += 1
         return found
 
-    def ask(self, line: Line, clue: Clue, earlier: Firm | None, *, is_from_bank: bool) -> Firm | None:
+    def ask(self, line: Line, clue: Clue, earlier: Firm | None) -> Firm | None:
         """Rows that name the same payer share a question. A row that names nobody gets its own."""
         text = clue.name
         if not text:
             facts = (line.quiet().text(name) for name in ("paid_on", "amount", "member"))
             text = _(", ").join(filter(None, [place_of(line.sheet.name, [line.row]), *facts, description_of(line)]))
-        firm = self.firms.get(line.known("member", text, {}, self.choices, _("skip these rows")))
+        likely = sorted(clue.firms | ({earlier} if earlier else set()), key=str)
+        answer = self.confirm(line, text, likely[0]) if len(likely) == 1 and clue.is_strong else ANOTHER
+        firm = likely[0] if answer == SUGGESTED else None
+        if answer == ANOTHER:
+            firm = self.choose(line, text, likely, clue)
         if firm and clue.key:
             self.confirmed[line.sheet.name, line.row] = clue.key
+        return firm
+
+    def confirm(self, line: Line, text: str, firm: Firm) -> str:
+        """Ask at the payer's first row whether it is this member, so that one answer can confirm all such payers."""
+        first = self.first_rows.setdefault((head_key(text), firm), line)
+        asker = Line(first.sheet, first.row, {}, line.checked, line.answers)
+        title = _("Is “%(payer)s” the member “%(member)s”?") % {"payer": text[:200], "member": firm}
+        choices = {SUGGESTED: _("Yes"), ANOTHER: _("No, another member"), SKIP: _("No member: skip these rows")}
+        answer = asker.decide("payer", title, choices, for_all=_("All suggested members that you leave unanswered"))
+        if answer == SKIP:
+            line.skip(_("You chose to skip it."))
+        return answer
+
+    def choose(self, line: Line, text: str, likely: list[Firm], clue: Clue) -> Firm | None:
+        firm = self.firms.get(line.known("member", text, {}, self.choices, _("skip these rows")))
         question = line.checked.unknown.get(("member", head_key(text) or text))
         if question and question.rows == 1 and not line.is_quiet:
-            likely = sorted(clue.firms | ({earlier} if earlier else set()), key=str)
             suggested = likely or self.similar(clue.key)
             first = {str(one.pk): _("%(member)s (suggested)") % {"member": one} for one in suggested}
             question.title = _("Payer")
             question.choices = (*first.items(), *(choice for choice in self.choices if choice[0] not in first))
-            if len(likely) == 1 and clue.is_strong:
-                question.proposed = str(likely[0].pk)
-            elif is_from_bank and not suggested:
-                question.proposed = ""
         return firm
 
     def similar(self, key: str) -> list[Firm]:

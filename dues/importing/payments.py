@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Hashable, Iterator
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -29,9 +30,20 @@ from spreadsheets.importing.rows import Line
 from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
 from spreadsheets.importing.undo import Undo
 from spreadsheets.payments.columns import AMOUNT, PAID_ON
-from spreadsheets.payments.duplicates import Transfer
-from spreadsheets.payments.records import CODED_COLUMNS, PaymentRecords
+from spreadsheets.payments.records import CODED_COLUMNS, PaymentRecords, write_payments
+from spreadsheets.payments.transfers import PaymentRow, Transfer
+from spreadsheets.payments.wording import Wording
 from spreadsheets.reading.sheets import Sheet
+
+WORDING = Wording(
+    accept=gettext_lazy("Dues or a course fee, received: import it"),
+    reject=gettext_lazy("Something else, or not received: skip it"),
+    rule=gettext_lazy("Invoices, uncashed cheques and money paid out must not be imported."),
+    status=gettext_lazy("the money was received"),
+    direction_question=gettext_lazy("Which rows are money received?"),
+    direction_note=gettext_lazy("Rows under “%(name)s” are read as money received, as you chose."),
+    other_direction=gettext_lazy("Not among the rows that you chose as money received."),
+)
 
 
 class UndoDuesPayments(Undo[User]):
@@ -54,21 +66,22 @@ class UndoDuesPayments(Undo[User]):
 
 
 def payments_importer(by: User) -> Importer:
-    return importer_of("dues", PAYMENTS, partial(DuesPayments, by), UndoDuesPayments(), ("member", *CODED_COLUMNS))
+    importer = importer_of("dues", PAYMENTS, partial(DuesPayments, by), UndoDuesPayments(), ("member", *CODED_COLUMNS))
+    return replace(importer, write=write_payments)
 
 
 class DuesPayments(PaymentRecords):
     """A payment that is recorded already is skipped, so that a bank statement can be imported again."""
 
     heads = (MEMBER.title, AMOUNT.title, PURPOSE.title, PAID_ON.title, REFERENCE.title, gettext_lazy("Description"))
-    accept_label = gettext_lazy("Dues or a course fee, received: import it")
+    kind = UndoDuesPayments.kind
+    wording = WORDING
 
     def __init__(self, by: User, sheets: list[Sheet], checked: Checked, answers: Answers) -> None:
         super().__init__(sheets, checked, answers)
         self.by = by
         self.debts = Debts(by)
         self.payers = Payers(list(self.debts.dues), remembered_payers(self.debts.accounts))
-        self.transfers: list[Transfer] = []
         for firm, accounts in self.debts.dues.items():
             self.ledgers[firm] = ledger_of([*accounts, *self.debts.courses[firm]])
         if not self.debts.accounts:
@@ -82,11 +95,11 @@ class DuesPayments(PaymentRecords):
     def payer_of(self, line: Line) -> Firm | None:
         return self.payers.of(line, is_from_bank=self.statement(line).is_from_bank)
 
-    def payer_names(self, transfer: Transfer) -> list[str]:
-        return self.payers.names_in(transfer.line, transfer.payer)
+    def payer_names(self, row: PaymentRow) -> list[str]:
+        return self.payers.names_in(row.line, row.payer)
 
-    def other_names(self, transfer: Transfer) -> list[str]:
-        network = self.debts.dues[transfer.payer][-1].subject.schedule.network
+    def other_names(self, row: PaymentRow) -> list[str]:
+        network = self.debts.dues[row.payer][-1].subject.schedule.network
         return [network.name, str(network)]
 
     def years_of(self, line: Line, payer: Any) -> list[int]:
@@ -98,9 +111,24 @@ class DuesPayments(PaymentRecords):
     def debt_of(self, years: list[int]) -> Hashable:
         return years[0] if len(years) == 1 else None
 
+    def debt_size(self, payer: Any, amount: int) -> int:
+        """The member's largest fee, unless the amount is just what is left of a debt."""
+        accounts = [*self.debts.dues[payer], *self.debts.courses[payer]]
+        is_remainder = any(account.outstanding == amount for account in accounts)
+        return 0 if is_remainder else max(account.fee for account in self.debts.dues[payer])
+
+    def accept_replacements(self, replacements: list[Transfer]) -> list[Transfer]:
+        """None: a recorded payment may have a receipt, parts in other years, or have been used as credit."""
+        text = _(
+            "This refund is left out, because its payment of %(amount)s on %(day)s is already recorded. Reverse that "
+            "payment on the member’s account, then record or import it again without the refunded amount."
+        )
+        for record in replacements:
+            record.line.warn(text % {"amount": rial(record.replaces.amount), "day": format_day(record.entry.paid_on)})
+        return []
+
     def settle(self, rows: list[tuple[Line, Transfer]]) -> list[tuple[Line, Transfer]]:
         """Rows that name their year come first, then the others by date, however the file is sorted."""
-        self.transfers = [transfer for _line, transfer in rows]
         rows = super().settle(rows)
         if not self.checked.is_good:
             return rows

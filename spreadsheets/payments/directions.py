@@ -11,6 +11,7 @@ from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
 from spreadsheets.payments.columns import figure_of
+from spreadsheets.payments.wording import Wording
 from spreadsheets.reading.columns import question_key
 from spreadsheets.reading.sheets import Sheet
 
@@ -98,7 +99,7 @@ def label_of(lines: list[Line]) -> str:
     return _(", ").join(dict.fromkeys(line.text("direction") for line in lines))[:80]
 
 
-def confirm_direction(sheet: Sheet, checked: Checked, answers: Answers) -> Direction | None:
+def confirm_direction(sheet: Sheet, checked: Checked, answers: Answers, wording: Wording) -> Direction | None:
     """Ask, and make the chosen column the sheet's amount. None for a sheet with one direction."""
     lines = list(lines_of(sheet, Checked(), answers))
     sides = {key: side for key, side in zip((FIRST, SECOND), sides_of(sheet, lines), strict=False) if side.lines}
@@ -108,10 +109,10 @@ def confirm_direction(sheet: Sheet, checked: Checked, answers: Answers) -> Direc
     answer = answers.values.get(key, "")
     if answer not in sides:
         if answer != NEITHER:
-            checked.ask(build_direction_question(key, sheet, sides))
+            checked.ask(build_direction_question(key, sheet, sides, wording))
         return Direction(incoming=set(), outgoing={line.row for line in lines})
     chosen = sides[answer]
-    checked.note(_("Rows under “%(name)s” are read as money received, as you chose.") % {"name": chosen.label})
+    checked.note(wording.direction_note % {"name": chosen.label})
     if chosen.column == "debit":  # an accountant's bank book has the money received under “debit”
         swapped: dict[str | None, str] = {"amount": "debit", "debit": "amount"}
         sheet.table.names = [swapped.get(name, name) for name in sheet.table.names]
@@ -120,12 +121,12 @@ def confirm_direction(sheet: Sheet, checked: Checked, answers: Answers) -> Direc
     return Direction(incoming=incoming, outgoing=all_rows - incoming)
 
 
-def build_direction_question(key: str, sheet: Sheet, sides: dict[str, Side]) -> Missing:
-    title = ": ".join(filter(None, [place_of(sheet.name), _("Which rows are money received?")]))
+def build_direction_question(key: str, sheet: Sheet, sides: dict[str, Side], wording: Wording) -> Missing:
+    title = ": ".join(filter(None, [place_of(sheet.name), str(wording.direction_question)]))
     choices = [(answer, side.label) for answer, side in sides.items()]
     choices.append((NEITHER, _("None of these rows")))
     examples = [text for side in sides.values() for text in side.examples()]
-    return Missing(key, title, tuple(choices), hint="\n".join(examples))
+    return Missing(key, title, tuple(choices), hint="\n".join(filter(None, [str(wording.direction_hint), *examples])))
 
 
 def find_incoming_rows(side: Side, *, may_be_negative: bool) -> set[int]:

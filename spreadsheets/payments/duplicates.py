@@ -2,42 +2,18 @@
 
 from collections import defaultdict
 from collections.abc import Hashable, Mapping
-from dataclasses import dataclass, field
-from typing import Any
 
 from django.utils.translation import gettext as _
 
-from filing.same_payment import Entry, Ledger, Match, similar_text
-from spreadsheets.importing.rows import Line
-
-SKIP = "skip"
-IMPORT = "import"
-
-
-@dataclass(eq=False)
-class Transfer:
-    """A row by which money arrived. ``payer``: a member or a pledge. ``payments``: the unsaved rows made of it."""
-
-    line: Line
-    payer: Any
-    entry: Entry
-    years: list[int]
-    match: Match | None = None
-    payments: list[Any] = field(default_factory=list)
-
-    def __str__(self) -> str:
-        return _(", ").join([str(self.payer), str(self.entry)])
-
-    def is_wanted(self, subject: str, hint: str, *, skip: str, keep: str, for_all: str = "") -> bool:
-        """Ask whether to import it. False until the answer is yes."""
-        answer = self.line.decide(subject, str(self), {SKIP: skip, IMPORT: keep}, hint, for_all=for_all)
-        if answer == SKIP:
-            self.line.skip(_("You chose to skip it."))
-        return answer == IMPORT
+from filing.same_payment import Entry, Ledger, similar_text
+from spreadsheets.payments.transfers import IMPORT, SKIP, Transfer
 
 
 def without_duplicates(transfers: list[Transfer], ledgers: Mapping[Hashable, Ledger]) -> list[Transfer]:
-    """Certain matches are settled first, so that their entries raise no question about another row."""
+    """Certain matches are settled first, so that their entries raise no question about another row.
+
+    A row that is being asked about stays, so that its other questions share the page.
+    """
     for transfer in sorted(transfers, key=lambda one: not one.entry.code):
         ledger = ledgers[transfer.payer]
         if (match := ledger.find(transfer.entry)) and match.is_certain:
@@ -46,12 +22,15 @@ def without_duplicates(transfers: list[Transfer], ledgers: Mapping[Hashable, Led
             transfer.line.skip(_("This payment is already recorded."))
     new = [transfer for transfer in transfers if not transfer.match]
     doubts = repeated_rows(transfers) | near_matches(new, ledgers)
-    labels = {
-        "skip": _("The same payment: skip it"),
-        "keep": _("A separate payment: import it"),
-        "for_all": _("All similar payments that you leave unanswered"),
-    }
-    return [one for one in new if one not in doubts or one.is_wanted("same", doubts[one], **labels)]
+    return [one for one in new if one not in doubts or not is_same_payment(one, doubts[one], ledgers[one.payer])]
+
+
+def is_same_payment(transfer: Transfer, doubt: str, ledger: Ledger) -> bool:
+    choices = {SKIP: _("The same payment: skip it"), IMPORT: _("A separate payment: import it")}
+    if transfer.ask("same", choices, doubt, for_all=_("All similar payments that you leave unanswered")) != SKIP:
+        return False
+    transfer.match = ledger.find(transfer.entry)
+    return True
 
 
 def near_matches(transfers: list[Transfer], ledgers: Mapping[Hashable, Ledger]) -> dict[Transfer, str]:
@@ -77,17 +56,14 @@ def near_matches(transfers: list[Transfer], ledgers: Mapping[Hashable, Ledger]) 
 
 
 def repeated_rows(transfers: list[Transfer]) -> dict[Transfer, str]:
-    """Equal rows get a warning, or a question if their reference is equal too or one of them is recorded."""
-    seen: dict[Hashable, dict[str, Transfer]] = defaultdict(dict)
+    """Rows that equal an earlier one, unless each has a bank reference of its own."""
+    seen: dict[Hashable, set[str]] = defaultdict(set)
     doubts = {}
     for transfer in transfers:
         entry = transfer.entry
-        earlier = seen[transfer.payer, entry.amount, entry.paid_on, entry.debt]
-        if earlier and not transfer.match:
-            twin = earlier.get(entry.code)
-            if twin and (entry.code or twin.match):
-                doubts[transfer] = _("This row duplicates an earlier one.")
-            else:
-                transfer.line.warn(_("This payment appears twice: an earlier row has the same payer, amount and date."))
-        earlier.setdefault(entry.code, transfer)
+        codes = seen[transfer.payer, entry.amount, entry.paid_on, entry.debt]
+        is_told_apart = entry.code and codes.isdisjoint({entry.code, ""})
+        if codes and not is_told_apart and not transfer.match:
+            doubts[transfer] = _("An earlier row has the same payer, amount and date.")
+        codes.add(entry.code)
     return doubts

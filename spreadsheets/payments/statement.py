@@ -1,5 +1,6 @@
 """What the columns of one sheet say about each row: whether money arrived, and for which year."""
 
+import datetime as dt
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator
@@ -17,11 +18,12 @@ from spreadsheets.importing.rows import Line, lines_of
 from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.payments import words
 from spreadsheets.payments.columns import FEE, PAID, figure_of, is_headed, may_hold_payments
-from spreadsheets.payments.dates import payment_day, years_of_cell
+from spreadsheets.payments.dates import confirm_order, payment_day, years_of_cell
 from spreadsheets.payments.directions import confirm_direction
 from spreadsheets.payments.remarks import ABOUT_THE_PAYER, WORD
+from spreadsheets.payments.wording import Wording
 from spreadsheets.reading.cells import LOST, Fault, cell_text, says_nothing, unmerged
-from spreadsheets.reading.columns import PASSED, question_key
+from spreadsheets.reading.columns import PASSED, head_key, question_key
 from spreadsheets.reading.sheets import Sheet
 
 RECEIVED = "received"
@@ -70,27 +72,15 @@ def text_above(texts: list[tuple[int, str]], line: Line) -> str:
     return texts[count - 1][1] if count else ""
 
 
-def relative_years(key: str, line: Line) -> list[int]:
-    """“This year” and “last year”, counted from the date of the payment."""
-    ago = [count for count, pattern in enumerate(words.YEARS_AGO) if pattern.search(key)]
-    day = payment_day(line.quiet()) if ago else None
-    return sorted(year_of(day) - count for count in ago) if day else []
-
-
-def require_received(line: Line, name: str, text: str) -> None:
-    """Ask once what an unknown word means. Raises PassedOver unless its rows are payments."""
-    if not line.known(name, text, {}, [(RECEIVED, _("the money was received"))], _("skip these rows")):
-        raise PassedOver
-
-
 class Statement:
     """A bank's statement, or somebody's own list of payments."""
 
-    def __init__(self, sheet: Sheet, checked: Checked, answers: Answers) -> None:
+    def __init__(self, sheet: Sheet, checked: Checked, answers: Answers, wording: Wording) -> None:
         self.sheet = sheet
+        self.wording = wording
         self.checked = checked
         self.answers = answers
-        self.direction = confirm_direction(sheet, checked, answers)
+        self.direction = confirm_direction(sheet, checked, answers, wording)
         self.lines = list(lines_of(sheet, Checked(), answers))
         self.names = set(sheet.table.names)
         self.stray = set(sheet.table.stray)
@@ -109,6 +99,13 @@ class Statement:
 
     def distinct(self, name: str) -> set[str]:
         return {search_key(text) for line in self.lines for text in values_of(line, name)}
+
+    @cached_property
+    def date_order(self) -> str:
+        return confirm_order(self.lines, self.sheet.name, self.checked, self.answers)
+
+    def day(self, line: Line) -> dt.date | None:
+        return payment_day(line, self.date_order)
 
     @cached_property
     def remarks(self) -> dict[int, list[Remark]]:
@@ -175,26 +172,41 @@ class Statement:
     def require_amount(self, line: Line) -> None:
         """Raises PassedOver for a row by which no money came in."""
         if self.is_withdrawal(line):
-            raise PassedOver(_("Not among the rows that you chose as money received."))
+            raise PassedOver(self.wording.other_direction)
         may_be_empty = self.is_from_bank or "owed" in self.names or not line.has("paid_on")
         says_unpaid = self.figures[line.row] is None and words.FAILED.match(search_key(line.quiet().text("amount")))
         if self.figures[line.row] == 0 or says_unpaid or (may_be_empty and not line.has("amount")):
             raise PassedOver(_("Nothing was paid in this row."))
 
-    def require_known_words(self, line: Line) -> None:
-        """Raises PassedOver while a status or direction is being asked, and if the answer is to skip it."""
+    def has_open_words(self, line: Line) -> bool:
+        """Ask once what each unknown status or direction means. Raises PassedOver if its rows are to be skipped."""
+        is_open = False
+        for name, text in self.unknown_words(line):
+            if line.known(name, text, {}, [(RECEIVED, self.wording.status)], _("skip these rows")):
+                continue
+            if line.answers.words.get(name, {}).get(head_key(text) or text) == "":
+                raise PassedOver
+            is_open = True
+        return is_open
+
+    def unknown_words(self, line: Line) -> Iterator[tuple[str, str]]:
         for text in values_of(line, "status") or ([_("(empty)")] if self.has_statuses else []):
             if not (words.SUCCEEDED.fullmatch(search_key(text)) or words.YES.fullmatch(search_key(text))):
-                require_received(line, "status", text)
-        for text in values_of(line, "returned"):
+                yield "status", text
+        for text in [] if self.has_refund(line) else values_of(line, "returned"):
             if text != "0" and not words.NO.fullmatch(search_key(text)):
-                require_received(line, "returned", text)
+                yield "returned", text
         if self.direction and line.row in self.direction.incoming:
             return
         text = line.text("direction") or (_("(empty)") if self.has_deposits else "")
         key = search_key(text)
         if text and (words.OUTGOING.search(key) or not (words.INCOMING.search(key) or words.METHOD.fullmatch(key))):
-            require_received(line, "direction", text)
+            yield "direction", text
+
+    def has_refund(self, line: Line) -> bool:
+        """Whether the row has a smaller sum under a heading such as «مبلغ برگشتی». A 1 there means “yes”."""
+        figure = abs(figure_of(line.cell("returned")) or 0) if line.has("returned") else 0
+        return figure not in (0, 1) and figure < abs(self.figures[line.row] or 0)
 
     @cached_property
     def returns(self) -> dict[Decimal, list[Line]]:
@@ -213,10 +225,16 @@ class Statement:
         key = search_key(text)
         if (line.has("purpose") or "سال" in key or words.FOR_YEAR.search(key)) and (years := words.years_in(text)):
             return years
-        if (line.has("purpose") or words.FOR_YEAR.search(key)) and (years := relative_years(key, line)):
+        if (line.has("purpose") or words.FOR_YEAR.search(key)) and (years := self.relative_years(key, line)):
             return years
         years = words.years_in(text_above(self.year_headings, line)) or self.stated_years
-        return years or relative_years(self.subject, line)
+        return years or self.relative_years(self.subject, line)
+
+    def relative_years(self, key: str, line: Line) -> list[int]:
+        """“This year” and “last year”, counted from the date of the payment."""
+        ago = [count for count, pattern in enumerate(words.YEARS_AGO) if pattern.search(key)]
+        day = self.day(line.quiet()) if ago else None
+        return sorted(year_of(day) - count for count in ago) if day else []
 
     def subheadings_above(self, line: Line) -> list[str]:
         """The nearest one, and those above it as long as they only name a month or a year."""

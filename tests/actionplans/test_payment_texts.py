@@ -50,7 +50,7 @@ def preview(client, *notes):
 
 def confirm_received(page):
     """The import asks about descriptions that it does not understand."""
-    options = page.tree.xpath("//option[normalize-space()='Received: import it']")
+    options = page.tree.xpath("//option[starts-with(., 'Paid by the funder')]")
     answers = {option.getparent().name: option.get("value") for option in options}
     return press(page, "answer", answers) if answers else page
 

@@ -59,7 +59,7 @@ def test_unfamiliar_titles_are_asked_once(upload_case, case):
         with case(title=title, heads=heads):
             wizard = upload_case(title, heads, f"{ROW}100{more}", f"{ROW}50{more}")
             assert selected(wizard) == [""]
-            assert written(wizard.choose("each").choose("import", "skip")) == [(1403, 100)]
+            assert written(wizard.choose("each").choose("", "import", "skip")) == [(1403, 100)]
 
 
 def test_payments_below_receipts_are_asked(upload):
@@ -119,7 +119,7 @@ def test_user_chooses_the_direction(upload, case):
             assert selected(wizard) == [""]
             assert "Row 3: 100 · کارون · قسط اول" in wizard.text()
             assert "Row 4: 50 · کارون · طراحی" in wizard.text()
-            assert written(wizard.choose("second")) == [(1403, 100)]
+            assert written(wizard.choose("second").choose("none")) == [(1403, 100)]
 
 
 def test_neither_direction_imports_nothing(upload):
@@ -165,3 +165,51 @@ def test_surplus_hides_learners_from_treasurer(upload, firm):
 def test_skipped_row_is_not_asked_about(upload):
     wizard = upload(LIST + "مبلغ|شرح", ROW + "100|حق عضویت", ROW + "50|وام")
     assert written(wizard.press("match").press("answer", {"skip-0": "4"})) == [(1403, 100)]
+
+
+def test_cheques_are_asked_about_on_one_page(upload):
+    rows = [f"{ROW}100|نزد بانک|", f"{ROW}50|وصول شد|چک برگشتی قبلی", f"{ROW}20|وصول شد|وام", f"{ROW}20|وصول شد|"]
+    wizard = upload("چک‌های صندوق", LIST + "مبلغ|وضعیت|شرح", *rows)
+
+    answers = {"title": "import", "same": "import", "returned": "import", "words": "skip", "meaning": "received"}
+    given = {name: answer for name in wizard.questions for subject, answer in answers.items() if subject in name}
+    assert set(given) == set(wizard.questions)
+    assert written(wizard.press("answer", given)) == [(1403, 100), (1403, 50), (1403, 20)]
+
+
+def test_open_status_needs_no_date(upload):
+    wizard = upload(LIST + "مبلغ|وضعیت", ROW + "100|موفق", "کارون||50|بعداً")
+
+    assert written(wizard.choose("")) == [(1403, 100)]
+
+
+def test_another_member_can_be_chosen(upload, firm):
+    other = build_firms.firm("دزپرداز", active_since=firm.active_since)
+    charge_new_members()
+
+    upload("تاریخ|شرح|مبلغ", f"{DAY}|حواله کارون|100").choose("another").choose(other.pk).choose("import").write()
+
+    assert Payment.objects.get().charge.firm == other
+
+
+def choose_payment(wizard):
+    (choices,) = wizard.questions.values()
+    return wizard.choose([*choices.values()][-1])
+
+
+def test_refund_is_deducted_once(upload):
+    lines = [LIST + "واریز|برداشت", ROW + "210|", ROW + "|10"]
+    assert written(choose_payment(upload(*lines))) == [(1403, 200)]
+
+    again = upload(*lines)
+    assert not again.questions
+    assert not again.page.context["checked"].rows
+
+
+def test_refund_of_recorded_dues_is_left_out(upload):
+    written(upload(LIST + "مبلغ", ROW + "210"))
+
+    wizard = choose_payment(upload(LIST + "واریز|برداشت", ROW + "210|", ROW + "|10"))
+
+    assert "Row 4: This refund is left out" in wizard.items("warnings")[0]
+    assert not wizard.page.context["checked"].rows

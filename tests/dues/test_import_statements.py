@@ -67,6 +67,8 @@ def test_a_row_without_incoming_money_is_skipped_and_listed(upload_case, case):
     ]:
         with case(heads=heads):
             wizard = upload_case(LIST + heads, ROW + good, ROW + bad)
+            if any("row_refund" in name for name in wizard.questions):
+                wizard.choose("none")
             assert "Row 4" in told(wizard)
             assert written(wizard) == [(1403, 100)]
 
@@ -125,11 +127,11 @@ def test_several_paid_columns_raise_a_question_and_a_warning(upload, case):
 def test_instalments_and_years_are_imported_together_and_only_once(upload, case):
     for heads, year in [("پرداختی 1403|پرداختی 1404", 1404), ("قسط اول|قسط دوم", 1403)]:
         with case(heads=heads):
-            lines = [LIST + heads, ROW + "100|100", ROW + "|7", ROW + "|"]
+            lines = [LIST + heads, ROW + "100|90", ROW + "|7", ROW + "|"]
             wizard = upload(*lines).choose("all")
             assert "Row 5: Nothing was paid" in told(wizard)
             assert "not imported" not in told(wizard, "warnings")
-            assert written(wizard) == [(1403, 100), (year, 100), (year, 7)]
+            assert written(wizard) == [(1403, 100), (year, 90), (year, 7)]
             assert told(upload(*lines).choose("all")).count("already recorded") == 2
 
 
@@ -141,13 +143,28 @@ def test_fees_and_instalments_with_their_own_dates_are_not_imported_together(upl
 def test_a_short_year_is_a_recent_jalali_one(upload):
     assert upload(LIST + "مبلغ", "کارون|25/01/20|100").problems
     wizard = upload(LIST + "مبلغ", "کارون|۰۴/۰۱/۲۰ 10:22|100")
-    assert "year is shortened" in told(wizard, "warnings")
+    assert "read as: Jalali year/month/day" in told(wizard, "notes")
     wizard.press("write")
     assert Payment.objects.get().paid_on == dt.date(2025, 4, 9)
 
 
-def test_thousands_taken_for_rials_give_a_warning(upload):
-    assert "Check the unit" in told(upload(LIST + "مبلغ", ROW + "300 ریال"), "warnings")
+def test_short_date_with_two_readings_is_asked(upload):
+    wizard = upload(LIST + "مبلغ", "کارون|04/01/03|100")
+    assert selected(wizard) == [""]
+    wizard.choose("dmy").write()
+    assert Payment.objects.get().paid_on == dt.date(2024, 3, 23)
+
+
+def test_tiny_amount_is_asked(upload, case):
+    for answer, amount in [("1", 300), ("1000", 300_000)]:
+        with case(answer=answer):
+            upload(LIST + "مبلغ", ROW + "300 ریال").choose(answer).write()
+            assert Payment.objects.get().amount == amount
+
+
+def test_tiny_remainder_is_not_asked(upload, firm):
+    build_dues.pay(build_dues.charge_of(firm), 399_960)
+    assert not upload(LIST + "مبلغ", ROW + "40 ریال").questions
 
 
 def test_money_goes_to_the_named_year_else_the_equal_debt_else_the_oldest(upload_case, case):
@@ -192,22 +209,26 @@ def test_neither_the_recipient_nor_a_member_who_pays_for_another_is_taken_for_th
     other_member("دزپرداز")
     rows = [f"|{DAY}|10|از {name} به حساب 55 بنام انجمن" for name in ("علی", "مینا")]
 
-    assert selected(upload(LIST + "مبلغ|شرح", ROW + "100|بابت حق عضویت دزپرداز", *rows)) == ["?", "", ""]
+    assert selected(upload(LIST + "مبلغ|شرح", ROW + "100|بابت حق عضویت دزپرداز", *rows)) == ["?", "?", "?"]
 
 
 def test_members_whose_names_touch_a_number_do_not_share_a_question(upload, firm):
     other = other_member("دزپرداز")
     texts = ["پایا کارون-IR1201", "پایا دزپرداز-IR5502", "انتقال از6037991122334455کارون"]
 
-    assert selected(upload(BANK, *(f"{DAY}|{text}|10|" for text in texts))) == [
-        str(one.pk) for one in (firm, other, firm)
-    ]
+    wizard = upload(BANK, *(f"{DAY}|{text}|{amount}|" for amount, text in enumerate(texts, 10)))
+
+    assert selected(wizard) == [""] * 4
+    assert [row[0] for row in wizard.choose("suggested").page.context["checked"].rows] == ["کارون", other.name, "کارون"]
 
 
 def test_the_payer_is_found_in_an_unknown_column_but_not_in_the_branch(upload, firm):
     heads = "Value Date|Particulars|Credit|Debit|Branch|More"
 
-    assert selected(upload(heads, f"{DAY}|پایا|10||مرکزی|کارون", f"{DAY}|پایا|20||کارون|")) == [str(firm.pk), ""]
+    wizard = upload(heads, f"{DAY}|پایا|10||مرکزی|کارون", f"{DAY}|پایا|20||کارون|")
+
+    assert selected(wizard) == ["", "?"]
+    assert "the member “کارون”?" in wizard.text()
 
 
 def test_a_list_of_debtors_is_asked_about_unless_it_says_what_was_paid(upload):
@@ -223,13 +244,17 @@ def test_a_pending_receipt_names_the_year_and_is_then_attached(upload, firm):
     assert services.confirm_receipt(receipt=receipt, by=firm.person) == Payment.objects.get()
 
 
-def test_equal_rows_are_flagged_and_a_second_import_adds_nothing(upload):
-    lines = [LIST + "مبلغ", ROW + "200", ROW + "200", ROW + "40 ریال"]
+def test_equal_rows_are_asked_and_a_second_import_adds_nothing(upload):
+    lines = [LIST + "مبلغ", ROW + "100", ROW + "100"]
     wizard = upload(*lines)
 
-    assert [text[:24] for text in wizard.items("warnings")] == ["Row 4: This payment appe", "Row 5: The amount is a t"]
-    assert len(written(wizard)) == 4
-    assert "Rows 3 to 5: This payment is already recorded." in told(upload(*lines))
+    assert "An earlier row has the same payer" in wizard.text()
+    assert len(written(wizard.choose("import"))) == 2
+    assert "Rows 3, 4: This payment is already recorded." in told(upload(*lines))
+
+
+def test_own_references_tell_equal_rows_apart(upload):
+    assert len(written(upload(LIST + "مبلغ|شماره فیش", ROW + "100|51", ROW + "100|52"))) == 2
 
 
 def test_near_matches_are_asked_singly_or_all_at_once(upload, firm):
@@ -245,7 +270,7 @@ def test_near_matches_are_asked_singly_or_all_at_once(upload, firm):
 def test_rows_that_add_up_to_a_recorded_payment_are_asked(upload, firm):
     pay(firm, 1404, 100)
 
-    assert len(upload(LIST + "مبلغ", ROW + "60", ROW + "40").questions) == 2
+    assert len(upload(LIST + "مبلغ", ROW + "60", ROW + "40").questions) == 3  # with the answer for both
 
 
 def test_a_running_total_adds_only_the_difference(upload, firm):
@@ -264,8 +289,8 @@ def test_a_statement_proposes_members_and_is_never_refused(upload, firm):
     rows = ["حواله شركت كارون|100|0", f"ساتنا {firm.national_id}|9000|0", "واریز نقدی شعبه کارون|70|0", "سود سپرده|3|0"]
     wizard = upload(BANK, *(f"{DAY}|{row}" for row in rows), f"{DAY}|کارمزد|0|1", "|پایان گزارش|صفحه آخر|")
 
-    assert selected(wizard) == [str(firm.pk), str(firm.pk), ""]
-    skipped = wizard.choose().choose("skip").page.context["checked"].skipped.rows
+    assert selected(wizard) == ["", "", "", "?"]
+    skipped = wizard.choose("suggested", "", "", "").choose("skip").page.context["checked"].skipped.rows
     assert set().union(*skipped.values()) == {1, 4, 5, 6, 7, 8}
     assert written(wizard) == [(1403, 100)]
 
@@ -275,8 +300,9 @@ def test_legal_forms_match_contacts_are_proposed_and_similar_names_only_suggeste
     names = ["شرکت کارون (سهامی خاص)", "خانم سارا کریمی", "کارن", "لبنیات کارون"]
     wizard = upload(LIST + "مبلغ", *(f"{name}|{DAY}|10" for name in names))
 
-    assert selected(wizard) == [str(firm.pk), "?", "?"]
-    assert all("کارون (suggested)" in options for options in wizard.questions.values())
+    assert selected(wizard) == ["", "?", "?"]
+    assert "Is “خانم سارا کریمی” the member “کارون”?" in wizard.text()
+    assert ["کارون (suggested)" in options for options in wizard.questions.values()] == [False, True, True]
 
 
 def test_a_confirmed_payer_is_remembered_until_the_import_is_undone(upload, firm, staff, case):
@@ -287,7 +313,7 @@ def test_a_confirmed_payer_is_remembered_until_the_import_is_undone(upload, firm
     later = [BANK, f"{DAY}|انتقال به نام رضا احمدی - 9921|45|"]
 
     assert upload(*later).page.context["checked"].rows[0][0] == "کارون"
-    assert selected(upload(BANK, f"{DAY}|واریز نقدی|25|")) == [""]
+    assert selected(upload(BANK, f"{DAY}|واریز نقدی|25|")) == ["?"]
     assert ListWord.objects.get().word.isascii()
     with case(step="erasure"):
         erase_receipts([other])
@@ -302,8 +328,6 @@ def test_an_amount_that_equals_a_course_fee_is_asked_and_learners_need_a_permiss
     wizard = upload(*lines)
     assert (selected(wizard), enrolment.learner.full_name in wizard.text()) == ([""], False)
     assert wizard.choose(enrolment.pk).questions
-    type(enrolment.course).objects.update(starts_on=dt.date(2023, 5, 1))
-    assert selected(upload(*lines)) == ["import"]
 
     treasurer.user.user_permissions.add(Permission.objects.get(codename="view_enrolment"))
     assert written(upload(*lines).choose(enrolment.pk)) == [(None, 90)]

@@ -133,7 +133,7 @@ def test_the_answer_about_bare_numbers_leaves_formatted_ones_their_unit(desk):
 
 
 def test_one_point_parts_thousands_of_rials(desk):
-    assert amounts(Wizard(desk, "payments", [IN_RIALS, paid("250.000")])) == [250_000]
+    assert amounts(Wizard(desk, "payments", [IN_RIALS, paid("250.000")]).choose("1")) == [250_000]
 
 
 def test_what_cannot_be_converted_is_refused_at_its_row(desk, case):

@@ -24,7 +24,7 @@ def test_payments_on_plans_follow_the_shared_rules(desk):
 
     heads = ["تاریخ", "شرح سند", "واریز (ریال)", "برداشت (ریال)"]
     rows = [["1403/10/06", "بابت برنامه هفتم", 15_000_000, 0], [DAY, "کارمزد", 0, 900], [DAY, "نقدی", 5000, 0]]
-    wizard = Wizard(desk, "payments", [heads, *rows]).choose("first").choose()
+    wizard = Wizard(desk, "payments", [heads, *rows]).choose("first").choose(105, "")
     assert "A similar payment" in wizard.text()
     assert wizard.choose("import").accept()[1:] == [(7, "towns", 15_000_000, "1403/10/06")]
     logged = StateChange.objects.filter(model="actionplans.payment").values_list("object_key", flat=True)

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 from actionplans.importing import columns as plan_columns
-from actionplans.importing import payments, readings
+from actionplans.importing import payment_columns, readings
 from actionplans.models import Activity
 from council.importing import seats
 from council.importing.exports import decisions_csv
@@ -54,7 +54,7 @@ def first_row(response):
 def headings():
     imports = {
         "firms": firm_columns.ALL,
-        "payments": payments.COLUMNS,
+        "payments": payment_columns.COLUMNS,
         "people": people_columns.COLUMNS,
         "readings": readings.COLUMNS,
         "seats": seats.COLUMNS,
