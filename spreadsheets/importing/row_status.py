@@ -9,10 +9,18 @@ from spreadsheets.importing.rows import MOST_ASKED, Line
 from spreadsheets.importing.spec import Missing
 from spreadsheets.reading.cells import says_nothing, unmerged
 from spreadsheets.reading.columns import Column, head_key, question_key
+from spreadsheets.reading.contents import TEXT
 from spreadsheets.reading.extra_rows import LETTER
 from spreadsheets.reading.table import Table
 
-STATUS = Column("status", gettext_lazy("Status"), ("وضعیت",), label=gettext_lazy("Status (whether the row counts)"))
+STATUS = Column(
+    "status",
+    gettext_lazy("Status"),
+    ("وضعیت",),
+    label=gettext_lazy("Status (whether the row counts)"),
+    is_status=True,
+    holds=(TEXT,),
+)
 COUNTS = "import"
 SKIPPED = "skip"
 MOST_LAST_ROWS = 5

@@ -44,6 +44,18 @@ def test_unknown_column_can_be_the_status(staff_client):
     assert names(wizard.choose("skip", "skip")) == ["نساجی مهر"]
 
 
+def test_remarks_can_be_the_status(staff_client):
+    wizard = Wizard(staff_client, "firms", [["نام شرکت", "ملاحظات"], ROWS[1], ["دوک", ""], ["نخ", ""]])
+
+    assert wizard.form("answer").fields["column-0-1"] == "?"
+
+
+def test_remarks_beside_a_status_are_only_listed(staff_client):
+    wizard = Wizard(staff_client, "firms", [["نام شرکت", "وضعیت", "ملاحظات"], [*ROWS[0], "عضو قدیمی"]])
+
+    assert names(wizard) == ["نساجی مهر"]
+
+
 def test_no_row_left_offers_no_import(staff_client):
     wizard = Wizard(staff_client, "firms", [["نام شرکت", "وضعیت"], ROWS[1]]).choose("skip")
 
