@@ -83,7 +83,7 @@ def other_lists():
     year, host = ProgramYear.objects.get(year=1404), [Institution.objects.get(key="towns")]
     return {
         "payments": (payments_importer(by), ["برنامه", "مبلغ (ریال)", "تاریخ"], lambda n: [7, 100_000 + n, day]),
-        "readings": (readings_importer(by), ["شاخص", "مقدار", "تاریخ"], lambda n: [cluster.TRAINED, n, day]),
+        "readings": (readings_importer(by), ["شاخص", "مقدار", "تاریخ"], reading_row),
         "plans": (plans_importer(year, by), ["برنامه", "فعالیت"], lambda n: [f"بازار {n // 5}", f"کار {n}"]),
         "seats": (seats_importer(), ["نام", "سمت", "از"], lambda n: [f"عضو {n}", "فعال خوشه", day]),
         "people": (importer_of(Course.objects.get(), by), ["نام", "موبایل"], lambda n: [f"نفر {n}", f"0916{n:07}"]),
@@ -93,6 +93,12 @@ def other_lists():
             lambda n: [f"1105{n:012}", "خرید رایانه", "شهرداری", "1450/10/20"],
         ),
     }
+
+
+def reading_row(number):
+    """An indicator takes one value a day, so the rows of later rounds repeat those of the first."""
+    month, day = divmod(number % 300, 25)
+    return [cluster.TRAINED, number % 300, f"1403/{month + 1}/{day + 1}"]
 
 
 def preview_growth(name, importer, heads, row_of):

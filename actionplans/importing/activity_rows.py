@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from actionplans.importing.columns import MONTH_COLUMNS, PROJECT_KINDS
+from actionplans.importing.columns import MONTH_COLUMNS, PROJECT_KINDS, SHARE
 from actionplans.importing.dates import DATE_COLUMNS
+from actionplans.importing.periods import NEVER
 from actionplans.importing.rows import PlanRow
 from actionplans.models import Activity
 from spreadsheets.importing.rows import Line
@@ -19,6 +20,8 @@ CONTINUATION = gettext_lazy(
     "The activity is merged over several rows. It takes their earliest start, their latest finish and the first "
     "row’s weight."
 )
+SAME = "same"
+ANOTHER = "another"
 
 
 def own_columns(line: Line, names: Iterable[str]) -> list[str]:
@@ -32,6 +35,24 @@ def describes_work(line: Line) -> bool:
     return is_in_dated_list or any(map(line.has, (*DATES, *TEXTS)))
 
 
+def find_listed_activity(line: Line, activity: Activity, namesakes: list[Activity]) -> Activity | None:
+    """Return the earlier activity that the row lists again, for another indicator or funder.
+
+    Without other dates that could as well be a second activity, so the user is asked.
+    """
+    dates = activity.start, activity.finish
+    earlier = next((one for one in reversed(namesakes) if dates in ((one.start, one.finish), NEVER)), None)
+    if earlier is None or not any(map(line.has, ("indicator", "amount", SHARE.name))):
+        return None
+    answer = line.decide(
+        "same_activity",
+        _("An earlier row also has “%(activity)s”. Is it the same activity?") % {"activity": activity.title[:200]},
+        {SAME: _("yes, it is listed again"), ANOTHER: _("no, it is another activity")},
+        for_all=_("For all activities that are listed more than once"),
+    )
+    return None if answer == ANOTHER else earlier
+
+
 def append_text(text: str, addition: str, separator: str) -> str:
     """Append the parts of ``addition`` that ``text`` lacks."""
     known = text.split(separator)
@@ -42,7 +63,11 @@ def append_text(text: str, addition: str, separator: str) -> str:
 def continue_activity(activity: Activity, line: Line) -> None:
     """Add a later row's texts to the activity. Its dates are read by ``row_period``."""
     if own_columns(line, ("weight", *TIMING)):
-        line.warn(CONTINUATION)
+        line.note(CONTINUATION)
+    add_texts(activity, line)
+
+
+def add_texts(activity: Activity, line: Line) -> None:
     activity.done_when = append_text(activity.done_when, line.text("done_when", one_line=False), "\n")
     responsible = append_text(activity.responsible, line.text("responsible"), "؛ ")
     if len(responsible) <= LONGEST_RESPONSIBLE:

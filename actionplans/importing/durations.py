@@ -10,7 +10,7 @@ from django.utils.translation import pgettext_lazy
 from actionplans.importing.periods import ONE_DAY, Period
 from persian.jalali import days_in_month, to_gregorian, to_jalali
 from persian.text import search_key
-from spreadsheets.importing.rows import Line
+from spreadsheets.importing.rows import MOST_ASKED, Line
 from spreadsheets.importing.spec import Missing
 from spreadsheets.reading.columns import question_key
 
@@ -26,6 +26,7 @@ CHOICES = (
     ("week", pgettext_lazy("unit of a duration", "weeks")),
     ("month", pgettext_lazy("unit of a duration", "months")),
 )
+LEAVE_OUT = "-"
 MONTH_DAYS = 30
 MOST_MONTHS = 120
 
@@ -35,7 +36,7 @@ def with_duration(line: Line, start: dt.date | None, finish: dt.date | None) -> 
     if not line.has("duration") or (start and finish):
         return start, finish
     if not (start or finish):
-        line.warn(_("The duration is not used, because the row has neither a start nor a finish date."))
+        line.skip(_("The duration is not used, because the row has neither a start nor a finish date."))
     elif duration := duration_of(line):
         months, days = duration
         if start:
@@ -46,20 +47,38 @@ def with_duration(line: Line, start: dt.date | None, finish: dt.date | None) -> 
 
 
 def duration_of(line: Line) -> tuple[int, int] | None:
-    """Months and days. None, with a warning or a question, if they are not certain."""
-    texts = re.split(" و | and ", search_key(line.text("duration")))
+    """Months and days. None if the duration is left out or asked about."""
+    text = line.text("duration")
+    key = question_key("length", line.head("duration"), search_key(text))
+    answer = line.answers.values.get(key, "")
+    if answer == LEAVE_OUT:
+        line.skip(_("The duration is not used, as you chose."))
+        return None
+    is_effort = not answer and EFFORT.search(search_key(line.head("duration")))
+    duration = (0, 0) if is_effort else read_duration(line, answer or text)
+    if duration is None or (any(duration) and duration[0] <= MOST_MONTHS):
+        return duration
+    if len(line.checked.missing) < MOST_ASKED:
+        title = _("How long is “%(text)s” under “%(head)s”?") % {"text": text[:200], "head": line.head("duration")}
+        choices = ((LEAVE_OUT, _("do not use this duration")),)
+        hint = _("Your answer applies to every row with this text.")
+        other = _("Or type it in calendar days, weeks or months, such as “45 days”")
+        line.checked.ask(Missing(key, title, choices, hint, other=other, typed=answer))
+    return None
+
+
+def read_duration(line: Line, text: str) -> tuple[int, int] | None:
+    """Return months and days: zeros if the text is no duration, and None while its unit is asked."""
+    texts = re.split(" و | and ", search_key(text))
     parts = [found for text in texts if (found := PART.fullmatch(text))]
     months = days = Decimal(0)
-    for part in parts if len(parts) == len(texts) and not EFFORT.search(search_key(line.head("duration"))) else ():
+    for part in parts if len(parts) == len(texts) else ():
         if not (unit := UNITS.get(part["unit"] or column_unit(line))):
             return None
         count = WORDS.index(part["count"]) + 1 if part["count"] in WORDS else re.sub("[/٫]", ".", part["count"])
-        months, days = months + Decimal(count) * unit[0], days + Decimal(count) * unit[1]
-    duration = int(months), round(days + months % 1 * MONTH_DAYS)
-    if not any(duration) or months > MOST_MONTHS:
-        line.warn(_("The duration is not used. Give it in calendar days, weeks or months."))
-        return None
-    return duration
+        months += Decimal(count) * unit[0]
+        days += Decimal(count) * unit[1]
+    return int(months), round(days + months % 1 * MONTH_DAYS)
 
 
 def column_unit(line: Line) -> str:

@@ -12,6 +12,8 @@ from spreadsheets.importing.rows import Line
 from spreadsheets.reading.columns import head_key
 
 Direction = Indicator.Direction
+KEEP = "keep"
+CLEAR = "clear"
 
 
 def complete_indicators(plan: ReadPlan) -> None:
@@ -34,27 +36,33 @@ def find_start(line: Line, row: Indicator, stored: Indicator | None) -> Decimal:
     """Return the start of a row that states none. A stored one is kept, but may not suit a new unit."""
     if stored is None:
         return Decimal(0)
-    if stored.baseline_value and head_key(stored.unit) != head_key(row.unit):
-        text = _("The unit changes, but the starting value stays %(start)s, which was in “%(unit)s”. Check it.")
-        line.warn(text % {"start": number(stored.baseline_value), "unit": stored.unit})
-    return stored.baseline_value
+    has_new_unit = bool(row.unit) and head_key(stored.unit) != head_key(row.unit)
+    if not (stored.baseline_value and has_new_unit):
+        return stored.baseline_value
+    title = _("“%(indicator)s” changes from “%(old)s” to “%(new)s”. Does it still start at %(start)s?")
+    facts = {"indicator": row.title[:200], "old": stored.unit, "new": row.unit, "start": number(stored.baseline_value)}
+    answer = line.decide(
+        "start_value",
+        title % facts,
+        {KEEP: _("yes, keep the starting value"), CLEAR: _("no, clear it")},
+        for_all=_("For all indicators whose unit changes"),
+    )
+    return Decimal(0) if answer == CLEAR else stored.baseline_value
 
 
 def find_direction(line: Line, row: Indicator, stored: Indicator | None) -> str:
     """Return the direction of a row that states none, or '' while it is unknown.
 
-    A stored “higher” may have been assumed, so new figures that contradict it raise the question.
+    A target above the start settles nothing: it may be a limit. A stored “higher” is asked again if new figures
+    contradict it.
     """
     if row.target is None or (line.has("direction") and line.checked.unknown):
         return ""
-    is_rising = row.target > row.baseline_value
     if stored:
         is_unchanged = (stored.baseline_value, stored.target) == (row.baseline_value, row.target)
-        if is_rising or is_unchanged or stored.direction == Direction.DOWN:
+        if row.target > row.baseline_value or is_unchanged or stored.direction == Direction.DOWN:
             return stored.direction
-    if is_rising:
-        line.warn(_("No direction is given, so “higher is better” is assumed. For a limit, change it in the draft."))
-        return Direction.UP
     question = _("“%(indicator)s” starts at %(start)s, and its target is %(target)s. Which way is better?")
     facts = {"indicator": row.title[:200], "start": number(row.baseline_value), "target": number(row.target)}
-    return line.decide("direction", question % facts, dict(Direction.choices))
+    for_all = _("For all indicators without a direction")
+    return line.decide("direction", question % facts, dict(Direction.choices), for_all=for_all)

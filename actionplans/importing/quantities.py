@@ -22,6 +22,8 @@ from spreadsheets.reading.columns import head_key
 from spreadsheets.reading.extra_rows import UNIT
 
 CENT = Decimal("0.01")
+SAME = "same"
+OTHER = "other"
 TOO_LARGE = 10**16
 WHOLE_UNIT = re.compile(rf"(?<![^\W\d_])(?:{UNIT.pattern}|{SCALE.pattern})(?![^\W\d_])", re.IGNORECASE)
 PERIODS = re.compile(r"سال|ماه|روز|days?")  # in a heading they say when, not what is counted
@@ -47,7 +49,7 @@ def figure_in(line: Line, name: str, unit: str, *, other_names: tuple[str, ...] 
         return value
     rounded = value.quantize(CENT, ROUND_HALF_UP)
     if abs(rounded - value) > Decimal("1e-9"):
-        line.warn(_("The figure is rounded to two decimal places."))
+        line.note(_("The figure is rounded to two decimal places."))
     return rounded
 
 
@@ -72,10 +74,18 @@ def converted(line: Line, name: str, value: Decimal, said: str, unit: str) -> De
     factor = Decimal(scale_of(said)) / scale_of(unit) * (currency_of(said) or currency_of(unit) or 1)
     factor /= currency_of(unit) or 1
     if factor != 1:
-        line.warn(_("The figure is converted from “%(said)s” to “%(unit)s”.") % words)
-    elif unit and not kind_of(unit) and head_key(SCALE.sub("", said)) not in head_key(unit):
-        line.warn(_("The figure is in “%(said)s”, but the indicator is measured in “%(unit)s”.") % words)
+        line.note(_("The figure is converted from “%(said)s” to “%(unit)s”.") % words)
+    if unit and not kind_of(unit) and head_key(SCALE.sub("", said)) not in head_key(unit):
+        confirm_unit(line, name, words)
     return value * factor
+
+
+def confirm_unit(line: Line, name: str, words: dict[str, str]) -> None:
+    """«نفر» and «فراگیر» may count the same thing, or not."""
+    mismatch = _("The figure is in “%(said)s”, but the indicator is measured in “%(unit)s”.") % words
+    choices = {SAME: _("it counts the same thing: import it"), OTHER: _("it counts something else")}
+    if line.decide("unit", mismatch, choices, for_all=_("For all figures in another unit")) == OTHER:
+        line.refuse(name, mismatch, _("Correct the figure, or skip its row."))
 
 
 def kind_of(unit: str) -> str:

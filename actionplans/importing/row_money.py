@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from actionplans.importing.columns import SHARE
 from actionplans.importing.funder_shares import FunderShares
 from actionplans.importing.rows import PlanRow
+from actionplans.importing.small_amounts import confirm_small_amount
 from actionplans.importing.summaries import find_subtotals
 from spreadsheets.importing.money import MONEY_UNIT, Amounts
 from spreadsheets.importing.rows import Line
@@ -35,6 +36,7 @@ def read_money(sheets: list[Sheet], rows: list[PlanRow], checked: Checked, answe
         amount = None
         if not is_subtotal or SHARE.name in line.cells:  # a subtotal matters only to compare shares with it
             amount = amounts.read(line, unit_column=unit_column, is_subtotal=is_subtotal)
+            amount = confirm_small_amount(line, amount)
         found.append(RowMoney(row, amount, shares.read(line, amount, unit_column), is_subtotal))
     amounts.finish()
     shares.finish()

@@ -117,11 +117,6 @@ def test_added_text_is_a_new_report(clerk, batch):
     assert upload(clerk, ROWS).find_form(button=WRITE) is None
 
 
-def test_last_years_dates_are_flagged(clerk):
-    rows = [[*HEADS, "Start", "Finish"], [*ROWS[1], "1402/02/01", "1402/09/01"]]
-    assert "The file’s dates are in 1402" in upload(clerk, rows).text
-
-
 def test_summary_counts_only_if_approved(clerk):
     rows = [["1", "Market", 9], ["1-1", "Phase", 50], ["1-1-1", "Fair", 20], ["1-1-1-1", "Survey", 40]]
     page = upload(clerk, [["No", "Activity", "Progress"], *rows])
@@ -154,9 +149,10 @@ def test_monthly_sheet_round_trips(clerk, batch, case):
             assert reported()[2:] == [("1/4", Decimal("62.5"))]
 
 
-def test_equal_titles_match_in_order(clerk):
-    confirm(upload(clerk, [HEADS, ["Market", "Visit", ""], ["Market", "Visit", 30]]))
-    assert reported() == [("1/4", 30)]
+def test_equal_titles_are_asked_about(clerk, plan):
+    page = upload(clerk, [HEADS, ["Market", "Visit", ""], ["Market", "Visit", 30]])
+    confirm(answer(page, {"meaning-0": plan.activities.get(number=3).pk}))
+    assert reported() == [("1/3", 30)]
 
 
 def test_unclear_references_are_asked(clerk, plan):
@@ -195,10 +191,6 @@ def test_undo_forgets_the_words(clerk):
     rows = [HEADS, ["Market", "Survey", "Begun"]]
     undo(clerk, confirm(answer(upload(clerk, rows), {"meaning-0": 25})))
     assert "What do they mean?" in upload(clerk, rows).text
-
-
-def test_other_years_sheet_is_flagged(clerk):
-    assert "The row is for 1402" in upload(clerk, [["Year", *HEADS], [1402, *ROWS[1]]]).text
 
 
 def test_fractions_are_asked_about(clerk):

@@ -17,7 +17,7 @@ from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 HEADS = ["Plan", "Activity", "Start", "Progress", "Obstacle"]
-STEP = "This may be part of “Survey”. Check that 40 is the whole activity’s actual progress."
+STEP = "Is 40 the actual progress of the whole of “Survey”?"
 SKIPPED = "This skipped row gives “Survey” different progress: 90."
 
 
@@ -36,10 +36,11 @@ def running_year(shared):
 
 @pytest.fixture
 def check(running_year):
-    def run(page, skip=""):
+    def run(page, skip="", whole=""):
         steps = Steps(None, progress_importer(running_year, None), as_xlsx(page), "a.xlsx")
         answers = steps.sent.answers
         answers.values = {"as_of": "1403/06/31", answer_key(page.rows[0]): "3", skip_key(page.name): skip}
+        answers.values["row_steps_all"] = whole
         steps.sent.read(steps.importer, answers)
         return wizard.check(steps.importer, steps.sent)
 
@@ -61,12 +62,7 @@ def figures(checked):
     [
         (sheet(40, None, ["B2:B3", "D2:D3"]), "", []),
         (sheet(40, None, ["B2:B3", "D2:D3"]), "2", []),
-        (sheet(40, None, ["B2:B3", "C2:C3"]), "", [f"Row 3: {STEP}"]),
         (sheet(40, "۴۰ درصد"), "", []),
-        (sheet(40, None), "", [f"Row 3: {STEP}"]),
-        (sheet(None, 40), "", [f"Row 2: {STEP}"]),
-        (sheet(40, 0, []), "", [f"Row 3: {STEP}"]),
-        (sheet(40, 0, ["A2:A3"]), "", [f"Row 3: {STEP}"]),
         (sheet(90, 40), "2", [f"Row 2: {SKIPPED}"]),
         (sheet(90, 40, ["B2:B3"]), "2", [f"Row 2: {SKIPPED}"]),
         (sheet(40, 90), "3", [f"Row 3: {SKIPPED}"]),
@@ -77,6 +73,17 @@ def test_activity_gets_one_figure(check, page, skip, warnings):
     checked = check(page, skip)
     assert figures(checked) == [40, 50]
     assert list(checked.warnings) == warnings
+
+
+@pytest.mark.parametrize(
+    "page",
+    [sheet(40, None, ["B2:B3", "C2:C3"]), sheet(40, None), sheet(None, 40), sheet(40, 0, []), sheet(40, 0, ["A2:A3"])],
+)
+def test_possible_step_is_asked_about(check, page):
+    (question,) = check(page).missing
+    assert STEP in question.title
+    assert figures(check(page, whole="whole")) == [40, 50]
+    assert figures(check(page, whole="partial")) == [50]
 
 
 @pytest.mark.parametrize(("first", "last"), [(100, 0), ("Done", "Begun")])
@@ -91,11 +98,11 @@ def test_refusal_lists_all_rows(check, first, last):
 
 
 @pytest.mark.parametrize(
-    ("merged", "warnings"), [(["B2:B3"], [f"Row 3: {STEP}"]), ([], [f"Row 3: {STEP}"]), (["B2:B3", "D2:D3"], [])]
+    ("merged", "titles"), [(["B2:B3"], [f"Row 2: {STEP}"]), ([], [f"Row 2: {STEP}"]), (["B2:B3", "D2:D3"], [])]
 )
-def test_blank_actual_row_gets_a_warning(check, merged, warnings):
+def test_blank_actual_row_is_asked_about(check, merged, titles):
     rows = [[*HEADS[:4], "Tasca"], ["Market", "Survey", None, 40, "Planned"], [None, None, None, None, "Actual"]]
-    assert list(check(Page(rows, merged=merged)).warnings) == warnings
+    assert [question.title for question in check(Page(rows, merged=merged)).missing] == titles
 
 
 def test_figure_of_two_activities_is_refused(check):
@@ -115,7 +122,7 @@ def test_next_years_step_is_ignored(check):
 def test_next_plan_is_no_step(check):
     page = sheet(40, None, [])
     page.rows[2][0] = "Brand"
-    assert list(check(page).warnings) == []
+    assert figures(check(page)) == [40, 50]
 
 
 def test_skipped_figure_below_a_subheading(check):

@@ -78,7 +78,10 @@ def enter_year(staff, supervisor, year, content, matching=None):
     staff.admin("earlier_decision", subject=year).form("scan").submit(paper).accepted()
     page = upload(staff.admin("actionplans_progress_import", year), content)
     (column,) = page.tree.xpath("//option[contains(., 'Progress:')]")
-    press(press(page, "Continue", {column.getparent().name: column.get("value")}), "Import")
+    page = press(page, "Continue", {column.getparent().name: column.get("value")})
+    # Two activities have one title and no dates, so each row is asked about.
+    first, second = page.tree.xpath("//select[@name='meaning-0']/option[contains(., 'help desk')]/@value")
+    press(press(page, "Continue", {"meaning-0": first, "meaning-1": second}), "Import")
     (review,) = (link for link in supervisor.admin("actionplans_verify_desk").links if "/verify/imports/" in link)
     press(supervisor.open(review), "Verify selected as reported")
     press(staff.admin("actionplans_year_close", year), "Close the year")
@@ -88,7 +91,7 @@ def test_past_years_reach_the_public(submitted):
     people = set_up()
     not_needed = {f"column-0-{place}": "" for place in range(len(HEADS))}
     enter_year(*people, 1403, town_plan(), not_needed | {"column-0-1": "plan_title", "column-0-3": "activity"})
-    assert submitted.total() == 14
+    assert submitted.total() == 15
     assert Counter(ActionPlan.objects.values_list("state", flat=True)) == {"completed": 1, "closed": 2}
     assert Activity.objects.count() == 7
     assert ProgressEntry.objects.verified().count() == 6
@@ -96,6 +99,6 @@ def test_past_years_reach_the_public(submitted):
 
     submitted.clear()
     enter_year(*people, 1401, town_plan())
-    assert submitted.total() == 8
+    assert submitted.total() == 9
     for year in (1401, 1403):
         assert "75.0%" in Person().open(f"/en/progress/{year}/").text

@@ -52,7 +52,7 @@ TABLES = {
          "تأمین‌کننده": "text"},
         [(*row, budget, TVTO) for row, budget in zip(ACTIVITIES, BUDGETS, strict=True)],
         ACTIVITIES,
-        BUDGETS,
+        (sum(BUDGETS[:2]), BUDGETS[2]),  # a plan has one line for each funder
     ),
     "firms": Known(
         {"نام شرکت": "text", "شناسه ملی": "code", "شهر": "text", "تلفن": "code", "تعداد کارکنان": "reading"},

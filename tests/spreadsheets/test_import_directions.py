@@ -3,13 +3,13 @@
 import pytest
 
 from actionplans.models import Indicator
+from tests.spreadsheets.answering import settle
 from tests.spreadsheets.importers import TRAINED, Wizard
 from tests.spreadsheets.importing_fixtures import desk
 
 __all__ = ["desk"]  # a fixture
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 HEADS = ["Plan", "Activity", "Indicator", "Unit", "Starting value", "Target of the indicator", "Direction", "Level"]
-ASSUMED = "No direction is given, so “higher is better” is assumed."
 
 
 def upload(desk, start, target, direction=None, level=None):
@@ -25,21 +25,22 @@ def test_file_gives_the_direction(desk, word):
     wizard = upload(desk, 0, 5, word)
 
     assert "from 0 to 5 cases; lower is better" in wizard.previewed
-    assert ASSUMED not in wizard.text()
     wizard.write()
     assert stored() == (0, 5, "down", "output")
 
 
-def test_rising_target_is_assumed_with_a_warning(desk):
-    wizard = upload(desk, None, 5)
+def test_directions_share_a_page(desk):
+    titles = ("Maximum complaints", "Sales", "Visits")
+    wizard = Wizard(desk, "plans", [HEADS, *(["Quality", f"Raise {one}", one, "cases", 0, 5] for one in titles)])
 
-    assert ASSUMED in wizard.text()
-    wizard.write()
-    assert stored() == (0, 5, "up", "output")
+    assert wizard.selected == ["", "", "", ""]
+    wizard.choose("up", "down").write()
+    directions = Indicator.objects.filter(title__in=titles).order_by("title").values_list("direction", flat=True)
+    assert list(directions) == ["down", "up", "up"]
 
 
-@pytest.mark.parametrize(("start", "target"), [(12, 5), (5, 5), (0, 0)])
-def test_other_targets_are_asked_about(desk, start, target):
+@pytest.mark.parametrize(("start", "target"), [(0, 5), (12, 5), (5, 5), (0, 0)])
+def test_missing_direction_is_asked_about(desk, start, target):
     wizard = upload(desk, start, target).choose()
 
     assert "Which way is better?" in wizard.text()
@@ -77,13 +78,12 @@ def test_second_import_changes_only_what_it_states(desk, first, second, expected
 
     wizard = upload(desk, *second).choose("replace")
 
-    assert ASSUMED not in wizard.text()
     wizard.write()
     assert stored() == expected
 
 
-def test_new_figures_question_an_assumption(desk):
-    upload(desk, None, 5).write()
+def test_new_figures_question_a_stored_direction(desk):
+    upload(desk, None, 5, "up").write()
 
     upload(desk, 12, 5).choose("down", "replace").write()
 
@@ -98,12 +98,14 @@ def test_answer_is_not_reused_for_another_file(desk):
     assert "Which way is better?" in wizard.text()
 
 
-def test_new_unit_warns_of_the_old_start(desk):
+@pytest.mark.parametrize(("answer", "start"), [("keep", 500), ("clear", 0)])
+def test_new_unit_questions_the_old_start(desk, answer, start):
     upload(desk, 500, 900, "up").write()
 
     wizard = Wizard(desk, "plans", [HEADS, ["Quality", "Audit", "Defects", "percent", None, 1, "down"]])
 
-    assert "the starting value stays 500, which was in “cases”" in wizard.choose("replace").text()
+    settle(wizard, existing="replace", start_value=answer).write()
+    assert stored()[0] == start
 
 
 def test_preview_of_readings_asks_for_totals(desk):

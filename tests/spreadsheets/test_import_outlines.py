@@ -66,7 +66,7 @@ def test_steps_inherit_from_their_summary(desk):
     ]
     stored = Wizard(desk, "plans", rows).choose("plan").accept()
     assert [(row[2], row[4]) for row in stored] == [(30, "1404/03/31"), (10, "1404/06/31"), (60, "1404/09/30")]
-    assert pledges() == [30_000_000, 60_000_000]
+    assert pledges() == [90_000_000]
 
 
 def test_single_root_is_asked_about(desk, case):

@@ -3,6 +3,7 @@
 import pytest
 
 from actionplans.models import Activity, Indicator
+from tests.spreadsheets.answering import settle
 from tests.spreadsheets.importers import Wizard, drafts
 from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.workbooks import Page
@@ -26,7 +27,7 @@ def periods(wizard):
 def test_merged_activity_spans_its_steps(desk, columns):
     steps = ["1404/03/01", "1404/04/31"], ["1404/05/01", "1404/09/30"], ["1404/02/01", "1404/02/31"]
     wizard = merged(desk, *steps, columns=columns)
-    assert len(wizard.items("warnings")) == 1
+    assert len(wizard.page.context["checked"].row_notes) == 1
     assert wizard.items("skipped") == []
     assert periods(wizard) == [("1404/02/01", "1404/09/30")]
 
@@ -43,7 +44,7 @@ def test_first_step_may_be_last_year(desk):
 
 def test_step_weight_is_not_the_plans(desk):
     wizard = merged(desk, [100], [20], [30], heads=["Plan", "Activity", "Weight"])
-    assert len(wizard.items("warnings")) == 1
+    assert len(wizard.page.context["checked"].row_notes) == 1
     wizard.accept()
     assert drafts() == [("Training", 100)]
 
@@ -90,5 +91,5 @@ def test_sentence_as_target_says_when_done(desk):
 
 def test_sentence_with_a_unit_is_a_target(desk):
     rows = [["Plan", "Activity", "KPI", "هدف کمی", "Unit"], ["Training", "Course", "Held", SENTENCE, "دوره"]]
-    Wizard(desk, "plans", rows).accept()
+    settle(Wizard(desk, "plans", rows), direction="up", unit="same").accept()
     assert Indicator.objects.get(title="Held").target == 3

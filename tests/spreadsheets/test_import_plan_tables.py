@@ -3,6 +3,7 @@
 import pytest
 
 from actionplans.models import ActionPlan, Activity, Indicator
+from tests.spreadsheets.answering import settle
 from tests.spreadsheets.importers import TVTO, Wizard, drafts
 from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.workbooks import Page
@@ -30,10 +31,11 @@ def column(name):
 
 def test_equal_periods_are_asked_once(desk):
     wizard = upload_periods(desk, "ماهانه", "پس از تأمین اعتبار", "ماهانه")
-    _monthly, later = wizard.questions
-    wizard.press("answer", {later.replace("value-", "other-"): "از مهر"})
+    monthly, later = wizard.questions
+    assert wizard.selected == ["", ""]
+    wizard.press("answer", {monthly: "year", later.replace("value-", "other-"): "از مهر"})
 
-    assert "Rows 2, 4: “ماهانه” is read as: the whole year." in wizard.items("warnings")
+    assert "Rows 2, 4: “ماهانه” is read as: the whole year." in wizard.items("notes")
     assert periods(wizard) == [WHOLE_YEAR, "07/01-12/29", WHOLE_YEAR]
 
 
@@ -51,10 +53,11 @@ def test_date_order_is_asked_once(desk):
     assert periods(wizard.choose("month")) == ["01/26-02/16", "04/09-04/09", "01/26-01/26"]
 
 
-def test_assumed_dates_give_warnings(desk):
+def test_open_ends_are_stated(desk):
     wizard = upload_periods(desk, "تا پایان آذر", "از مهر", "سال ۱۴۰۴", "تا ۱۴۰۶")
 
-    assert [text.partition(":")[0] for text in wizard.items("warnings")] == ["Row 4", "Rows 2, 5", "Row 3", "Row 5"]
+    places = [text.partition(":")[0] for text in wizard.items("notes") if text.startswith("Row")]
+    assert places == ["Row 4", "Rows 2, 5", "Row 3", "Row 5"]
     assert periods(wizard) == ["01/01-09/30", "07/01-12/29", WHOLE_YEAR, WHOLE_YEAR]
 
 
@@ -106,6 +109,7 @@ def test_other_percentages_are_not_weights(desk, case):
 def test_indicator_in_words_is_done_when(desk):
     rows = "Market||Happy firms|", "|Print|Published|", "||Sent out|", "|Train|Courses|at least 3", "|Sell|Deals|12"
     wizard = upload(desk, "Plan|Activity|KPI|هدف کمی", *rows).press("answer", {"value-indicator_unit": "deals"})
+    settle(wizard, direction="up")
 
     assert "Happy firms" in wizard.items("skipped")[0]
     wizard.accept()
@@ -125,7 +129,7 @@ def test_long_and_repeated_titles_are_whole(desk):
     plan, activity = "p" * 500, "a" * 500
     wizard = upload(desk, "Activity|Period", plan, activity, activity, merged=["A2:B2"])
 
-    assert wizard.items("warnings")[0].startswith("Rows 3, 4: The same title")
+    assert "Row 4: The same title" in wizard.text()
     assert [row[:2] for row in wizard.accept()] == [(plan, activity)] * 2
     assert ActionPlan.objects.get(title=plan).pillar == ""
 
@@ -146,11 +150,10 @@ def test_activities_alone_ask_for_plan(desk):
     assert column("plan__title") == ["Market", "Market"]
 
 
-def test_unmarked_months_are_explained(desk):
-    def warnings(*rows):
-        return " ".join(Wizard(desk, "plans", list(rows)).items("warnings"))
+def test_unmarked_months_are_asked_about(desk):
+    rows = [["Plan", "Activity", "مهر", "آبان"], ["Market", "Fair"], ["Market", "Stand", "*"]]
+    (problem,) = settle(Wizard(desk, "plans", rows), unmarked="coloured").problems
 
-    heads = ["Plan", "Activity", "مهر", "آبان"]
-    assert "Row 2: No month is marked. Cell colours are not read" in warnings(heads, ["Market", "Fair"])
-    assert warnings(heads, ["Market", "Fair", "*"]) == ""
-    assert warnings(heads[:2], ["Market", "Fair"]) == ""
+    assert problem[0] == 2
+    assert "Cell colours are not read" in problem[2]
+    assert periods(settle(Wizard(desk, "plans", rows), unmarked="undated")) == [WHOLE_YEAR, "07/01-07/30"]

@@ -8,6 +8,7 @@ from django.utils import translation
 
 from actionplans.importing.drafting import plans_importer
 from spreadsheets.importing.inspection import INCLUDE
+from tests.spreadsheets.answering import settle
 from tests.spreadsheets.importers import jalali
 from tests.spreadsheets.steps import Steps
 from tests.spreadsheets.workbooks import as_xlsx
@@ -33,7 +34,6 @@ def is_stored(plan, name, value):
         "start": [jalali(one.start) for one in activities],
         "finish": [jalali(one.finish) for one in activities],
         "period": [f"{jalali(one.start)} تا {jalali(one.finish)}" for one in activities],
-        "amount": [one.pledged for one in plan.fundings.all()],
         "indicator": " ".join([done_when, *(one.title for one in plan.indicators.all())]),
         "target": done_when if isinstance(value, str) else [one.target for one in plan.indicators.all()],
         "done_when": done_when,
@@ -49,9 +49,9 @@ def is_spanned(plan, value):
 
 def lost_cells(file, heads, checked, year):
     plans = {plan.title: plan for plan in year.plans.prefetch_related("activities", "indicators", "fundings")}
-    merged = named_rows(checked.warnings, "merged over several rows")
+    merged = named_rows(checked.row_notes, "merged over several rows")
     for number, (title, cells) in file.rows.items():
-        for name in cells.keys() - {"funder", "unit"}:
+        for name in cells.keys() - {"amount", "funder", "unit"}:
             phrase = "dates" if name in DATES else heads[file.columns.index(name)]
             if number in named_rows(checked.skipped, phrase, str(cells[name])):
                 continue
@@ -60,6 +60,10 @@ def lost_cells(file, heads, checked, year):
                 continue
             if not is_stored(plans[title], name, cells[name]):
                 yield number, name
+
+
+def budgets(year):
+    return dict(year.plans.values_list("title").annotate(total=Sum("fundings__pledged", default=0)))
 
 
 def seed_ranges(*, in_ci, in_release):
@@ -80,8 +84,9 @@ def test_no_cell_is_lost_silently(staff, case, seeds):
             file = RandomPlans(random.Random(seed), funder.name)  # noqa: S311  (the same files at every run)
             page = file.page()
             steps = Steps(staff, plans_importer(year, staff), as_xlsx(page), "plans.xlsx")
-            steps.write()
+            settle(steps, direction="up", repeat="further").write()
             assert list(lost_cells(file, page.rows[0], steps.checked, year)) == []
+            assert budgets(year) == file.budgets()
 
 
 @pytest.mark.parametrize("seeds", seed_ranges(in_ci=20, in_release=120))
@@ -95,8 +100,5 @@ def test_restated_budget_keeps_the_total(staff, case, seeds):
         for pages in ([page], [restated], [page, restated], [restated, page]):
             with case(seed=seed, sheets=[one.name for one in pages]):
                 steps = Steps(staff, plans_importer(year, staff), as_xlsx(*pages), "plans.xlsx")
-                if steps.questions:  # about the second sheet
-                    steps.choose(INCLUDE)
-                steps.write()
-                totals = year.plans.values_list("title").annotate(total=Sum("fundings__pledged", default=0))
-                assert dict(totals) == file.budgets()
+                settle(steps, sheet=INCLUDE, direction="up", repeat="further").write()
+                assert budgets(year) == file.budgets()

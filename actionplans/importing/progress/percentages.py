@@ -6,16 +6,16 @@ from functools import cached_property
 from django.db.models import Max
 from django.utils.translation import gettext as _
 
+from actionplans.importing.fractions import FRACTIONS, PERCENTAGES, ask_for_scale
+from actionplans.importing.progress.columns import is_own_sheet
 from actionplans.models import ProgressEntry
 from persian.numbers import number, with_percent_sign
 from spreadsheets.importing.rows import LETTER, Line
-from spreadsheets.importing.spec import Missing
 from spreadsheets.reading.columns import head_key, question_key
 
 COLUMN = "progress"
 LONGEST_WORD = 100
-FRACTIONS = "fractions"
-PERCENTAGES = "percentages"
+FACTORS = {FRACTIONS: 100, PERCENTAGES: 1}
 
 
 def percent_text(value: Decimal | int) -> str:
@@ -73,14 +73,15 @@ class Percentages:
     def scale(self, line: Line, value: Decimal) -> Decimal | None:
         """In a sheet with no number above 1, the person says whether 1 means complete."""
         if self.largest[line.sheet.name] > 1:
-            if value < 1:
-                line.warn(_("This number is read as less than one percent."))
-            return value
-        key = question_key("scale", line.sheet.name)
-        factor = {FRACTIONS: 100, PERCENTAGES: 1}.get(line.answers.values.get(key, ""))
-        if factor is None:
-            title = _("No number under “%(head)s” is greater than 1. What does 1 mean?") % {"head": line.head(COLUMN)}
-            choices = ((FRACTIONS, percent_text(100)), (PERCENTAGES, percent_text(1)))
-            line.checked.ask(Missing(key, title, choices, line.sheet.name))
-            return None
-        return value * factor
+            return confirm_small_figure(line, value) if value < 1 and not is_own_sheet(line) else value
+        title = _("No number under “%(head)s” is greater than 1. What does 1 mean?") % {"head": line.head(COLUMN)}
+        answer = ask_for_scale(line, question_key("scale", line.sheet.name), title, line.sheet.name)
+        return value * FACTORS[answer] if answer else None
+
+
+def confirm_small_figure(line: Line, value: Decimal) -> Decimal | None:
+    """Among percentages, 0.5 may be a cell that lost its percent format."""
+    title = _("The progress is %(figure)s, among numbers above 1. What does it mean?") % {"figure": number(value)}
+    choices = {FRACTIONS: _("a fraction: 0.5 is 50 percent"), PERCENTAGES: _("less than one percent")}
+    answer = line.decide("small_progress", title, choices, for_all=_("For all progress below 1"))
+    return value * FACTORS[answer] if answer else None

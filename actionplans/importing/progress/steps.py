@@ -1,5 +1,6 @@
 """An activity that takes several rows of a file has one figure of progress."""
 
+from collections import defaultdict
 from dataclasses import replace
 from decimal import Decimal
 
@@ -10,13 +11,19 @@ from actionplans.importing.progress.percentages import COLUMN, word_key
 from actionplans.importing.rows import PlanRow
 from persian.digits import localised
 from persian.numbers import DASH
+from spreadsheets.importing.findings import place_of
 from spreadsheets.importing.rows import Line
 from spreadsheets.reading.cells import is_merged, unmerged
 from spreadsheets.reading.sheets import Sheet
 
+Steps = dict[Line, list[int]]  # by the row with an activity's figure, the numbers of rows that cast doubt on it
+WHOLE = "whole"
+PARTIAL = "partial"
 
-def fold_steps(sheets: list[Sheet], rows: list[PlanRow]) -> list[PlanRow]:
-    """Return one row for each merged activity, and warn of unmerged rows that may be steps."""
+
+def fold_steps(sheets: list[Sheet], rows: list[PlanRow]) -> tuple[list[PlanRow], Steps]:
+    """Return one row for each merged activity, and the other rows that may be its steps."""
+    steps: Steps = defaultdict(list)
     in_year = {row.line for row in rows}
     continued = {line for row in rows for line in row.line.continuations}
     folded = []
@@ -25,14 +32,27 @@ def fold_steps(sheets: list[Sheet], rows: list[PlanRow]) -> list[PlanRow]:
         line = row.line
         line.refuse_merged(COLUMN)
         if line.has("activity"):
-            above = replace(row, line=_fold([line, *(one for one in line.continuations if one in in_year)]))
+            merged = [line, *(one for one in line.continuations if one in in_year)]
+            above = replace(row, line=_fold(merged))
+            steps[above.line] += [one.row for one in merged if not one.has(COLUMN) and COLUMN not in one.merged]
             _warn_of_skipped_figures(above)
         elif above and above.line.sheet is line.sheet and above.plan == row.plan:
-            _warn_of_step(line.row, above.line)
+            steps[above.line].append(line.row)
         folded.append(above if above and line.has("activity") else row)
     for sheet in sheets:
-        _warn_of_unread_rows(sheet, folded)
-    return folded
+        _add_unread_rows(sheet, folded, steps)
+    return folded, steps
+
+
+def is_whole_activity(line: Line, steps: list[int]) -> bool:
+    """Ask whether the figure is the activity's, and not that of one step or the planned one."""
+    title = _("Is %(figure)s the actual progress of the whole of “%(activity)s”?") % _describe(line, line)
+    choices = {WHOLE: _("yes, import it"), PARTIAL: _("no, it is planned or for one step: skip it")}
+    hint = _("These rows may belong to the same activity: %(place)s") % {"place": place_of("", steps)}
+    answer = line.decide("steps", title, choices, hint, for_all=_("For all activities with several rows"))
+    if answer == PARTIAL:
+        line.skip(_("You chose to skip it."))
+    return answer == WHOLE
 
 
 def _fold(lines: list[Line]) -> Line:
@@ -52,8 +72,6 @@ def _fold(lines: list[Line]) -> Line:
     source = stated[0]
     source.cells = lines[0].cells | {COLUMN: source.cells[COLUMN]}
     source.cells |= {name: "\n".join(dict.fromkeys(filter(None, parts))) for name, parts in texts.items()}
-    for line in (line for line in lines if not line.has(COLUMN) and COLUMN not in line.merged):
-        _warn_of_step(line.row, source)
     return source
 
 
@@ -66,13 +84,7 @@ def _describe(line: Line, activity: Line) -> dict[str, str]:
     return {"activity": activity.text("activity")[:120], "figure": localised(line.text(COLUMN)[:40]) or DASH}
 
 
-def _warn_of_step(number: int, activity: Line) -> None:
-    if activity.has(COLUMN):
-        text = _("This may be part of “%(activity)s”. Check that %(figure)s is the whole activity’s actual progress.")
-        activity.checked.warnings.add(text % _describe(activity, activity), activity.sheet.name, number)
-
-
-def _warn_of_unread_rows(sheet: Sheet, rows: list[PlanRow]) -> None:
+def _add_unread_rows(sheet: Sheet, rows: list[PlanRow], steps: Steps) -> None:
     """A row that says only “actual”, in an ignored column, suggests that the figure above it is the planned one."""
     activities = {row.line.row: row.line for row in rows if row.line.sheet is sheet and row.line.has("activity")}
     above = None
@@ -80,7 +92,7 @@ def _warn_of_unread_rows(sheet: Sheet, rows: list[PlanRow]) -> None:
         if sheet.table.is_read(cells):
             above = activities.get(number)
         elif above and not is_merged(sheet.table.values(cells).get(COLUMN)):
-            _warn_of_step(number, above)
+            steps[above].append(number)
 
 
 def _warn_of_skipped_figures(row: PlanRow) -> None:
