@@ -77,9 +77,28 @@ def cell_formats(archive: zipfile.ZipFile) -> dict[str, NumberFormat]:
     return {str(index): found for index, number in enumerate(styles) if (found := parsed.get(number))}
 
 
+def crossed_out_styles(archive: zipfile.ZipFile) -> set[str]:
+    """XLSX: the indexes of the cell styles whose font has a line through it."""
+    fonts: list[bool] = []
+    styles: list[str] = []
+    section = ""
+    with suppress(KeyError):  # a workbook may have no styles
+        for name, attributes in elements(archive, "xl/styles.xml"):
+            if name in ("fonts", "cellStyleXfs", "cellXfs", "dxfs"):
+                section = name
+            elif name == "font" and section == "fonts":
+                fonts.append(False)
+            elif name == "strike" and section == "fonts" and fonts:
+                fonts[-1] = attributes.get("val", "1") in TRUE
+            elif name == "xf" and section == "cellXfs":
+                styles.append(attributes.get("fontId", "0"))
+    crossed_out = {str(index) for index, has_line in enumerate(fonts) if has_line}
+    return {str(index) for index, font in enumerate(styles) if font in crossed_out}
+
+
 def xlsx_appearance(archive: zipfile.ZipFile, part: str) -> Appearance:
-    sheet = XlsxSheet(cell_formats(archive))
-    if sheet.styles or is_notable(archive, part):
+    sheet = XlsxSheet(cell_formats(archive), crossed_out_styles(archive))
+    if sheet.styles or sheet.crossed_out_styles or is_notable(archive, part):
         parse(archive, part, sheet.start, sheet.end, sheet.text)
     return sheet.appearance
 
@@ -96,8 +115,9 @@ def is_notable(archive: zipfile.ZipFile, part: str) -> bool:
 
 
 class XlsxSheet:
-    def __init__(self, styles: dict[str, NumberFormat]) -> None:
+    def __init__(self, styles: dict[str, NumberFormat], crossed_out_styles: set[str]) -> None:
         self.styles = styles
+        self.crossed_out_styles = crossed_out_styles
         self.appearance = Appearance()
         self.row = self.column = -1
         self.cell: Attributes = {}
@@ -136,6 +156,9 @@ class XlsxSheet:
             return
         position = (self.row, self.column)
         kind = self.cell.get("t", "n")
+        has_value = bool(self.value) or kind == "inlineStr"
+        if has_value and self.cell.get("s", "0") in self.crossed_out_styles:
+            self.appearance.crossed_out.add(position)
         if kind == "e":
             self.appearance.faults[position] = Fault(ERROR, self.value[:20])
         elif kind == "n" and not self.value and self.has_formula:
@@ -170,6 +193,8 @@ class OdsBook:
         self.cell: Attributes = {}
         self.shown = ""
         self.in_comment = False
+        self.style = ""
+        self.crossed_out_styles: set[str] = set()
 
     def start(self, name: str, attributes: Attributes) -> None:
         is_hidden = attributes.get("table:visibility", "visible") != "visible"
@@ -193,6 +218,10 @@ class OdsBook:
         elif name == "table":
             self.sheet = self.sheets[attributes.get("table:name", "")] = Appearance()
             self.row = self.defined_columns = 0
+        elif name == "style":
+            self.style = attributes.get("style:name", "")
+        elif name == "text-properties" and attributes.get("style:text-line-through-style", "none") != "none":
+            self.crossed_out_styles.add(self.style)
 
     def text(self, text: str) -> None:
         if not self.in_comment and len(self.shown) < 200:
@@ -214,6 +243,8 @@ class OdsBook:
         height, width = (int(self.cell.get(f"table:number-{way}-spanned", 1)) for way in ("rows", "columns"))
         if height > 1 or width > 1:
             self.sheet.merged.append(((self.row, first), (self.row + height - 1, first + width - 1)))
+        if self.shown and self.cell.get("table:style-name") in self.crossed_out_styles:
+            self.sheet.crossed_out.update((row, first) for row in self.rows)
         if self.cell.get("calcext:value-type") == "error":
             self.sheet.faults[self.row, first] = Fault(ERROR, self.shown.strip()[:20])
         elif found := self.shown_format():

@@ -17,7 +17,8 @@ def packed_source(source: Source) -> list[Any]:
             list(grid.hidden_rows),
             list(grid.hidden_columns),
             grid.is_text,
-            *grid.levels.items(),
+            list(grid.levels.items()),
+            list(grid.crossed_out),
         ]
         for grid in map(source.grid, source.names)
     ]
@@ -26,11 +27,20 @@ def packed_source(source: Source) -> list[Any]:
 
 def unpacked_source(parts: list[Any]) -> Source:
     names, packed_grids, unread = parts
-    grids = [
-        Grid([list(map(unpacked, row)) for row in rows], set(hidden_rows), set(hidden_columns), is_text, dict(levels))
-        for rows, hidden_rows, hidden_columns, is_text, *levels in packed_grids
-    ]
+    grids = [unpacked_grid(*grid) for grid in packed_grids]
     return Source(names, dict(zip(names, grids, strict=True)), unread)
+
+
+def unpacked_grid(
+    rows: list[Any],
+    hidden_rows: list[int],
+    hidden_columns: list[int],
+    is_text: bool,
+    levels: list[Any],
+    crossed_out: list[Any],
+) -> Grid:
+    cells = [list(map(unpacked, row)) for row in rows]
+    return Grid(cells, set(hidden_rows), set(hidden_columns), is_text, dict(levels), set(map(tuple, crossed_out)))
 
 
 def packed(cell: Any) -> Any:

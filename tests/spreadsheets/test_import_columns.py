@@ -1,4 +1,4 @@
-"""Hidden columns, rival columns and remembered matches."""
+"""Hidden columns, crossed-out rows, rival columns and remembered matches."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from actionplans.models import Activity
 from members.models import Firm
 from tests.spreadsheets.importers import Wizard
 from tests.spreadsheets.importing_fixtures import desk
-from tests.spreadsheets.workbooks import Page
+from tests.spreadsheets.workbooks import WRITERS, Page
 
 __all__ = ["desk"]  # a fixture
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -37,6 +37,21 @@ def test_remembered_column_is_left_out_once_hidden(desk):
     Wizard(desk, "firms", Page(FIRMS, hidden_columns="B")).write()
 
     assert cities() == [""]
+
+
+@pytest.mark.parametrize("ending", WRITERS)
+def test_crossed_out_rows_are_asked_about(desk, ending):
+    page = Page([["Plan", "Activity"], ["Fair", "Stand"], ["Fair", "Guide"], ["Fair", "Trip"]], crossed_out=[2, 4])
+    wizard = Wizard(desk, "plans", WRITERS[ending](page), f"a.{ending}").choose("", "omit", "include")
+
+    assert wizard.items("skipped") == ["Row 2: Crossed out in the file."]
+    assert [activity for _plan, activity, *_rest in wizard.accept()] == ["Guide", "Trip"]
+
+
+def test_crossed_out_member_is_left_out(desk):
+    wizard = Wizard(desk, "firms", Page([["Company"], ["Looms"], ["Dyes"]], crossed_out=[2])).choose("omit")
+
+    assert [name for name, *_rest in wizard.accept()] == ["Dyes"]
 
 
 def test_match_holds_for_the_same_headings(desk):

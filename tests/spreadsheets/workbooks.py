@@ -7,11 +7,17 @@ from dataclasses import dataclass, field
 from xml.sax.saxutils import escape, quoteattr
 
 from openpyxl import Workbook
+from openpyxl.styles import Font
 from openpyxl.utils import range_boundaries
 
 from tests.filing.office_files import archive, old_office
 from tests.spreadsheets.sheets import ODS_HEAD, ODS_TYPE
 
+ODS_STYLES = (
+    '<office:automatic-styles xmlns:style="urn:oasis:names:tc:opendocument:xmlns:style:1.0">'
+    '<style:style style:name="ce1"><style:text-properties style:text-line-through-style="solid"/></style:style>'
+    "</office:automatic-styles>"
+)
 SPAN = ' table:number-rows-spanned="{}" table:number-columns-spanned="{}"'
 
 
@@ -30,7 +36,7 @@ def percent(number):
 
 @dataclass
 class Page:
-    """A sheet. ``merged``: ranges such as ``A1:C1``; ``hidden``, ``grouped``: row numbers.
+    """A sheet. ``merged``: ranges such as ``A1:C1``; ``hidden``, ``grouped``, ``crossed_out``: row numbers.
 
     ``hidden_columns``: their letters, for XLSX only.
     """
@@ -42,6 +48,7 @@ class Page:
     is_visible: bool = True
     grouped: list = field(default_factory=list)
     hidden_columns: str = ""
+    crossed_out: list = field(default_factory=list)
 
 
 def as_xlsx(*pages):
@@ -55,6 +62,8 @@ def as_xlsx(*pages):
                 cell = sheet.cell(number, column, value.value if isinstance(value, Formatted) else value)
                 if isinstance(value, Formatted):
                     cell.number_format = value.code
+                if number in page.crossed_out:
+                    cell.font = Font(strike=True)
             sheet.row_dimensions[number].hidden = number in page.hidden
             sheet.row_dimensions[number].outlineLevel = int(number in page.grouped)
         for letter in page.hidden_columns:
@@ -72,7 +81,8 @@ def as_ods(*pages):
         '<manifest:manifest xmlns:manifest="urn:oasis:names:tc:opendocument:xmlns:manifest:1.0">'
         f'<manifest:file-entry manifest:full-path="/" manifest:media-type="{ODS_TYPE}"/></manifest:manifest>'
     )
-    content = f"{ODS_HEAD}{tables}</office:spreadsheet></office:body></office:document-content>"
+    head = ODS_HEAD.replace("<office:body>", f"{ODS_STYLES}<office:body>")
+    content = f"{head}{tables}</office:spreadsheet></office:body></office:document-content>"
     return archive(("mimetype", ODS_TYPE), ("META-INF/manifest.xml", manifest), ("content.xml", content))
 
 
@@ -84,6 +94,8 @@ def ods_rows(page):
         ): SPAN.format(bottom - top + 1, right - left + 1)
         for left, top, right, bottom in map(range_boundaries, page.merged)
     }
+    for number in page.crossed_out:
+        spans[number, 1] = spans.get((number, 1), "") + ' table:style-name="ce1"'
     return "".join(
         "<table:table-row-group>" * (number in page.grouped)
         + ('<table:table-row table:visibility="filter">' if number in page.hidden else "<table:table-row>")
@@ -117,6 +129,9 @@ def as_xls(*pages):
     for index, code in enumerate(codes):
         start += record(0x041E, struct.pack("<H", 164 + index) + wide(code, "H"))
     start += b"".join(record(0x00E0, struct.pack("<2H16x", 0, 164 + index)) for index in range(len(codes)))
+    # The fifth font has the index 5, and the style after the formats' uses it.
+    start += b"".join(record(0x0031, struct.pack("<2H12x", 200, options)) for options in (0, 0, 0, 0, 0x08))
+    start += record(0x00E0, struct.pack("<2H16x", 5, 164))
     sheets = [xls_sheet(page, codes) for page in pages]
     offset = len(start) + sum(12 + 2 * len(page.name) for page in pages) + 4
     for page, sheet in zip(pages, sheets, strict=True):
@@ -130,17 +145,18 @@ def xls_sheet(page, codes):
     data += b"".join(record(0x0208, struct.pack("<H10xI", number - 1, 0x20)) for number in page.hidden)
     data += b"".join(record(0x0208, struct.pack("<H10xI", number - 1, 1)) for number in page.grouped)
     for number, row in enumerate(page.rows):
-        data += b"".join(xls_cell(number, column, value, codes) for column, value in enumerate(row))
+        text_style = len(codes) if number + 1 in page.crossed_out else 0
+        data += b"".join(xls_cell(number, column, value, codes, text_style) for column, value in enumerate(row))
     for left, top, right, bottom in map(range_boundaries, page.merged):
         data += record(0x00E5, struct.pack("<5H", 1, top - 1, bottom - 1, left - 1, right - 1))
     return data + record(0x000A, b"")
 
 
-def xls_cell(row, column, value, codes):
+def xls_cell(row, column, value, codes, text_style=0):
     if value in (None, ""):
         return b""
     if isinstance(value, str):
-        return record(0x0204, struct.pack("<3H", row, column, 0) + wide(value, "H"))
+        return record(0x0204, struct.pack("<3H", row, column, text_style) + wide(value, "H"))
     style = 0
     if isinstance(value, Formatted):
         style, value = codes.index(value.code), value.value
