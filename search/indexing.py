@@ -11,11 +11,10 @@ import json
 from django.db import transaction
 from django.db.models import Exists, OuterRef
 
-from persian.text import search_key
 from post.tasks.failed_jobs import do_each, do_together
 from search.models import Kind, SearchEntry
 from search.pages import refresh_pages
-from search.rows import code_of, keys_of, more_of, titles_of
+from search.rows import keys_of, more_of, titles_of
 from search.sources import MOVING, SOURCES
 
 BATCH = 500
@@ -59,7 +58,7 @@ def save_entries(changed):
         batch_size=BATCH,
         update_conflicts=True,
         unique_fields=["kind", "row"],
-        update_fields=["names", "code", "title_key", "title_en_key", "search_text", "day", "digest"],
+        update_fields=["names", "search_text", "day", "digest"],
     )
 
 
@@ -73,14 +72,10 @@ def digest_of(data, kind=None):
 
 def entry(kind, row, data, digest):
     names, everything = keys_of(kind, data)
-    title, title_en = map(search_key, titles_of(kind, data))
     return SearchEntry(
         kind=kind,
         row=row,
         names=names,
-        code=code_of(kind, data),
-        title_key=title,
-        title_en_key=title_en,
         search_text=everything,
         day=dt.date.fromisoformat(data["date"]) if data["date"] else None,
         digest=digest,

@@ -65,7 +65,7 @@ class SearchEntry(models.Model):
 
     It is never shown. Whether the row behind it is public, and its words, are read anew at every search. ``names`` are
     its titles, its number and other words for it, each between two bars; every word stands between spaces. ``code`` and
-    the keys of its titles say the same for programs that were written before there were ``names``.
+    the keys of its titles are unused; release 0.13.0 still writes them while an upgrade runs.
     """
 
     kind = models.CharField(max_length=11, choices=Kind.choices)

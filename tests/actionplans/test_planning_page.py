@@ -105,12 +105,6 @@ def test_38_plans_need_no_more_queries(desk, plans, django_assert_num_queries):
         desk.get(URL)
 
 
-def test_old_url_leads_here(desk, plans):
-    old = URL.replace("/year/", "/planning/")
-    assert desk.get(old).url == URL
-    assert "Typed title" in desk.post(old, {"new-title": "Typed title"}).text
-
-
 def test_new_activity_needs_only_a_title(desk):
     year = build_plans.planning_year()
     url = f"/en/admin/actionplans/actionplan/add/?year={year.pk}&planning"

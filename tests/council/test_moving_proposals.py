@@ -125,9 +125,6 @@ def test_a_proposal_of_a_cancelled_meeting_is_put_to_a_new_one_by_a_link(desk, f
     assert data_checks.open_findings("council.without_a_meeting") == []
 
 
-PAGES = ("change", "decide")
-
-
 def test_the_move_needs_one_open_meeting_or_one_valid_date(desk, first, facilitator):
     item = build.agenda_item(first, state="postponed")
     closed, draft = meeting_in(1, "cancelled"), meeting_in(2, "draft")

@@ -19,7 +19,6 @@ def rows(cast, firm):
     return {
         "handover:accept number": duty.number,
         "handover:give_back number": duty.number,
-        "admin:handover_assess pk": criterion.pk,
         "admin:handover_reopen pk": criterion.pk,
         "admin:handover_step pk": build_here.duty().pk,
         "admin:handover_step act": "begin",

@@ -29,9 +29,8 @@ def test_criterion_lists_scores_and_evidence(client, supervisor):
     proof = build_handover.evidence(score)
     client.force_login(supervisor)
 
-    page = client.get(url_of(criterion, "assess"), follow=True)
+    page = client.get(url_of(criterion))
 
-    assert page.redirect_chain == [(url_of(criterion), 302)]
     assert "2 of 4" in page.text
     assert "&lt;b&gt;Seen" in page.text
     assert proof.caption in texts(page, "//a")

@@ -161,10 +161,8 @@ def test_the_pages_cost_the_same_however_much_happened(editor, reported, meeting
     assert costs() == before
 
 
-def test_former_addresses_still_answer(editor, plan):
-    version = editor.get(f"{url(plan, 'actionplan_history')}{plan.history.earliest().pk}/")
+def test_replaced_form_returns_its_text(editor, plan):
     old_form = editor.post(url(plan), {"title": "Typed before the upgrade"})
 
-    assert version.url == url(plan, "actionplan_history")
     assert (old_form.status_code, "Typed before the upgrade" in old_form.text) == (409, True)
     assert editor.get(f"{LIST}x/change/").status_code == 404
