@@ -109,7 +109,7 @@ class RowQuestions:
             "similar",
             _("Is “%(name)s” the same firm as “%(other)s” in row %(row)s?") % names,
             {SAME: _("The same firm: leave this row out"), OTHER: _("A different firm: import it")},
-            for_all=_("For the other rows with similar names"),
+            for_all=_("For all rows with similar names"),
         )
         if answer == SAME:
             line.skip(_("“%(name)s” is the firm in row %(row)s, as you said.") % names)
@@ -121,7 +121,7 @@ def ask_kind(line: Line, name: str) -> str:
         "producer",
         _("“%(name)s” has no national ID or licence number. Is it a firm or an individual producer?") % {"name": name},
         {PRODUCER: _("An individual producer"), FIRM: _("A firm")},
-        for_all=_("For the other rows without a national ID or licence number"),
+        for_all=_("For all rows without a national ID or licence number"),
     )
 
 

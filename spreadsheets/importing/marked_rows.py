@@ -46,7 +46,7 @@ def find_cancelled_rows(sheet: Sheet, answers: Answers, checked: Checked) -> set
             "crossed",
             _("“%(text)s” is crossed out. Should the row be imported?") % {"text": texts[0]},
             {INCLUDE: _("Import it"), OMIT: _("Skip it")},
-            for_all=_("For the other rows that are crossed out"),
+            for_all=_("For all rows that are crossed out"),
         )
         if answer == OMIT:
             line.skip(_("Crossed out in the file."))

@@ -83,7 +83,7 @@ def ask_if_record(line: Line, name: str) -> str:
         "remark",
         _("“%(text)s” does not look like the other rows. Is it a name?") % {"text": text},
         {COUNTS: _("Yes, it is a name: import it"), SKIPPED: _("No, it is a remark or a count: leave it out")},
-        for_all=_("For the other rows that may be remarks"),
+        for_all=_("For all rows that may be remarks"),
     )
     if answer == SKIPPED:
         line.skip(_("“%(text)s” is not a name, as you said.") % {"text": text})

@@ -70,6 +70,19 @@ def test_questions_share_a_page(staff_client):
     ]
 
 
+def test_questions_are_grouped_by_subject(staff_client):
+    wizard = Wizard(staff_client, "seats", [["نام", "از"], ["سارا", DAY], ["جواد", DAY]])
+
+    assert labels(wizard) == [
+        "The role of all members",
+        "Row 2: What is the role of “سارا” in the council?",
+        "Row 3: What is the role of “جواد” in the council?",
+        "Do all members have a vote?",
+        "Row 2: Does “سارا” have a vote?",
+        "Row 3: Does “جواد” have a vote?",
+    ]
+
+
 @pytest.mark.parametrize(("answer", "count"), [("=رضا کیان", 2), ("another", 3)])
 @pytest.mark.parametrize("name", ["مهندس رضا کیان", "آقای کیان"])
 def test_similar_name_is_asked_about(staff_client, name, answer, count):

@@ -26,7 +26,7 @@ class Steps:
             return {}
         missing = [*shown["layout_questions"], *shown["row_questions"], *shown["value_questions"]]
         values = {VALUE + one.name: one.said for one in missing if one.choices and not one.is_column}
-        words = [UNANSWERED if one.proposed is None else one.proposed for one in self.checked.unknown.values()]
+        words = [UNANSWERED] * len(self.checked.unknown)
         return values | {f"meaning-{place}": word for place, word in enumerate(words)}
 
     @property
