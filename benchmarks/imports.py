@@ -27,6 +27,7 @@ from accounts.models import User
 from actionplans.importing.drafting import plans_importer
 from actionplans.importing.payments import payments_importer
 from actionplans.importing.readings import readings_importer
+from actionplans.models import Funding
 from benchmarks.aims import report_aim
 from benchmarks.bulk_data import resident
 from council.importing.seats import seats_importer
@@ -79,10 +80,11 @@ def main():
 def other_lists():
     """By name: the importer, its headings, and the row with a given number."""
     cluster.build_cluster()
+    Funding.objects.filter(pk=105).update(pledged=10**10, approved=10**10)
     by, day = User.objects.get(email=EMAIL), "1403/10/05"
     year, host = ProgramYear.objects.get(year=1404), [Institution.objects.get(key="towns")]
     return {
-        "payments": (payments_importer(by), ["برنامه", "مبلغ (ریال)", "تاریخ"], lambda n: [7, 100_000 + n, day]),
+        "payments": (payments_importer(by), ["برنامه", "مبلغ (ریال)", "تاریخ"], lambda n: [7, 1_000_000 + n, day]),
         "readings": (readings_importer(by), ["شاخص", "مقدار", "تاریخ"], reading_row),
         "plans": (plans_importer(year, by), ["برنامه", "فعالیت"], lambda n: [f"بازار {n // 5}", f"کار {n}"]),
         "seats": (seats_importer(), ["نام", "سمت", "از"], lambda n: [f"عضو {n}", "فعال خوشه", day]),

@@ -112,8 +112,11 @@ def test_upload_starts_at_the_pages_month(running_year, facilitator):
     assert parse_any_day(typed) == parse_day("1403/04/31")
 
 
-def test_one_of_the_months_sheets_is_chosen(send):
-    steps = send(Page([HEADS, ["Market", "Survey", 10]], "مرداد"), Page([HEADS, SURVEY], "شهریور"))
+@pytest.mark.parametrize(
+    ("activity", "names"), [("Survey", ("Old", "New")), ("Visit", ("مرداد", "شهریور"))], ids=["activity", "months"]
+)
+def test_one_of_the_months_sheets_is_chosen(send, activity, names):
+    steps = send(Page([HEADS, ["Market", activity, 10]], names[0]), Page([HEADS, SURVEY], names[1]))
     assert figures(settle(steps, progress_sheet="1")) == {1: 40}
 
 

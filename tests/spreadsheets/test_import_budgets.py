@@ -125,6 +125,11 @@ def test_equal_funders_need_no_question(send):
     assert millions() == [50, 50]
 
 
+def test_untitled_funders_row_needs_no_question(send):
+    send([FUNDERS, ["Fair", 50, "Bank"], [None, 70, "Park"]]).write()
+    assert millions() == [50, 70]
+
+
 def test_other_plans_amount_is_no_repeat(send):
     send([*MEASURED, ["Course", *SALES, 200, "Bank"]]).write()
     assert millions() == [200, 200]

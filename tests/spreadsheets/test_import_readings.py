@@ -60,9 +60,21 @@ def test_unknown_column_is_asked_about(send):
     assert not checked.is_good
 
 
+@pytest.mark.parametrize(("cell", "asked"), [("واحد آموزش", ["واحد"]), ("نفر", [])])
+def test_department_is_no_unit(send, cell, asked):
+    assert send([TRAINED, 30, cell], heads=[*HEADS, "واحد"]).checked.unmatched == asked
+
+
 def test_two_values_for_a_day_are_refused(send):
     send([TRAINED, 30]).write()
     assert [problem[1] for problem in send([TRAINED, 30], [TRAINED, 40]).checked.problems] == [3]
+
+
+def test_open_data_comes_back_unasked(desk, send):
+    for value in (30, 40):
+        send([TRAINED, value]).write()
+    wizard = Wizard(desk, "readings", desk.get("/open-data/readings.csv").getvalue(), "readings.csv")
+    assert "Rows 2, 3: This reading is already recorded." in wizard.items("skipped")
 
 
 def test_repeated_row_counts_once(send):

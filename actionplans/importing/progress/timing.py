@@ -35,17 +35,17 @@ MONTH = re.compile(
 )
 
 
-def choose_sheet(rows: list[PlanRow], checked: Checked, answers: Answers) -> list[PlanRow]:
-    """Sheets that give the same activities different progress are usually one for each month. Return one's rows."""
+def choose_sheet(rows: list[PlanRow], year: ProgramYear, checked: Checked, answers: Answers) -> list[PlanRow]:
+    """Return the rows of one sheet, if the file seems to have a sheet for each month."""
     names = list(dict.fromkeys(row.line.sheet.name for row in rows))
-    if len(names) < 2 or not has_rival_sheets(rows):
+    if len(names) < 2 or not (have_different_days(rows, year) or have_same_activities(rows)):
         return rows
     choices = {str(place): name for place, name in enumerate(names)}
     answer = answers.values.get(SHEET, "")
     if answer == ALL_SHEETS:
         return rows
     if answer not in choices:
-        title = _("Several sheets give progress for the same activities. Which one should be imported?")
+        title = _("The sheets seem to be for different dates. Which one should be imported?")
         hint = _("Each import is for one date. For another month, upload the file again.")
         checked.ask(Missing(SHEET, title, (*choices.items(), (ALL_SHEETS, _("All of them"))), hint))
         return []
@@ -54,7 +54,11 @@ def choose_sheet(rows: list[PlanRow], checked: Checked, answers: Answers) -> lis
     return [row for row in rows if row.line.sheet.name == choices[answer]]
 
 
-def has_rival_sheets(rows: list[PlanRow]) -> bool:
+def have_different_days(rows: list[PlanRow], year: ProgramYear) -> bool:
+    return len({max(days) for sheet in list_sheets(rows) if (days := find_named_days(sheet, year))}) > 1
+
+
+def have_same_activities(rows: list[PlanRow]) -> bool:
     sheets_by_activity: dict[tuple[object, str], set[str]] = defaultdict(set)
     for row in (row for row in rows if row.line.has(COLUMN)):
         sheets_by_activity[row.plan, head_key(row.line.text("activity"))].add(row.line.sheet.name)
