@@ -142,6 +142,11 @@ def test_activity_listed_again_is_asked_about(send, answer, count, total):
     assert millions() == [total]
 
 
+def test_negative_amount_joins_no_line(send):
+    problems = send([*ACTIVITIES, ["Fair", "Refund", -20, "Bank"]]).checked.problems
+    assert [problem[1] for problem in problems] == [4]
+
+
 def test_other_purpose_stays_a_line(send):
     send(itemised("Rent", "Tickets")).write()
     assert millions() == [120, 80]

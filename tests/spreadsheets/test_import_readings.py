@@ -74,7 +74,8 @@ def test_open_data_comes_back_unasked(desk, send):
     for value in (30, 40):
         send([TRAINED, value]).write()
     wizard = Wizard(desk, "readings", desk.get("/open-data/readings.csv").getvalue(), "readings.csv")
-    assert "Rows 2, 3: This reading is already recorded." in wizard.items("skipped")
+    assert wizard.page.context["is_good"]
+    assert wizard.page.context["is_empty"]
 
 
 def test_repeated_row_counts_once(send):
