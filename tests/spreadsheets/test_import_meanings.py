@@ -78,7 +78,8 @@ def test_time_left_counts_from_when_the_list_was_copied_and_other_trades_are_ski
 
     for typed in ("", "x", "1405/07/02", "1405/06/31 11:30"):
         wizard.press("answer", {"value-file_copied_at": typed})
-    assert wizard.accept() == [("1105001234000120", NOW + dt.timedelta(days=1, hours=3))]
+    assert wizard.selected == ["?"]
+    assert wizard.choose("").accept() == [("1105001234000120", NOW + dt.timedelta(days=1, hours=3))]
     empty = Wizard(desk, "purchases", [heads, rows[2][:3]])
     assert [reason for *_place, reason in empty.problems] == ["This cell is empty. Enter a value."]
 
