@@ -20,11 +20,12 @@ def import_url(course):
 
 
 class Upload(Wizard):
-    def __init__(self, client, course, *rows, heads=HEADS):
+    def __init__(self, client, course, *rows, heads=HEADS, content=None):
         self.client = client
         self.importer = "people"
         self.address = import_url(course)
-        self.post({"file": SimpleUploadedFile("people.csv", csv_bytes(rows, heads))})
+        name = "people.xlsx" if content else "people.csv"
+        self.post({"file": SimpleUploadedFile(name, content or csv_bytes(rows, heads))})
 
     @property
     def warnings(self):

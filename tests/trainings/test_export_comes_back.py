@@ -137,7 +137,7 @@ def test_one_bad_row_of_a_hundred_is_named_and_nobody_is_enrolled(course):
     assert Enrolment.objects.count() == before
 
 
-def test_a_state_drops_nobody_from_a_file_that_is_no_export(course):
+def test_a_state_is_asked_about_in_a_file_that_is_no_export(course):
     content = "نام و نام خانوادگی,وضعیت\nمینا,انصراف".encode()
 
-    assert [row[0] for row in check_file(content, "people.csv", course).rows] == ["مینا"]
+    assert "انصراف" in check_file(content, "people.csv", course).missing[0].title

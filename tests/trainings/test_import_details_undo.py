@@ -50,7 +50,7 @@ def test_undo_drops_the_unsent_message(staff_client, course):
 
 
 def test_undo_keeps_earlier_details(staff_client, course, firm):
-    Upload(staff_client, course, row(contact=MOBILE, firm=firm.name), row(SARA)).write()
+    Upload(staff_client, course, row(SARA), row(contact=MOBILE, firm=firm.name)).write()
     undo(staff_client, course)
     assert listed(course) == [(ALI, EMAIL, "", firm)]
 

@@ -33,7 +33,7 @@ def test_whole_name_gives_the_firm(staff_client, course, firm, name):
     assert listed(course) == [(ALI, "", "", firm)]
 
 
-@pytest.mark.parametrize("name", ["نگار", "دانشجو", "***"])
+@pytest.mark.parametrize("name", ["فرش نگار", "دانشجو", "***"])
 def test_unknown_name_gives_no_firm(staff_client, course, firm, name):
     build_firms.firm()  # its English name is empty, as is the key of “***”
     upload = Upload(staff_client, course, row(firm=name))
@@ -43,12 +43,24 @@ def test_unknown_name_gives_no_firm(staff_client, course, firm, name):
     assert listed(course) == [(ALI, "", "", None)]
 
 
-def test_shared_name_gives_no_firm(staff_client, course, firm):
-    build_firms.firm("شرکت کاشی نگار")
-    upload = Upload(staff_client, course, row(firm=firm.name))
-    assert "Several members" in upload.warnings
-    upload.write()
-    assert listed(course) == [(ALI, "", "", None)]
+@pytest.mark.parametrize("name", ["نگار", "کاشی نکار", "کاشی نگاری", "کارگاه کاشی نگار", "Negar Tlie"])
+@pytest.mark.parametrize("is_member", [True, False])
+def test_similar_name_is_asked_about(staff_client, course, firm, name, is_member):
+    upload = Upload(staff_client, course, row(firm=name))
+    assert upload.selected == ["?"]
+    upload.choose(firm.pk if is_member else "").write()
+    assert listed(course) == [(ALI, "", "", firm if is_member else None)]
+
+
+def test_shared_name_is_asked_about(staff_client, course, firm):
+    other = build_firms.firm("شرکت کاشی نگار")
+    Upload(staff_client, course, row(firm=firm.name)).choose(other.pk).write()
+    assert listed(course) == [(ALI, "", "", other)]
+
+
+def test_chosen_member_is_not_remembered(staff_client, course, firm):
+    Upload(staff_client, course, row(firm="نگار")).choose(firm.pk).write()
+    assert Upload(staff_client, course, row(SARA, firm="نگار")).questions
 
 
 def test_applicant_is_no_member(staff_client, course, firm):
@@ -89,27 +101,28 @@ def test_second_upload_adds_nobody(staff_client, firm, fee):
     course = build_trainings.course(fee=fee)
     rows = [row(firm=firm.name), row(firm=build_firms.firm().name), row(SARA, firm="Student")]
     first = Upload(staff_client, course, *rows)
-    (first.choose("no") if fee else first).write()
+    (first.choose("firm") if fee else first).write()
 
     Upload(staff_client, course, *rows).write()
 
     assert len(listed(course)) == 3
 
 
-def test_recorded_fee_needs_the_code(staff_client, firm):
+@pytest.mark.parametrize("payer", ["firm", "person"])
+def test_payer_of_a_recorded_fee_is_asked(staff_client, firm, payer):
     switch_on()
     course = build_trainings.course(fee=5_000_000)
-    upload = Upload(staff_client, course, row(firm=firm.name), row(SARA, code=firm.tracking_code))
-    assert "Row 2: A firm pays its people’s fees" in upload.warnings
-    upload.write()
-    assert listed(course) == [(ALI, "", "", None), (SARA, "", "", firm)]
+    rows = [row(firm=firm.name), row(SARA, code=firm.tracking_code)]
+    Upload(staff_client, course, *rows).choose(payer).write()
+    Upload(staff_client, course, *rows).write()
+    assert listed(course) == [(ALI, "", "", firm if payer == "firm" else None), (SARA, "", "", firm)]
 
 
 def test_dropped_firm_identifies_nobody(staff_client, firm):
     switch_on()
     known = entry(build_trainings.course(), firm=firm, added_by_firm=firm).learner
     course = build_trainings.course(fee=5_000_000)
-    Upload(staff_client, course, row(firm=firm.name)).choose(str(known.pk)).write()
+    Upload(staff_client, course, row(firm=firm.name)).choose("person").choose(str(known.pk)).write()
     assert course.enrolments.get().learner == known
 
 

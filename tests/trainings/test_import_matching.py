@@ -20,7 +20,7 @@ def contacts(page):
 def test_a_list_whose_names_are_unknown_is_matched_by_hand_and_remembered(desk):
     course, heads, rows = make.course(), ["کارآموز", "راه ارتباط"], [["سارا کریمی", "09161112233"]]
     page = sent(desk, course, rows, heads=heads)
-    assert [one.name for one in page.context["checked"].missing] == ["full_name"]
+    assert [one.name for one in page.context["checked"].missing] == ["columns"]
     assert "کارآموز" in page.content.decode()
 
     matched = answered(desk, course, page, **{"column-0-0": "full_name", "column-0-1": "contact"})
@@ -34,7 +34,7 @@ def test_columns_are_matched_anew_from_a_preview_and_remembered_by_everybody(des
     """The first word for a mobile number was that of a teacher."""
     course, heads = make.course(), ["نام و نام خانوادگی", "شماره تماس", "همراه شاگرد"]
     rows = [["سارا کریمی", "09161112244", "09161112233"]]
-    page = sent(desk, course, rows, heads=heads)
+    page = answered(desk, course, sent(desk, course, rows, heads=heads), **{"column-0-2": ""})
     assert contacts(page) == ["۰۹۱۶۱۱۱۲۲۴۴"]
 
     page = desk.post(path(course), {"list": page.context["list"], "act": "match"})

@@ -220,10 +220,10 @@ def test_staff_are_warned_of_account(desk, owner, course, name, is_warned):
 
 
 @pytest.mark.parametrize(("name", "is_warned"), [(EMPLOYEE, True), (OWNER, False)])
-def test_import_warns_of_account(desk, owner, course, name, is_warned):
+def test_import_leaves_out_anothers_address(desk, owner, course, name, is_warned):
     file = SimpleUploadedFile("people.csv", f"Full name,Email\n{name},{ADDRESS}\n".encode())
     page = submit_form(desk, reverse("admin:trainings_course_import", args=[course.pk]), {"file": file})
-    assert ("an account with a different name" in page.text) == is_warned
+    assert ("under another name, so they are left out" in page.text) == is_warned
 
 
 @pytest.fixture
