@@ -200,7 +200,10 @@ class Payers:
         """Ask at the payer's first row whether it is this member, so that one answer can confirm all such payers."""
         first = self.first_rows.setdefault((head_key(text), firm), line)
         asker = Line(first.sheet, first.row, {}, line.checked, line.answers)
-        title = _("Is “%(payer)s” the member “%(member)s”?") % {"payer": text[:200], "member": firm}
+        title = _("The row says “%(payer)s”. Is it from the member “%(member)s”?") % {
+            "payer": text[:200],
+            "member": firm,
+        }
         choices = {SUGGESTED: _("Yes"), ANOTHER: _("No, another member"), SKIP: _("No member: skip these rows")}
         answer = asker.decide("payer", title, choices, for_all=_("All suggested members that you leave unanswered"))
         if answer == SKIP:

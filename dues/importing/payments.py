@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy
 from accounts.models import User
 from dues.domain.settlement import itemise, purpose_of
 from dues.importing.allocation import Debts, year_of
-from dues.importing.columns import MEMBER, PAYMENTS, PURPOSE, REFERENCE
+from dues.importing.columns import MEMBER, PAYMENTS, PURPOSE, REFERENCE, find_doubts
 from dues.importing.payers import Payers
 from dues.importing.remembered import remember_payers, remembered_payers
 from dues.models import Payment
@@ -66,7 +66,10 @@ class UndoDuesPayments(Undo[User]):
 
 
 def payments_importer(by: User) -> Importer:
-    importer = importer_of("dues", PAYMENTS, partial(DuesPayments, by), UndoDuesPayments(), ("member", *CODED_COLUMNS))
+    references = ("member", *CODED_COLUMNS)
+    importer = importer_of(
+        "dues", PAYMENTS, partial(DuesPayments, by), UndoDuesPayments(), references, doubts=find_doubts
+    )
     return replace(importer, write=write_payments)
 
 

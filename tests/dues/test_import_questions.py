@@ -213,3 +213,22 @@ def test_refund_of_recorded_dues_is_left_out(upload):
 
     assert "Row 4: This refund is left out" in wizard.items("warnings")[0]
     assert not wizard.page.context["checked"].rows
+
+
+def test_column_of_years_is_asked_about(upload, case):
+    for head in ("جهت", "توضیحات", "مورد"):
+        with case(head=head):
+            wizard = upload(f"{LIST}مبلغ|{head}", ROW + "100|1404")
+            assert wizard.page.context["checked"].unmatched == [head]
+            assert written(wizard.press("answer", {"column-0-3": "year"})) == [(1404, 100)]
+
+
+def test_column_of_members_is_asked_about(upload, firm):
+    build_firms.firm("دزپرداز", active_since=firm.active_since)
+    wizard = upload("واریزکننده|تاریخ|مبلغ|به حساب واحد", ROW + "100|دزپرداز")
+    assert wizard.page.context["checked"].unmatched == ["به حساب واحد"]
+
+
+def test_column_of_sums_is_asked_about(upload):
+    wizard = upload(LIST + "مبلغ|سهم عضویت", ROW + "350000 ریال|300000 ریال")
+    assert wizard.page.context["checked"].unmatched == ["سهم عضویت"]

@@ -301,7 +301,7 @@ def test_legal_forms_match_contacts_are_proposed_and_similar_names_only_suggeste
     wizard = upload(LIST + "مبلغ", *(f"{name}|{DAY}|10" for name in names))
 
     assert selected(wizard) == ["", "?", "?"]
-    assert "Is “خانم سارا کریمی” the member “کارون”?" in wizard.text()
+    assert "says “خانم سارا کریمی”. Is it from the member “کارون”?" in wizard.text()
     assert ["کارون (suggested)" in options for options in wizard.questions.values()] == [False, True, True]
 
 
@@ -340,8 +340,8 @@ def test_refusals_name_their_cause(upload, treasurer):
     assert upload(LIST + "مبلغ", ROW).problems == [(3, "مبلغ", "Enter the amount of the payment.")]
     rows = [["نام", "تاریخ", "مبلغ (ریال)", "سال"], ["کارون", DAY, 5000, 1402]]
     assert Wizard(treasurer, "dues", rows).problems == [(2, "سال", "This member has no dues for 1402.")]
-    assert "Member: choose its column" in upload("مودی|تاریخ|واریز|برداشت", ROW + "5|").text()
-    assert "choose its column" in upload(LIST + "تعهد پرداخت", ROW + "100").text()
+    assert upload("مودی|تاریخ|واریز|برداشت", ROW + "5|").page.context["checked"].unmatched == ["مودی"]
+    assert upload(LIST + "تعهد پرداخت", ROW + "100").page.context["checked"].unmatched == ["تعهد پرداخت"]
     assert "at most 2000 rows" in upload("x\n" * 90_000).problems[0]
 
 

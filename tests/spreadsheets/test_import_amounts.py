@@ -268,10 +268,10 @@ def test_readings_are_read_as_they_are_shown_or_typed(desk, case):
                 assert wizard.accept() == [(SATISFIED, 85), (SHARE, Decimal("27.5")), (TRAINED, 231)]
 
 
-def test_a_reading_in_another_unit_is_converted_refused_or_flagged(desk):
+def test_a_reading_in_another_unit_is_converted_refused_or_asked_about(desk):
     wizard = Wizard(desk, "readings", [READINGS, ["فروش", "۰٫۳ میلیارد تومان", DAY], [SATISFIED, 0.85, DAY]])
 
-    assert [line[:6] for line in wizard.items("warnings")] == ["ردیف ۲", "ردیف ۳"]
+    wizard.choose("right")
     assert wizard.accept() == [("فروش", 3000), (SATISFIED, Decimal("0.85"))]
     assert [row for row, *_rest in Wizard(desk, "readings", [READINGS, [TRAINED, percent(77), DAY]]).problems] == [2]
 
@@ -292,7 +292,7 @@ PREVIEWS = {
     "payments": [IN_RIALS, paid(12_000_000)],
     "readings": [READINGS, [TRAINED, 231, DAY]],
     "plans": [["برنامه", "فعالیت"], ["الف", "ب"]],
-    "seats": [["نام", "سمت", "از"], ["سارا کریمی", "رئیس", DAY]],
+    "seats": [["نام", "نقش", "از", "حق رأی"], ["سارا کریمی", "رئیس", DAY, "بله"]],
     "people": [["نام", "موبایل"], ["سارا کریمی", "09161112233"]],
     "purchases": [["شماره نیاز", "عنوان", "خریدار", "مهلت"], ["1105001234000123", "رایانه", "اداره", "1405/10/20"]],
 }
@@ -314,8 +314,8 @@ def test_what_writing_would_refuse_is_refused_by_the_preview(desk, case):
     files = [
         ("payments", [IN_RIALS, paid(1_500_000_000), paid(600_000_000)]),
         ("readings", [*PREVIEWS["readings"], [SATISFIED, 85, "1402/10/05"]]),
-        ("seats", [*seats, ["رضا احمدی", "رئیس", DAY]]),
-        ("seats", [*seats, ["سارا کریمی", "فعال خوشه", DAY]]),
+        ("seats", [*seats, ["رضا احمدی", "رئیس", DAY, "بله"]]),
+        ("seats", [*seats, ["سارا کریمی", "فعال خوشه", DAY, "بله"]]),
         ("purchases", [*purchases, purchases[1]]),
         ("purchases", [*purchases, ["1105001234000124", "رایانه", "اداره", "1405/06/20"]]),
     ]

@@ -54,7 +54,7 @@ def test_a_ditto_mark_repeats_the_cell_above(desk):
     assert [(row[0], row[3]) for row in stored] == [("بازار", "1404/07/01")] * 7
 
 
-def test_a_duration_gives_the_missing_date_and_an_assumed_one_is_flagged(desk):
+def test_a_duration_gives_the_missing_date(desk):
     cells = {
         ("1404/02/01", None, 2): ("02/01", "03/31"),
         ("1404/06/31", None, "یک ماه"): ("06/31", "07/30"),
@@ -64,9 +64,9 @@ def test_a_duration_gives_the_missing_date_and_an_assumed_one_is_flagged(desk):
         ("1404/02/01", None, "۴۰ ساعت"): ("02/01", "12/29"),
     }
     rows = [["بازار", f"کار {number}", *row] for number, row in enumerate(cells)]
-    wizard = Wizard(desk, "plans", [["برنامه", "فعالیت", "شروع", "پایان", "مدت اجرا"], *rows]).choose("month")
+    wizard = Wizard(desk, "plans", [["برنامه", "فعالیت", "شروع", "پایان", "مدت اجرا"], *rows]).choose("month", "-")
 
-    assert [text[:19] for text in wizard.items("warnings")] == ["Row 7: The duration", "Row 7: The activity"]
+    assert [text[:19] for text in wizard.items("skipped")] == ["Row 7: The duration"]
     assert [(row[3][5:], row[4][5:]) for row in wizard.accept()] == list(cells.values())
 
 
