@@ -29,7 +29,7 @@ def settle_rests(plans: list[ReadPlan], institutions: Institutions, checked: Che
         title = _("Some totals are greater than their shares. Who pays the rest?")
         choices = (*institutions.choices, (SKIP_REST, _("no one yet: skip the amounts")))
         hint = "\n".join(f"{isolate(plan.title)}: {rial(rest)}" for plan, rest in rests)
-        checked.ask(Missing(REST, title, choices, hint, add_link=ADD_INSTITUTION))
+        checked.ask(Missing(REST, title, choices, hint, addable=ADD_INSTITUTION))
     for plan, rest in rests:
         if payer:
             plan.fundings.append((plan.line, Funding(institution=payer, pledged=rest, kind=Funding.Kind.CASH)))

@@ -39,16 +39,16 @@ class Institutions:
         exact = [(key, name) for key, one in self.by_key.items() for name in all_names(one) if name in text]
         return names_of(exact, tuple) | self.words
 
-    def one(self, line: Line, name: str, *, add_link: Addable = ADD_INSTITUTION, **asked: Any) -> Institution | None:
+    def one(self, line: Line, name: str, *, addable: Addable = ADD_INSTITUTION, **asked: Any) -> Institution | None:
         text = line.quiet().text(name)
         if text.startswith(NEW) and not line.has(name):  # typed once for all rows
             return self.get(text, line.checked)
-        answer = line.choice(name, self.words_for(text), self.choices, add_link=add_link, **asked)
+        answer = line.choice(name, self.words_for(text), self.choices, addable=addable, **asked)
         return self.get(answer, line.checked)
 
     def several(self, line: Line, name: str) -> list[Institution]:
         words = self.words_for(line.quiet().text(name))
-        answers = line.several(name, words, self.choices, add_link=ADD_INSTITUTION)
+        answers = line.several(name, words, self.choices, addable=ADD_INSTITUTION)
         return list(dict.fromkeys(filter(None, (self.get(answer, line.checked) for answer in answers))))
 
     def get(self, answer: str, checked: Checked) -> Institution | None:

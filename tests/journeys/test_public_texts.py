@@ -97,7 +97,7 @@ def test_reading_import_says_so(desk):
 
 def test_seat_import_says_so(staff_client):
     build.institution(name="Park")
-    rows = [["نام", "سمت", "نهاد", "تاریخ شروع"], ["Sara", "رئیس", "Park", "1403/01/15"]]
+    rows = [["نام", "نقش", "نهاد", "تاریخ شروع", "حق رأی"], ["Sara", "رئیس", "Park", "1403/01/15", "بله"]]
     assert SEAT in preview(staff_client, reverse("admin:council_seat_import"), rows).text
 
 
