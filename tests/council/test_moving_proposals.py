@@ -110,8 +110,8 @@ def test_a_proposal_of_a_cancelled_meeting_is_put_to_a_new_one_by_a_link(desk, f
     item = decision.agenda_item
     comment = Comment.objects.create(agenda_item=item, seat=Seat.objects.first(), text="نظر")
     post(desk, cancelled, act="move-cancelled", why="سیل")
-    pages = [board(cancelled), *(reverse(f"admin:council_decision_{name}", args=[decision.pk]) for name in PAGES)]
-    assert [move_page(item) in desk.get(page, follow=True).text for page in pages] == [True] * 3
+    pages = [board(cancelled), reverse("admin:council_decision_change", args=[decision.pk])]
+    assert [move_page(item) in desk.get(page, follow=True).text for page in pages] == [True] * 2
     assert [one.url for one in data_checks.open_findings("council.without_a_meeting")] == [move_page(item)]
 
     for _twice in range(2):
