@@ -205,8 +205,9 @@ class Statement:
 
     def has_refund(self, line: Line) -> bool:
         """Whether the row has a smaller sum under a heading such as «مبلغ برگشتی». A 1 there means “yes”."""
-        figure = abs(figure_of(line.cell("returned")) or 0) if line.has("returned") else 0
-        return figure not in (0, 1) and figure < abs(self.figures[line.row] or 0)
+        refunded = figure_of(line.cell("returned")) if line.has("returned") else None
+        paid = self.figures[line.row]
+        return bool(refunded and paid and refunded != 1 and abs(refunded) < abs(paid))
 
     @cached_property
     def returns(self) -> dict[Decimal, list[Line]]:

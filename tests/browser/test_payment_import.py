@@ -33,7 +33,7 @@ def test_payments_are_imported_in_the_chosen_unit_and_undone(
     content = as_xlsx(Page(ROWS, hidden=[3]))
     page.set_input_files("input[type=file]", {"name": "a.xlsx", "mimeType": "application/zip", "buffer": content})
     check_and_press("#content-main button.primary")
-    for answer in ("omit", "1000000"):
+    for answer in ("omit", "1000000", "rows"):
         page.locator("select[name^=value-file_]").select_option(answer)
         check_and_press("[value=answer]")
     check_and_press("[value=write]")

@@ -64,6 +64,11 @@ def test_payment_is_imported_net(desk):
     assert wizard.accept() == [(7, "towns", 200 * MILLION, "1403/10/05")]
 
 
+def test_net_total_raises_no_question(desk):
+    choose(upload(desk, PAYMENT, REFUND, ["جمع", None, 200, None]), "Row 2").write()
+    assert counted() == [200]
+
+
 def test_row_may_refund_nothing(desk):
     choose(upload(desk, PAYMENT, REFUND), "None of them").write()
     assert counted() == [210]
