@@ -183,21 +183,18 @@ def test_a_gap_names_only_the_plans_of_the_reports_year():
     assert "1402/7" not in str(report_data(Reader(document, "en"), HASH, "")["blocks"])
 
 
-def test_the_cover_writes_percentages_as_the_pages_do_and_older_reports_keep_theirs():
+def test_cover_writes_percentages_as_the_pages_do():
     old, new = (cover(build_document.document(schema=schema))["tiles"] for schema in (SCHEMA_4, SCHEMA_5))
 
-    assert [old[0][0], old[-1][0]] == ["Verified percent", "Readiness (percent)"]
-    assert [new[0][:2], new[-1][:2]] == [
-        ["Verified progress", f"{old[0][1]}%"],
-        ["Handover readiness", f"{old[-1][1]}%"],
-    ]
+    assert old == new
+    assert new[0][:2] == ["Verified progress", "63.5%"]
 
 
-@pytest.mark.parametrize(("schema", "note"), [(5, "in 1 courses"), (6, "in 1 course")])
-def test_one_course_keeps_published_wording(schema, note):
+@pytest.mark.parametrize("schema", [5, 6])
+def test_one_course_is_singular(schema):
     found = build_document.document()
     found["schema"] = f"{found['schema'].rpartition('/')[0]}/{schema}"
     found["trainings"]["sums"]["courses"] = 1
 
     with translation.override("en"):
-        assert next(people_tiles(Reader(found, "en")))[2] == note
+        assert next(people_tiles(Reader(found, "en")))[2] == "in 1 course"

@@ -5,6 +5,7 @@ import json
 
 import jsonschema
 import pytest
+from django.utils import translation
 
 from actionplans.domain.progress.figures import default_day
 from actionplans.models import ActionPlan
@@ -14,7 +15,7 @@ from editions.documents.interim.reading import state_document
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_11
 from editions.domain.document.schemas import schema_12, schema_13
-from tests.support.report_outputs import annual_output, closing_output, stored_report
+from tests.support.report_outputs import annual_output, closing_output, page_markup, stored_report
 from tests.support.surfaces import publish_report, text_at
 from tests.support.unverified_year import HALF, TODAY, build_year
 
@@ -193,7 +194,8 @@ def test_page_gives_the_caveat_once(document):
     assert text.removesuffix("4 reports were not verified.").lower().count("not verified") == 1
     assert "not yet verified" not in text
     assert "3. Website 30.0 points behind 20.0% reported, 50.0% expected" in text
-    assert len(page["bars"]) == 5
+    with translation.override("en"):
+        assert page_markup(document).count('<svg class="meter') == 5
 
 
 def test_new_measure_is_no_change_of_figures(document):

@@ -30,7 +30,7 @@ def test_a_plan_short_of_complete_is_nowhere_a_hundred():
     assert (page["hero"]["verified"], page["hero"]["gap"]) == ("99.9", "0.1 points behind schedule")
     assert strip_tags(page["plans"][0]["variance"]) == strip_tags(page["behind"][0]["variance"]) == "−0.1"
     assert rows[0][head.index("Planned") :] == ["100.0", "100.0", "99.9", "−0.1"]
-    assert report["cover"]["tiles"][0][1] == "99.9"
+    assert report["cover"]["tiles"][0][1] == "99.9%"
 
 
 def test_a_sum_of_no_records_is_unknown_and_not_zero():
