@@ -14,6 +14,7 @@ from tests.support.papers import PDF
 from tests.trainings import build_jobs, build_trainings
 from trainings.domain.links import invitation_token
 from trainings.models import Application, Enrolment, EnrolmentRequest, Learner
+from trainings.services.learners import learner_of
 
 pytestmark = pytest.mark.usefixtures("empty_cache", "english")
 ADDRESS = "mina@example.org"
@@ -211,12 +212,28 @@ def test_reused_row_enrols_new_name(client, firm, course):
     assert enrolled() == [EMPLOYEE, "Sara"]
 
 
-@pytest.mark.parametrize(("name", "is_warned"), [(EMPLOYEE, True), (OWNER, False)])
-def test_staff_are_warned_of_account(desk, owner, course, name, is_warned):
+def enrol_as_staff(desk, course, name, contact=ADDRESS):
     url = reverse("admin:trainings_course_desk", args=[course.pk])
-    page = submit_form(desk, url, {"full_name": name, "contact": ADDRESS}, button="act")
-    assert enrolled() == [name]
-    assert ("an account with a different name" in page.text) == is_warned
+    return submit_form(desk, url, {"full_name": name, "contact": contact}, button="act")
+
+
+def test_staff_enrol_an_accounts_owner(desk, owner, course):
+    enrol_as_staff(desk, course, OWNER)
+    assert enrolled() == [OWNER]
+
+
+def test_staff_cannot_use_anothers_account(desk, owner, course):
+    page = enrol_as_staff(desk, course, EMPLOYEE)
+    assert "an account with a different name" in page.text
+    assert page.tree.xpath("//input[@name='full_name']/@value") == [EMPLOYEE]
+    assert enrolled() == []
+
+
+def test_staff_cannot_use_another_learners_address(desk, course):
+    learner_of(full_name="Sara Nik", contact="09161110000")
+    page = enrol_as_staff(desk, course, EMPLOYEE, "0916 111 0000")
+    assert "registered to Sara Nik" in page.text
+    assert enrolled() == []
 
 
 @pytest.mark.parametrize(("name", "is_warned"), [(EMPLOYEE, True), (OWNER, False)])

@@ -21,7 +21,7 @@ from trainings.registries.payments import withdrawals
 from trainings.services import places, undo
 from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
-from trainings.services.enrolling import enrol_by_name, enrol_person
+from trainings.services.enrolling import enrol_by_details, enrol_by_name
 from trainings.services.enrolment_rules import has_begun, has_ended
 from trainings.services.offers import is_for_all
 from trainings.services.withdrawals import has_fee_choice
@@ -113,7 +113,7 @@ def enrol(request, course, same_person="", **who):
     """Both or nothing: a person who is refused is not kept either. Raises ValidationError."""
     name = who["full_name"]
     if who["contact"] or who["firm"]:
-        made = enrol_person(course=course, door=Enrolment.Door.STAFF, by=request.user, **who)
+        made = enrol_by_details(course=course, by=request.user, **who)
         if warning := duplicate_warning(find_namesakes(course, [])[name_key(name)]):
             messages.warning(request, warning)
     else:
@@ -129,8 +129,6 @@ def enrol(request, course, same_person="", **who):
     if not is_same_name(learner.full_name, who["full_name"]):
         text = _("These contact details are already registered to %(person)s, so the name you entered was not saved.")
         messages.warning(request, text % {"person": learner.full_name})
-    elif learner.user and not is_same_name(learner.user.full_name, learner.full_name):
-        messages.warning(request, _("These contact details belong to an account with a different name."))
 
 
 def move(request, course, act):
