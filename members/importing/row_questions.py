@@ -17,6 +17,7 @@ from persian.text import search_key
 from spreadsheets.importing.row_status import (
     COUNTS,
     ask_if_record,
+    counts_by_section,
     counts_by_status,
     find_odd_last_rows,
     has_plain_name,
@@ -66,7 +67,7 @@ class RowQuestions:
             may_be_remark = number in odd_rows and line.has("name") and not (is_exported or is_identified(line))
             if may_be_remark and ask_if_record(line, "name") != COUNTS:
                 continue
-            if self.is_current(line):
+            if counts_by_section(line) and self.is_current(line):
                 yield number, cells
 
     def is_current(self, line: Line) -> bool:

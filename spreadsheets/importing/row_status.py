@@ -1,10 +1,12 @@
 """Whether a row counts: an office's list also holds those who left, and may end with a count or a remark."""
 
 import re
+from bisect import bisect_left
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from spreadsheets.importing.inspection import is_telling
 from spreadsheets.importing.rows import MOST_ASKED, Line
 from spreadsheets.importing.spec import Missing
 from spreadsheets.reading.cells import says_nothing, unmerged
@@ -46,6 +48,31 @@ def counts_by_status(line: Line, name: str) -> bool:
         choices = ((COUNTS, _("Import these rows")), (SKIPPED, _("Leave these rows out")))
         line.checked.ask(Missing(key, title, choices))
     return answer == COUNTS
+
+
+def counts_by_section(line: Line) -> bool:
+    """Ask about the row's subheading, and its sheet if there are several: either may say «انصرافی‌ها».
+
+    False while that is being asked.
+    """
+    bands = line.sheet.table.bands
+    above = bisect_left(bands, (line.row, ""))
+    titles = [line.sheet.name] if line.sheet.name and is_telling(line.sheet.name) else []
+    titles += [bands[above - 1][1][:80]] if above else []
+    answers = []
+    for title in titles:
+        answer = line.decide(
+            "section",
+            _("Should the rows under “%(title)s” be imported?") % {"title": title},
+            {COUNTS: _("Import these rows"), SKIPPED: _("Leave these rows out")},
+            for_all=_("For all sheets and subheadings"),
+            about=title,
+        )
+        if answer == SKIPPED:
+            line.skip(_("The rows under “%(title)s” are left out, as you chose.") % {"title": title})
+            return False
+        answers.append(answer)
+    return all(answers)
 
 
 def find_odd_last_rows(table: Table, name: str) -> set[int]:

@@ -4,6 +4,7 @@ import pytest
 
 from council.models import Seat
 from tests.spreadsheets.importers import Wizard, stored
+from tests.spreadsheets.workbooks import Page
 from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
@@ -119,6 +120,12 @@ def test_former_member_is_left_out(staff_client):
     rows = [[*HEADS, "وضعیت"], [*member("سارا"), "مستعفی"], [*member("مینا"), "فعال"]]
 
     assert Wizard(staff_client, "seats", rows).choose("skip", "import").accept() == [("مینا", "actor", True)]
+
+
+def test_guests_below_a_subheading_are_left_out(staff_client):
+    page = Page([HEADS, member("سارا"), ["مدعوین"], member("مینا")], merged=["A3:D3"])
+
+    assert Wizard(staff_client, "seats", page).choose("skip").accept() == [("سارا", "actor", True)]
 
 
 def test_count_below_is_asked_about(staff_client):

@@ -7,6 +7,7 @@ from members.models import Firm
 from tests.members import build_firms
 from tests.members.build_sheets import csv_bytes
 from tests.spreadsheets.importers import Wizard
+from tests.spreadsheets.workbooks import Page, as_xlsx
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 ROWS = [["نساجی مهر", "فعال"], ["رنگ سپید", "لغو عضویت"], ["تار و پود", "لغو عضویت"], ["دوک", "بدهکار"]]
@@ -54,6 +55,12 @@ def test_remarks_beside_a_status_are_only_listed(staff_client):
     wizard = Wizard(staff_client, "firms", [["نام شرکت", "وضعیت", "ملاحظات"], [*ROWS[0], "عضو قدیمی"]])
 
     assert names(wizard) == ["نساجی مهر"]
+
+
+def test_sheet_of_former_members_is_asked_about(staff_client):
+    content = as_xlsx(Page([["نام شرکت"], ["دوک"]], "Sheet1"), Page([["نام شرکت"], ["نخ"]], "اعضای سابق"))
+
+    assert names(Wizard(staff_client, "firms", content).choose("skip")) == ["دوک"]
 
 
 def test_no_row_left_offers_no_import(staff_client):

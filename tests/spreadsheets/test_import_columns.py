@@ -108,3 +108,12 @@ def test_cancelled_tender_is_not_announced(desk):
     wizard = Wizard(desk, "purchases", [heads, *rows]).press("answer", {"column-0-4": "status"})
 
     assert [number for number, _deadline in wizard.choose("skip", "import").accept()] == ["1105001234000121"]
+
+
+def test_subheading_can_cancel_tenders(desk):
+    heads = ["شماره نیاز", "عنوان", "خریدار", "مهلت"]
+    tender = ["رایانه", "اداره", "1405/10/02"]
+    page = Page([heads, ["1105001234000120", *tender], ["لغوشده‌ها"], ["1105001234000121", *tender]], merged=["A3:D3"])
+    wizard = Wizard(desk, "purchases", page).choose("skip")
+
+    assert [number for number, _deadline in wizard.accept()] == ["1105001234000120"]

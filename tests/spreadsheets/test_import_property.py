@@ -29,6 +29,8 @@ def test_a_table_in_any_combination_of_forms_is_stored_exactly(desk, case, impor
                 if importer == "payments" and any("row_words" in name for name in wizard.questions):
                     assert "فوری" in wizard.text()
                     wizard.choose(*["import"] * len(wizard.questions))
+                elif "value-row_section_all" in wizard.questions:
+                    wizard.choose("import")
                 elif wizard.questions:
                     assert all(name.startswith("value-file_") for name in wizard.questions), wizard.text()
                     wizard.choose(*(truths[name.split("_")[1]] for name in wizard.questions))

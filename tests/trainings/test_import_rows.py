@@ -47,7 +47,13 @@ def test_status_may_have_any_heading(staff_client, course, head, present, absent
 
 def test_subheading_is_a_status(staff_client, course):
     page = Page([["نام", "موبایل"], [ALI, MOBILE], ["غایبان", None], [SARA, "09161110000"]], merged=["A3:B3"])
-    Upload(staff_client, course, content=as_xlsx(page)).choose("").write()
+    Upload(staff_client, course, content=as_xlsx(page)).choose("skip").write()
+    assert names(course) == [ALI]
+
+
+def test_sheets_name_is_a_status(staff_client, course):
+    content = as_xlsx(Page([["نام"], [ALI]], "حاضران"), Page([["نام"], [SARA]], "انصرافی‌ها"))
+    Upload(staff_client, course, content=content).choose("import", "", "skip").write()
     assert names(course) == [ALI]
 
 
