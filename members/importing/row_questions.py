@@ -21,6 +21,7 @@ from spreadsheets.importing.row_status import (
     counts_by_status,
     find_odd_last_rows,
     has_plain_name,
+    list_filled,
     skip_letterless_name,
 )
 from spreadsheets.importing.rows import Line
@@ -89,6 +90,11 @@ class RowQuestions:
             if "name" not in line.sheet.table.names or ask_kind(line, row.name) == PRODUCER:
                 line.note(_("Imported as an individual producer."))
 
+    def state_default_kind(self, rows: list[Row]) -> None:
+        for row in rows:
+            if row.legal_kind == Firm.LegalKind.COMPANY and not (row.has_number or "legal_kind" in row.values):
+                self.line(row).note(_("Without a number or a legal type, a firm is recorded as a company."))
+
     def find_repeats(self, new: list[Row]) -> list[Row]:
         """Ask about new rows with similar names, and return those that the user called another row's firm."""
         rows = [row for row in new if not row.as_typed.is_producer]
@@ -137,14 +143,10 @@ def find_footers(table: Table) -> set[int]:
     rows = dict(table.rows)
     footers = set()
     for number in find_odd_last_rows(table, "name"):
-        is_sparse = count_values(rows[number]) * 2 <= count_values(table.rows[0][1])
+        is_sparse = len(list_filled(rows[number])) * 2 <= len(list_filled(table.rows[0][1]))
         if is_sparse or not has_plain_name(table, rows[number], "name"):
             footers.add(number)
     return footers
-
-
-def count_values(cells: tuple[Any, ...]) -> int:
-    return sum(not says_nothing(unmerged(cell)) for cell in cells)
 
 
 def find_bare_names(table: Table) -> set[int]:

@@ -2,17 +2,19 @@
 
 import re
 from bisect import bisect_left
+from collections import Counter
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from spreadsheets.importing.inspection import is_telling
-from spreadsheets.importing.rows import MOST_ASKED, Line
-from spreadsheets.importing.spec import Missing
+from spreadsheets.importing.rows import MOST_ASKED, Line, lines_of
+from spreadsheets.importing.spec import Answers, Checked, Missing
 from spreadsheets.reading.cells import says_nothing, unmerged
 from spreadsheets.reading.columns import Column, head_key, question_key
 from spreadsheets.reading.contents import TEXT
 from spreadsheets.reading.extra_rows import LETTER
+from spreadsheets.reading.headings import text_of
+from spreadsheets.reading.sheets import Sheet, is_telling
 from spreadsheets.reading.table import Table
 
 STATUS = Column(
@@ -23,6 +25,8 @@ STATUS = Column(
     is_status=True,
     holds=(TEXT,),
 )
+# For lists in which «وضعیت» usually says how far the work is. It is never guessed, and the wizard applies it.
+MATCHED_STATUS = Column("row_status", STATUS.label, holds=(TEXT,))
 COUNTS = "import"
 SKIPPED = "skip"
 MOST_LAST_ROWS = 5
@@ -48,6 +52,14 @@ def counts_by_status(line: Line, name: str) -> bool:
         choices = ((COUNTS, _("Import these rows")), (SKIPPED, _("Leave these rows out")))
         line.checked.ask(Missing(key, title, choices))
     return answer == COUNTS
+
+
+def find_uncounted_rows(sheet: Sheet, answers: Answers, checked: Checked) -> set[int]:
+    """Ask about the words under ``MATCHED_STATUS``, and return the rows that do not count or are still asked about."""
+    if MATCHED_STATUS.name not in sheet.table.names:
+        return set()
+    lines = (line for line in lines_of(sheet, checked, answers) if line.row not in sheet.table.to_skip)
+    return {line.row for line in lines if not counts_by_status(line, MATCHED_STATUS.name)}
 
 
 def counts_by_section(line: Line) -> bool:
@@ -93,8 +105,43 @@ def find_odd_last_rows(table: Table, name: str) -> set[int]:
     return set()
 
 
+def find_lone_gaps(table: Table) -> set[int]:
+    """Return the numbers of the rows that alone leave a column blank, such as a place held for somebody unnamed."""
+    rows = {number: list_filled(cells) for number, cells in table.rows if table.is_read(cells)}
+    times = Counter(place for filled in rows.values() for place in filled)
+    usual = {place for place, count in times.items() if count == len(rows) - 1 and count > 1}
+    return {number for number, filled in rows.items() if usual - filled}
+
+
+def leave_out_closing_remarks(sheet: Sheet, name: str, answers: Answers, checked: Checked) -> None:
+    """Ask about the odd last rows that have one text, for a list in which a title alone is a record."""
+    table = sheet.table
+    odd = find_odd_last_rows(table, name)
+    remarks = set()
+    for number, cells in (row for row in table.rows if row[0] in odd):
+        texts = [text_of(cells[place]) for place in list_filled(cells)]
+        if len(texts) != 1 or not LETTER.search(texts[0]):
+            continue
+        line = Line(sheet, number, {}, checked, answers)
+        answer = line.decide(
+            "remark",
+            _("“%(text)s” does not look like the other rows. Is it part of the list?") % {"text": texts[0]},
+            {COUNTS: _("Import it"), SKIPPED: _("No, it is a remark or a count: leave it out")},
+            for_all=_("For all rows that may be remarks"),
+        )
+        if answer == SKIPPED:
+            line.skip(_("You chose to skip it."))
+        if answer != COUNTS:
+            remarks.add(number)
+    table.rows = [row for row in table.rows if row[0] not in remarks]
+
+
+def list_filled(cells: tuple[object, ...]) -> set[int]:
+    return {place for place, cell in enumerate(cells) if not says_nothing(unmerged(cell))}
+
+
 def list_traits(table: Table, cells: tuple[object, ...], name: str) -> set[int]:
-    filled = {place for place, cell in enumerate(cells) if not says_nothing(unmerged(cell))}
+    filled = list_filled(cells)
     return filled | {PLAIN_NAME} if has_plain_name(table, cells, name) else filled
 
 

@@ -352,3 +352,11 @@ def test_imported_delay_is_not_flagged(clerk, reviewer, time_machine):
     time_machine.move_to(DAY + dt.timedelta(5))
     confirm(upload(clerk, ROWS))
     assert "no corrective action" not in reviewer.open(reverse("admin:actionplans_verify_desk")).text
+
+
+def test_unknown_column_may_hold_the_activities(clerk):
+    page = send(clerk, [["Plan", "Operation", "Progress"], ["Market", "Survey", 40]])
+    [column] = page.tree.xpath("//select[starts-with(@name, 'value-file_column')]/@name")
+    confirm(answer(page, {"column-0-1": "activity", column: "2"}))
+
+    assert [percent for _key, percent in reported()] == [40]

@@ -60,6 +60,12 @@ def test_vote_is_asked_without_a_column(staff_client):
     ]
 
 
+def test_vacant_seat_can_be_left_out(staff_client):
+    rows = [["نام", "نقش", "از"], ["متعاقباً معرفی می‌شود", "actor", DAY], ["سارا", "actor", DAY]]
+
+    assert Wizard(staff_client, "seats", rows).choose("yes", "none").accept() == [("سارا", "actor", True)]
+
+
 def test_questions_share_a_page(staff_client):
     wizard = Wizard(staff_client, "seats", [["نام", "سمت", "نهاد"], ["سارا", "مدیرعامل", "بانک ملت"]])
 

@@ -4,7 +4,7 @@ import pytest
 
 from actionplans.models import Activity
 from members.models import Firm
-from tests.spreadsheets.importers import Wizard
+from tests.spreadsheets.importers import TOWNS, TRAINED, Wizard, drafts
 from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.workbooks import WRITERS, Page
 
@@ -117,3 +117,51 @@ def test_subheading_can_cancel_tenders(desk):
     wizard = Wizard(desk, "purchases", page).choose("skip")
 
     assert [number for number, _deadline in wizard.accept()] == ["1105001234000120"]
+
+
+def test_rejected_plan_is_left_out(desk):
+    rows = [["Plan", "Activity", "Verdict"], ["Fair", "Stand", "Passed"], ["Trip", "Visas", "Rejected"]]
+    wizard = Wizard(desk, "plans", rows).press("answer", {"column-0-2": "row_status"}).choose("import", "skip")
+
+    assert wizard.items("skipped") == ["Row 3: “Verdict” says “Rejected”, so the row is left out, as you chose."]
+    assert [plan for plan, *_rest in wizard.accept()] == ["Fair"]
+
+
+def test_forecast_is_no_reading(desk):
+    rows = [["شاخص", "مقدار", "تاریخ", "وضعیت"], [TRAINED, 30, "1403/06/31", "قطعی"]]
+    rows.append([TRAINED, 90, "1403/09/30", "پیش‌بینی"])
+    wizard = Wizard(desk, "readings", rows).press("answer", {"column-0-3": "row_status"})
+
+    assert wizard.choose("import", "skip").accept() == [(TRAINED, 30)]
+
+
+@pytest.mark.parametrize(("answer", "titles"), [("skip", ["Fair"]), ("import", ["Fair", "Plans: 1"])])
+def test_count_below_plans_is_asked_about(desk, answer, titles):
+    Wizard(desk, "plans", [["Plan", "Activity"], ["Fair", "Stand"], ["Plans: 1"]]).choose(answer).write()
+
+    assert [title for title, _weight in drafts()] == titles
+
+
+def test_second_amount_of_payments_is_asked_about(desk):
+    heads = ["برنامه", "نهاد", "تاریخ", "مبلغ (ریال)", "مبلغ قابل قبول (ریال)"]
+    wizard = Wizard(desk, "payments", [heads, [7, TOWNS, "1403/10/05", 210_000_000, 150_000_000]])
+
+    assert wizard.form("answer").fields["column-0-4"] == "?"
+
+
+def test_unnamed_place_in_a_course_is_asked_about(desk):
+    rows = [["نام", "موبایل"], ["سارا نیک", "09160000001"], ["معرفی نشده", ""], ["رضا کیان", "09160000002"]]
+
+    assert [name for name, _mobile in Wizard(desk, "people", rows).choose("skip").accept()] == ["سارا نیک", "رضا کیان"]
+
+
+def test_default_legal_type_is_stated(desk):
+    notes = Wizard(desk, "firms", [["Company"], ["Looms"]]).items("notes")
+
+    assert notes == ["Row 2: Without a number or a legal type, a firm is recorded as a company."]
+
+
+def test_seats_start_is_not_proposed(desk):
+    wizard = Wizard(desk, "seats", [["Name", "Role", "Voting"], ["Sara", "actor", "yes"]])
+
+    assert wizard.form("answer").fields["value-valid_from"] == ""
