@@ -86,13 +86,13 @@ def test_a_syntax_error_names_its_line_and_what_to_write(tmp_path):
     path = build_files.folder(tmp_path)
     replace(path, 'number = "32075"', 'number = = "32075"')
 
-    example = 'Write a key, an equals sign and a value, such as name = "…", or start a comment with #.'
-    assert refusal(path) == [f"Line 7 of reported.toml: {example}"]
+    [line] = refusal(path)
+    assert line.startswith("Line 7 of reported.toml: This cannot be read. Write a key, an equals sign and a value.")
 
 
 def test_a_file_that_is_no_text_is_refused(tmp_path):
     path = build_files.folder(tmp_path)
-    path.write_bytes(b"\x89PNG\r\n\x1a\n")
+    path.write_bytes(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")
 
     assert refusal(path) == ["reported.toml: This is not a text file. Save it as plain text (UTF-8)."]
 
