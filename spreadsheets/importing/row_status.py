@@ -29,6 +29,7 @@ STATUS = Column(
 MATCHED_STATUS = Column("row_status", STATUS.label, holds=(TEXT,))
 COUNTS = "import"
 SKIPPED = "skip"
+SUBHEADING = "subheading"
 MOST_LAST_ROWS = 5
 FIGURE_OR_LABEL = re.compile(r"[\d:]")
 PLAIN_NAME = -1  # stands beside the places of a row's filled cells
@@ -156,11 +157,19 @@ def ask_if_record(line: Line, name: str) -> str:
     answer = line.decide(
         "remark",
         _("“%(text)s” does not look like the other rows. Is it a name?") % {"text": text},
-        {COUNTS: _("Yes, it is a name: import it"), SKIPPED: _("No, it is a remark or a count: leave it out")},
+        {
+            COUNTS: _("Yes, it is a name: import it"),
+            SKIPPED: _("No, it is a remark or a count: leave it out"),
+            SUBHEADING: _("No, it is a subheading for the rows below it"),
+        },
         for_all=_("For all rows that may be remarks"),
     )
-    if answer == SKIPPED:
+    if answer == SUBHEADING:  # a text file has no merged cell to show it
+        table = line.sheet.table
+        table.bands = sorted([*table.bands, (line.row, text)])
+    if answer in (SKIPPED, SUBHEADING):
         line.skip(_("“%(text)s” is not a name, as you said.") % {"text": text})
+        return SKIPPED
     return answer
 
 

@@ -134,6 +134,12 @@ def test_guests_below_a_subheading_are_left_out(staff_client):
     assert Wizard(staff_client, "seats", page).choose("skip").accept() == [("سارا", "actor", True)]
 
 
+def test_unmerged_subheading_is_asked_about(staff_client):
+    wizard = Wizard(staff_client, "seats", [HEADS, member("سارا"), ["مدعوین"], member("مینا")])
+
+    assert wizard.choose("subheading").choose("skip").accept() == [("سارا", "actor", True)]
+
+
 def test_count_below_is_asked_about(staff_client):
     wizard = Wizard(staff_client, "seats", [HEADS, member("سارا"), ["تعداد اعضا: ۱ نفر"]])
 

@@ -63,6 +63,12 @@ def test_sheet_of_former_members_is_asked_about(staff_client):
     assert names(Wizard(staff_client, "firms", content).choose("skip")) == ["دوک"]
 
 
+def test_lone_name_can_be_a_subheading(staff_client):
+    rows = [["نام شرکت", "شهر"], ["دوک", "یزد"], ["اعضای سابق"], ["نخ", "یزد"]]
+
+    assert names(Wizard(staff_client, "firms", rows).choose("subheading").choose("skip")) == ["دوک"]
+
+
 def test_no_row_left_offers_no_import(staff_client):
     wizard = Wizard(staff_client, "firms", [["نام شرکت", "وضعیت"], ROWS[1]]).choose("skip")
 
