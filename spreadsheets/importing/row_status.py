@@ -115,13 +115,18 @@ def find_lone_gaps(table: Table) -> set[int]:
 
 
 def leave_out_closing_remarks(sheet: Sheet, name: str, answers: Answers, checked: Checked) -> None:
-    """Ask about the odd last rows that have one text, for a list in which a title alone is a record."""
+    """Ask about the odd last rows that have one text, for a list in which a title alone is a record.
+
+    A text outside the column ``name`` continues the record above it, unless it is a label with a value.
+    """
     table = sheet.table
-    odd = find_odd_last_rows(table, name)
+    odd = find_odd_last_rows(table, name) | {number for number, cells in table.rows[-1:] if is_label(cells)}
     remarks = set()
     for number, cells in (row for row in table.rows if row[0] in odd):
         texts = [text_of(cells[place]) for place in list_filled(cells)]
         if len(texts) != 1 or not LETTER.search(texts[0]):
+            continue
+        if not is_label(cells) and says_nothing(unmerged(table.values(cells).get(name))):
             continue
         line = Line(sheet, number, {}, checked, answers)
         answer = line.decide(
@@ -135,6 +140,10 @@ def leave_out_closing_remarks(sheet: Sheet, name: str, answers: Answers, checked
         if answer != COUNTS:
             remarks.add(number)
     table.rows = [row for row in table.rows if row[0] not in remarks]
+
+
+def is_label(cells: tuple[object, ...]) -> bool:
+    return any(":" in text_of(cell) for cell in cells)
 
 
 def list_filled(cells: tuple[object, ...]) -> set[int]:

@@ -142,6 +142,12 @@ def test_count_below_plans_is_asked_about(desk, answer, titles):
     assert [title for title, _weight in drafts()] == titles
 
 
+def test_count_below_activities_is_asked_about(desk):
+    wizard = Wizard(desk, "plans", [["Plan", "Activity"], ["Fair", "Stand"], ["", "Guide"], ["", "Activities: 2"]])
+
+    assert [activity for _plan, activity, *_rest in wizard.choose("skip").accept()] == ["Stand", "Guide"]
+
+
 def test_second_amount_of_payments_is_asked_about(desk):
     heads = ["برنامه", "نهاد", "تاریخ", "مبلغ (ریال)", "مبلغ قابل قبول (ریال)"]
     wizard = Wizard(desk, "payments", [heads, [7, TOWNS, "1403/10/05", 210_000_000, 150_000_000]])
