@@ -84,7 +84,7 @@ def test_no_cell_is_lost_silently(staff, case, seeds):
             file = RandomPlans(random.Random(seed), funder.name)  # noqa: S311  (the same files at every run)
             page = file.page()
             steps = Steps(staff, plans_importer(year, staff), as_xlsx(page), "plans.xlsx")
-            settle(steps, direction="up", repeat="further").write()
+            settle(steps, direction="up", repeat="further", remark="import").write()
             assert list(lost_cells(file, page.rows[0], steps.checked, year)) == []
             assert budgets(year) == file.budgets()
 
@@ -100,5 +100,5 @@ def test_restated_budget_keeps_the_total(staff, case, seeds):
         for pages in ([page], [restated], [page, restated], [restated, page]):
             with case(seed=seed, sheets=[one.name for one in pages]):
                 steps = Steps(staff, plans_importer(year, staff), as_xlsx(*pages), "plans.xlsx")
-                settle(steps, sheet=INCLUDE, direction="up", repeat="further").write()
+                settle(steps, sheet=INCLUDE, direction="up", repeat="further", remark="import").write()
                 assert budgets(year) == file.budgets()
