@@ -87,7 +87,7 @@ def other_lists():
         "payments": (payments_importer(by), ["برنامه", "مبلغ (ریال)", "تاریخ"], lambda n: [7, 1_000_000 + n, day]),
         "readings": (readings_importer(by), ["شاخص", "مقدار", "تاریخ"], reading_row),
         "plans": (plans_importer(year, by), ["برنامه", "فعالیت"], lambda n: [f"بازار {n // 5}", f"کار {n}"]),
-        "seats": (seats_importer(), ["نام", "سمت", "از"], lambda n: [f"عضو {n}", "فعال خوشه", day]),
+        "seats": (seats_importer(), ["نام", "نقش", "حق رأی", "از"], lambda n: [f"عضو {n}", "فعال خوشه", "بله", day]),
         "people": (importer_of(Course.objects.get(), by), ["نام", "موبایل"], lambda n: [f"نفر {n}", f"0916{n:07}"]),
         "tenders": (
             purchases_importer(by, host),
