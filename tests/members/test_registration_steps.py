@@ -313,7 +313,7 @@ def test_one_choice_lists_the_firm_with_everything_but_the_exceptions(client, ch
     assert {name for name in ("is_listed", *Firm.CONSENTS) if getattr(firm, name)} == set(shown)
 
 
-def test_the_question_what_everybody_sees_has_to_be_answered_and_shows_the_page(client):
+def test_listing_question_must_be_answered(client):
     registering.prepare()
     token, _draft = registering.begin(client)
     code = code_in(last_message())
@@ -321,8 +321,7 @@ def test_the_question_what_everybody_sees_has_to_be_answered_and_shows_the_page(
         registering.fill(client, token, step)
 
     page = client.get(registering.address(token, "public")).content.decode()
-    assert "karun.example" in page
-    assert "۶۱۳۵۷-۱۸۹۴۶" not in page  # the postal code is never public
+    assert "karun.example" not in page  # only the last step knows which details are public
     refused = registering.send(client, token, code=code)
     assert refused.status_code == 422
     assert registering.address(token, "public") in refused.content.decode()

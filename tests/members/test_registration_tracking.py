@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from members.domain.codes import canonical_tracking_code
 from members.models import Firm, FirmReview, RegistrationDraft
@@ -10,7 +11,9 @@ from members.services.states import lock_firm, move_firm
 from members.views.registration import throttle
 from tests.members import build_firms, registering
 from tests.members.registering import address, fill, send
+from tests.members.staff_pages import url
 from tests.members.test_registration_documents import upload
+from tests.simulation.browser import words_of
 from tests.support.outbox import last_message
 
 pytestmark = pytest.mark.django_db
@@ -268,3 +271,26 @@ def test_who_left_the_firm_no_longer_answers_for_it(client, facilitator):
         assert (page.status_code, page.context["has_left"], firm.name in page.text) == (404, True, False)
     firm.refresh_from_db()
     assert firm.state == "more_information"
+
+
+def status_page(client, firm):
+    page = client.get(url("members:register_track", firm.tracking_code))
+    return words_of(html.fromstring(page.text).xpath("//main")[0]).replace(firm.tracking_code, "")
+
+
+@pytest.mark.parametrize("states", [["suspended"], ["left"], ["left", "applied"], ["left", "applied", "rejected"]])
+def test_strangers_see_only_approved(client, staff, states):
+    firm = build_firms.firm()
+    as_member = status_page(client, firm)
+    for state in states:
+        reviewed(firm, state, state, staff)
+
+    assert "Status approved" in as_member
+    assert status_page(client, firm) == as_member
+
+
+def test_representative_sees_suspension(client, staff):
+    firm = build_firms.firm()
+    reviewed(firm, Firm.State.SUSPENDED, FirmReview.Act.SUSPENDED, staff)
+    client.force_login(build_firms.representative(firm).user)
+    assert "Status suspended" in status_page(client, firm)
