@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from dues.importing.remembered import digest
 from members.domain.matching import FORMS, match_key, words_of
+from members.domain.merged_records import MergedRecords
 from members.models import Firm, Representative
 from persian.contacts import mobile_of
 from persian.text import plain
@@ -45,6 +46,10 @@ ANOTHER = "another"
 
 def name_key(text: str) -> str:
     return str(head_key(mobile_of(text) or text) or text)
+
+
+def number_keys(firm: Firm) -> set[str]:
+    return {name_key(number) for number in (firm.national_id, firm.licence_number) if number}
 
 
 def telling_part(text: str) -> str:
@@ -107,6 +112,7 @@ class Payers:
         for record in (*firms, *Firm.objects.exclude(merged_into=None)):
             if firm := self.firms.get(str(record.merged_into_id or record.pk)):
                 self.add(record, firm)
+        self.dropped_numbers = self.add_former_records(firms)
         for pk, person in Representative.objects.current().values_list("firm", "user__full_name"):
             if person and str(pk) in self.firms:
                 self.aliases[self.firms[str(pk)]].append(person)
@@ -122,6 +128,17 @@ class Payers:
         if record.contact_person:
             self.people[match_key(record.contact_person)].add(firm)
 
+    def add_former_records(self, firms: list[Firm]) -> set[str]:
+        """Add the names and numbers that merged firms once had. Return the keys of the numbers that nobody has now."""
+        versions = MergedRecords().versions
+        former = set()
+        for firm in firms:
+            for version in versions.get(firm.pk, ()):
+                version.contact_phone = ""  # a replaced phone may be a stranger's by now
+                self.add(version, firm)
+                former |= number_keys(version)
+        return former.difference(*map(number_keys, firms))
+
     def of(self, line: Line, *, is_from_bank: bool) -> Firm | None:
         said = list(filter(None, [line.text("member"), *values_of(line, "identifier")]))
         if not said and not is_from_bank and not line.has("purpose"):
@@ -133,7 +150,9 @@ class Payers:
             others = self.mentioned(behalf[1])
             said = [*said, *others]
             matches = [*matches, *others.values()]
-        if matches and len(fitting := set.intersection(*matches)) == 1:
+        # A number that a merge dropped may have been mistyped, and be somebody else's.
+        is_doubtful = len(matches) == sum(name_key(one) in self.dropped_numbers for one in said)
+        if not is_doubtful and len(fitting := set.intersection(*matches)) == 1:
             return fitting.pop()
         name = " · ".join(said)
         clue = Clue(name, "", set.union(*matches), is_strong=False) if matches else self.clue(name, description)

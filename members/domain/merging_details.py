@@ -1,5 +1,6 @@
 """The details, consents and status of a merged record. Nothing here is saved."""
 
+import datetime as dt
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -189,6 +190,10 @@ def merged_consents(keep: Firm, duplicate: Firm, *, is_rejoining: bool) -> dict[
         else:
             consents[name] = may_widen and other[name].is_given and not own[name].overrides(other[name])
     return consents
+
+
+def merged_joining_date(one: Firm, other: Firm) -> dt.date | None:
+    return min(filter(None, [one.active_since, other.active_since]), default=None)
 
 
 def merged_state(one: Firm, other: Firm) -> str:

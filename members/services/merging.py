@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from filing.services import record_change
-from members.domain.merging_details import PRECEDENCE, merged_details, merged_state
+from members.domain.merging_details import PRECEDENCE, merged_details, merged_joining_date, merged_state
 from members.models import Firm, FirmReturn, FirmReview, MembershipGap, ReturnRound
 from members.models.firm import NO_MOBILE
 from members.registries import merging as rules
@@ -131,7 +131,7 @@ def _join_memberships(keep: Firm, duplicate: Firm) -> None:
     if state != keep.state:
         keep.state = state
         keep.applied_at = duplicate.applied_at
-    keep.active_since = min(filter(None, [firm.active_since for firm in both]), default=None)
+    keep.active_since = merged_joining_date(keep, duplicate)
     keep.confirmed_until = max(filter(None, [firm.confirmed_until for firm in both]), default=None)
     keep.left_on = None if state in Firm.MEMBER_STATES else max((end for _start, end in periods), default=None)
     keep.rejoined_on = gaps[-1][1] if gaps else None

@@ -207,7 +207,7 @@ def test_producers_other_name_is_refused():
 def test_queries_do_not_grow_with_matches(django_assert_num_queries, count):
     firms = [member(f"{SHORT} {10 + number}") for number in range(count)]
     answers = {f"{row}/{firm.pk}": "same" for row, firm in enumerate(firms, 2)}
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(7):
         checked = check(*([f"مهندسی {firm.name}"] for firm in firms), alike=answers)
     assert checked.counts["unchanged"] == count
 

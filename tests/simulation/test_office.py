@@ -6,6 +6,7 @@ import pytest
 
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
 from tests.simulation.office.hires import Hires
+from tests.simulation.office.lists import OldLists
 from tests.simulation.office.money import Money
 from tests.simulation.office.settlement import Settlement
 from tests.simulation.office.sizes import Sizes
@@ -95,6 +96,14 @@ def test_sizes(db):
     statistics = simulate(Sizes)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
     assert {"a size was assumed", "a fee was recalculated"} <= set(statistics.reached)
+
+
+@pytest.mark.release
+@pytest.mark.simulation
+def test_old_lists(db):
+    statistics = simulate(OldLists)
+    assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
+    assert "a list named three records of one firm" in statistics.reached
 
 
 @pytest.mark.release

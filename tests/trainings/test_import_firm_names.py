@@ -5,6 +5,7 @@ import datetime as dt
 import pytest
 
 from members.services.leaving import leave_cluster
+from members.services.merging import merge_firms
 from persian.jalali import today
 from tests.dues.build_dues import switch_on
 from tests.members import build_firms
@@ -161,3 +162,25 @@ def test_known_learner_fits_one_row(staff_client, course):
     Upload(staff_client, course, row(contact=EMAIL), row(contact="karimi@example.org")).choose("yes").write()
     assert listed(course) == [(ALI, EMAIL, "", None), (ALI, "karimi@example.org", "", None)]
     assert Learner.objects.count() == 2
+
+
+@pytest.fixture
+def duplicate(firm, staff):
+    dropped = build_firms.firm("سرامیک دز")
+    merge_firms(keep=firm, duplicate=dropped, by=staff)
+    return dropped
+
+
+@pytest.mark.parametrize(("has_name", "code"), [(True, ""), (True, "national_id"), (False, "tracking_code")])
+def test_merged_record_gives_the_kept_firm(staff_client, course, firm, duplicate, has_name, code):
+    cells = [ALI, duplicate.name if has_name else "", getattr(duplicate, code, "")]
+    Upload(staff_client, course, cells, heads=["نام و نام خانوادگی", "نام شرکت", "National ID of the Firm"]).write()
+    assert listed(course) == [(ALI, "", "", firm)]
+
+
+def test_dropped_number_alone_is_asked_about(staff_client, course, firm, duplicate):
+    heads = ["نام و نام خانوادگی", "National ID of the Firm"]
+    upload = Upload(staff_client, course, [ALI, duplicate.national_id], heads=heads)
+    assert upload.selected == ["?"]
+    upload.choose(firm.pk).write()
+    assert listed(course) == [(ALI, "", "", firm)]

@@ -20,7 +20,14 @@ from members.admin.staff.merge_forms import detail_fields
 from members.admin.staff.tabs import in_words
 from members.admin.staff.views import frame, page_of
 from members.domain.firm_fields import firm_field
-from members.domain.merging_details import FILLED, IDENTITY, PRECEDENCE, merged_details, merged_state
+from members.domain.merging_details import (
+    FILLED,
+    IDENTITY,
+    PRECEDENCE,
+    merged_details,
+    merged_joining_date,
+    merged_state,
+)
 from members.domain.recipients import is_reachable
 from members.models import Firm
 from members.notifications.representatives import outcome_of
@@ -29,6 +36,7 @@ from members.services.duplicates import likeness, possible_duplicates
 from members.services.membership import gaps_between, periods_of
 from members.services.merging import conflicts_of, merge_firms, require_mergeable, stamp_of
 from members.views.desk.views import posted
+from persian.jalali import format_day
 
 MOST_FOUND = 20
 TITLE = gettext_lazy("Merge two records")
@@ -99,11 +107,15 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
     moving = rules.moving()
     results = {name: details.values[name] for name in (*IDENTITY, *FILLED, "is_listed") if name != "wants_requests"}
     differences = []
-    for name, result in (results | {"state": merged_state(keep, duplicate)}).items():
+    results["state"] = merged_state(keep, duplicate)
+    for name, result in results.items():
         field = firm_field(name)
         values = (getattr(keep, name), getattr(duplicate, name), result)
         if values[0] != values[1]:
             differences.append((capfirst(field.verbose_name), *(in_words(field, value) for value in values)))
+    if keep.active_since != duplicate.active_since:
+        days = (keep.active_since, duplicate.active_since, merged_joining_date(keep, duplicate))
+        differences.append((_("Member since"), *(format_day(day) if day else "—" for day in days)))
     for name, rows in details.lists.items():
         lists = (list(getattr(keep, name).all()), list(getattr(duplicate, name).all()), rows)
         if lists[0] != lists[1]:
