@@ -10,7 +10,9 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from accounts.domain.current_user import signed_in_user
+from actionplans.domain.replacing import find_uncovered, show_figure
 from actionplans.forms.desks.forms import FigureField, figure_box
+from actionplans.forms.earlier_field import add_earlier_field
 from actionplans.models import LeadReport, ProgressEntry, SupervisionVisit, Verification
 from actionplans.services import leading, returns, visits
 from core.admin.actions import Action
@@ -24,6 +26,12 @@ from filing.withholding.views import PublicReasonForm
 from persian.numbers import number
 
 
+class ReturnImportForm(PublicReasonForm):
+    def __init__(self, *, rows: list[Any], **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        add_earlier_field(self, find_uncovered(rows))
+
+
 class VerdictForm(PublicReasonForm):
     field_order = ["verdict", "figure"]
     hides_optional = True
@@ -32,6 +40,12 @@ class VerdictForm(PublicReasonForm):
         label=gettext_lazy("verification result"), choices=Verification.Verdict.choices, widget=forms.RadioSelect
     )
     figure = FigureField(label=gettext_lazy("Figure, if verified"), widget=figure_box(24), required=False)
+
+    def __init__(self, *, row: Any, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        add_earlier_field(
+            self, find_uncovered([row]), required=self.data.get("verdict") == Verification.Verdict.RETURNED
+        )
 
     def clean_figure(self) -> Any:
         if self.cleaned_data.get("verdict") != Verification.Verdict.VERIFIED:
@@ -48,6 +62,7 @@ def reported_figure(row: Any) -> str:
 @for_who_may("actionplans.record_progress")
 def withdraw_report(request: HttpRequest, object_id: int, model: Any) -> HttpResponse:
     row = get_object_or_404(model, pk=object_id)
+    comes_back = _("The earlier figure for this date, %(figure)s, will count again.")
     return confirm_step(
         request,
         model=model,
@@ -55,6 +70,7 @@ def withdraw_report(request: HttpRequest, object_id: int, model: Any) -> HttpRes
         subject=f"{row}: {reported_figure(row)}",
         consequences=[
             _("It will count nowhere and await no correction. You can record it again."),
+            *(comes_back % {"figure": show_figure(old)} for old in find_uncovered([row])[-1:]),
             _("It stays in the public history with your reason. Final annual reports do not change."),
         ],
         form_class=PublicReasonForm,
@@ -78,8 +94,8 @@ def change_verdict(request: HttpRequest, object_id: int, model: Any) -> HttpResp
             _("The public figures follow the new result at once."),
             _("The earlier result stays in the public history. Final annual reports do not change."),
         ],
-        form_class=partial(VerdictForm, initial={"figure": reported_figure(row)}),
-        perform=lambda verdict, figure, reason: returns.change_verdict(row=row, figure=figure, reason=reason, by=by),
+        form_class=partial(VerdictForm, row=row, initial={"figure": reported_figure(row)}),
+        perform=lambda verdict, **answers: returns.change_verdict(row=row, by=by, **answers),
         back=admin_url(row),
         done=_("Saved."),
     )
@@ -100,7 +116,7 @@ def return_import(request: HttpRequest, pk: int) -> HttpResponse:
             _("Rows that will stop counting: %(count)s, of which already verified: %(verified)s.") % counts,
             _("They await correction until the facilitator reports again or undoes the import."),
         ],
-        form_class=PublicReasonForm,
+        form_class=partial(ReturnImportForm, rows=rows),
         check=partial(returns.require_returnable, rows, by),
         perform=partial(returns.return_import, batch=batch, by=by),
         back=reverse("admin:actionplans_verify_desk"),

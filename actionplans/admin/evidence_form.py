@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from actionplans.models.evidence import LOCKED, Evidence
+from actionplans.models.evidence import LOCKED
 from actionplans.services.photos import make_thumbnail
 from filing.models import StoredFile
 from filing.public_images import JPEG, PNG
@@ -26,7 +26,7 @@ class EvidenceForm(VersionedModelForm):
         if "caption" in self.fields:
             self.fields["caption"].help_text = _("The caption is public, unless it is the name of a private file.")
         # A form that was opened before the verification still sends a caption. Its changes are refused, not ignored.
-        if "caption" in self.fields.keys() - self.data.keys() and Evidence.objects.locked().contains(self.instance):
+        if "caption" in self.fields.keys() - self.data.keys() and self.instance.copies().locked().exists():
             self.fields["caption"].disabled = self.fields["is_public"].disabled = True
             self.fields["is_public"].help_text = LOCKED
 

@@ -12,6 +12,7 @@ from actionplans.admin.evidence_form import EvidenceForm
 from actionplans.domain.amendments.change_lines import share
 from actionplans.importing.readings import blank_readings, readings_importer
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry, Verification
+from actionplans.models.verification import REPLACED
 from actionplans.services.photos import set_photo
 from core.admin.admin import column
 from core.admin.cells import badge
@@ -51,7 +52,8 @@ class RecordedAdmin(ReplacedFormAdmin):
         return own + super().get_urls()
 
     def record_badge(self, request, obj):
-        tone = "stop" if obj.is_undone else {"verified": "done", "returned": "late"}.get(obj.verdict, "risk")
+        is_set_aside = obj.is_undone or obj.is_replaced
+        tone = "stop" if is_set_aside else {"verified": "done", "returned": "late"}.get(obj.verdict, "risk")
         return badge(self.shown_verdict(obj), tone)
 
     def record_summary(self, request, obj):
@@ -80,13 +82,17 @@ class RecordedAdmin(ReplacedFormAdmin):
     def get_queryset(self, request):
         rows = super().get_queryset(request)
         return rows.with_verdict().annotate(
-            is_undone=rows.undo_exists(), is_withdrawn=rows.undo_exists(is_withdrawal=True)
+            is_undone=rows.undo_exists(),
+            is_withdrawn=rows.undo_exists(is_withdrawal=True),
+            is_replaced=rows.replaced_condition(),
         )
 
     shown_day = column(_("as of"), "as_of", format_day)
 
     @admin.display(description=_("verification result"))
     def shown_verdict(self, row):
+        if row.is_replaced:
+            return REPLACED
         if row.is_undone:
             return Verification(is_withdrawal=row.is_withdrawn).undo_label
         return Verification.Verdict(row.verdict).label if row.verdict else _("awaiting verification")

@@ -8,5 +8,6 @@ from actionplans.models.leading import LeadReport, institutions_of
 from actionplans.models.month import MonthLock
 from actionplans.models.paper_correction import PaperCorrection
 from actionplans.models.plan import ActionPlan, Activity, PlanProposal
-from actionplans.models.progress import IndicatorReading, ProgressEntry, Verification
+from actionplans.models.progress import IndicatorReading, ProgressEntry
+from actionplans.models.verification import Verification
 from actionplans.models.visit import SupervisionVisit, VisitWithdrawal

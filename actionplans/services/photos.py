@@ -30,7 +30,6 @@ def set_photo(*, evidence: Evidence, thumbnail: StoredFile | None, by: User) -> 
     """Show evidence as a photo, or with None as a link only. Pages wait until it is public and its report verified."""
     held = Evidence.objects.select_for_update().get(pk=evidence.pk)
     if bool(held.thumbnail_id) != bool(thumbnail):
-        held.thumbnail = thumbnail
-        held.save(update_fields=["thumbnail"])
+        held.copies().update(thumbnail=thumbnail)
         new = "photo shown" if thumbnail else "photo removed"
         record_change(held.entry or held.reading, by=by, old="", new=new, why=held.caption)

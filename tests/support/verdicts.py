@@ -11,8 +11,9 @@ from actionplans.models import IndicatorReading, ProgressEntry
 from opendata.bulk import csv_parts
 from opendata.tables.indicators import READINGS
 from opendata.tables.plans import ENTRIES
+from tests.support.replacing import is_outdated
 
-OFFICE_WORDS = {"Entered by mistake", "Import undone"}
+OFFICE_WORDS = {"Entered by mistake", "Import undone", "Replaced"}
 
 
 def api_rows(table, plan):
@@ -39,13 +40,15 @@ def assert_same_roles(plan, supervisor):
         sources = [api_rows(table, plan), csv_rows(table)] if reports else []
         for report in reports:
             steps = list(report.verifications.order_by("pk"))
-            by_office = [step.by_id != supervisor.pk for step in steps]
-            verdict = report.verifications.filter(by=supervisor).order_by("pk").last()
+            by_office = [step.by_id != supervisor.pk or bool(step.is_replacement) for step in steps]
+            verdict = report.verifications.filter(by=supervisor, is_replacement=None).order_by("pk").last()
+            is_replaced = is_outdated(report)
             (row,) = page.xpath(f"//li[@id='{name}-{report.pk}']")
             words = [*row.xpath("p[@class='note']/b/text()"), *(last.text for last in row.find_class("st"))]
-            assert [word in OFFICE_WORDS for word in words] == by_office, report.key
+            assert [word in OFFICE_WORDS for word in words] == ([True] if is_replaced else by_office), report.key
             for row in (source[report.key] for source in sources):
-                assert row["verdict"] == (steps[-1].verdict if steps else "waiting"), row
+                assert row["verdict"] == (steps[-1].verdict if steps else "returned" if is_replaced else "waiting"), row
+                assert (row["replaced"] in (True, "true")) == ("Replaced" in words), row
                 assert (row["withdrawn"] in (True, "true")) == any(by_office), row
                 assert row["reason"] == (verdict.reason if verdict else ""), row
                 assert (row["judged_on"] or None) == (verdict and timezone.localdate(verdict.at).isoformat()), row

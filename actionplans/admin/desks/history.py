@@ -25,9 +25,13 @@ ON_A_PAGE = 15
 def activity_history(request, pk):
     """Newest first, returned ones too, each with its evidence and every verdict. A fixed number of queries."""
     activity = get_object_or_404(Activity.objects.select_related("plan__year"), pk=pk)
-    entries = activity.entries.select_related("recorded_by").prefetch_related(
-        Prefetch("verifications", Verification.objects.select_related("by").order_by("pk")),
-        Prefetch("evidence", with_size(Evidence.objects.all())),
+    entries = (
+        activity.entries.with_replaced()
+        .select_related("recorded_by")
+        .prefetch_related(
+            Prefetch("verifications", Verification.objects.select_related("by").order_by("pk")),
+            Prefetch("evidence", with_size(Evidence.objects.all())),
+        )
     )
     page = page_of(entries, ON_A_PAGE, request.GET.get("page"))
     baselines = activity.baseline_rows.select_related("baseline__decision").order_by("-baseline__version")

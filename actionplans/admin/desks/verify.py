@@ -143,11 +143,11 @@ def decide(item, *, by, visit):
     data, common = item.form.cleaned_data, {"by": by, "reason": item.form.cleaned_data["reason"], "visit": visit}
     is_return = data["decision"] == DecisionForm.RETURN
     if item.is_percent and is_return:
-        services.return_entry(entry=item.row, **common)
+        services.return_entry(entry=item.row, earlier=data.get("earlier"), **common)
     elif item.is_percent:
         services.verify_entry(entry=item.row, percent=item.form.verified_figure, **common)
     elif is_return:
-        services.return_reading(reading=item.row, **common)
+        services.return_reading(reading=item.row, earlier=data.get("earlier"), **common)
     else:
         services.verify_reading(reading=item.row, value=item.form.verified_figure, **common)
 

@@ -14,6 +14,8 @@ from django.utils.translation import gettext_lazy
 
 from accounts.domain.current_user import signed_in_user
 from actionplans.domain.amendments.change_lines import share
+from actionplans.domain.replacing import find_uncovered
+from actionplans.forms.earlier_field import add_earlier_field
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, Verification
 from actionplans.services.returns import return_verified, returnable_plans
 from core.admin.pages import REFUSED, for_who_may, framed
@@ -30,6 +32,7 @@ class ReturnForm(forms.Form):
         super().__init__(data)
         self.rows = rows
         self.ticked = set(data.getlist("row") if data else ())
+        add_earlier_field(self, find_uncovered(self.chosen))
 
     def clean(self) -> None:
         if not self.ticked:
@@ -82,7 +85,7 @@ def plan_verified(request: HttpRequest, pk: int) -> HttpResponse:
     form = ReturnForm(request.POST if request.method == "POST" else None, verified_rows(plan))
     if form.is_valid():
         with refusal_in(form):
-            return_verified(rows=form.chosen, reason=form.cleaned_data["reason"], by=signed_in_user(request))
+            return_verified(rows=form.chosen, by=signed_in_user(request), **form.cleaned_data)
             messages.success(request, _("Returned. The figures no longer count, and your reason is public."))
             return redirect(request.get_full_path())
     context = framed(ActionPlan)(

@@ -4,6 +4,7 @@ import datetime as dt
 from decimal import Decimal
 
 from actionplans import services
+from actionplans.domain.replacing import Earlier
 from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, Payment, ProgressEntry
 from actionplans.services import opening, taking_back
 from council.models import Decision, Meeting, ProgramYear
@@ -17,6 +18,7 @@ from tests.simulation.council.decisions import split_weight
 from tests.simulation.council.records import admin_url, editor_lines
 from tests.simulation.machine import action
 from tests.support import build
+from tests.support.replacing import is_outdated
 
 DAY = dt.timedelta(days=1)
 
@@ -223,7 +225,8 @@ class PlanActions:
     @action(weight=4)
     def verify(self):
         """Also long afterwards, and also a second time."""
-        reports = [*ProgressEntry.objects.not_undone().order_by("pk"), *IndicatorReading.objects.order_by("pk")]
+        models = (ProgressEntry, IndicatorReading)
+        reports = [row for model in models for row in model.objects.not_undone().order_by("pk") if not is_outdated(row)]
         self.require(reports)
         for report in self.some(reports[-9:], 3) + self.some(reports, 1):
             self.give_verdict(report)
@@ -238,8 +241,9 @@ class PlanActions:
         if (last.verdict == "verified") if last else self.chance(0.2):
             if last and self.chance(0.6):
                 return
+            earlier = self.pick(list(Earlier))
             give_back = services.return_entry if is_entry else services.return_reading
-            give_back(**{"entry" if is_entry else "reading": report}, by=by, reason="No evidence")
+            give_back(**{"entry" if is_entry else "reading": report}, by=by, reason="No evidence", earlier=earlier)
         elif is_entry:
             services.verify_entry(entry=report, by=by, percent=report.percent - self.pick([0, 0, 5]), reason="Seen")
         else:

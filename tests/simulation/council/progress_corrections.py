@@ -4,11 +4,13 @@ from django.db.models import Q
 from django.urls import reverse
 
 from actionplans import services
+from actionplans.domain.replacing import Earlier
 from actionplans.hooks.public_content import REPORT, VISIT
 from actionplans.models import ActionPlan, IndicatorReading, ProgressEntry, SupervisionVisit
 from actionplans.services import returns
 from filing.withholding.services import restore, withhold
 from tests.simulation.machine import action, invariant
+from tests.support.replacing import earlier_choice, is_outdated
 from tests.support.verdicts import assert_same_roles
 
 
@@ -24,6 +26,27 @@ def awaits_correction(report, others):
 
 
 class ProgressCorrections:
+    @action(weight=2)
+    def correct_typo(self):
+        """The supervisor may return the correction at once. The first figure comes back only if she says so."""
+        first = self.pick(ProgressEntry.objects.waiting().filter(activity__plan__state="running"))
+        choice = self.pick([None, "withdraw", "restore"])
+        facts = {"activity": first.activity, "as_of": first.as_of, "fall_reason": "Recount"}
+        correction = services.record_entry(**facts, percent=self.pick([15, 58]), by=self.facilitator)
+        assert correction.narrative == ("" if REPORT.withholding(first) else first.narrative)
+        if choice:
+            services.return_entry(entry=correction, by=self.supervisor, reason="No evidence", earlier=Earlier(choice))
+        assert ProgressEntry.objects.waiting().contains(first) == (choice == "restore")
+        self.reach("replaced report")
+
+    @invariant(every=5)
+    def only_the_newest_of_a_day_waits(self):
+        for model in (ProgressEntry, IndicatorReading):
+            unchecked = model.objects.filter(verifications=None)
+            assert set(model.objects.waiting()) == {row for row in unchecked if not is_outdated(row)}
+            for row in model.objects.verified():
+                assert not unchecked.filter(as_of=row.as_of, pk__lt=row.pk, **row.same_subject).exists(), row.key
+
     @action(weight=1)
     def withdraw_report(self):
         report = self.pick(ProgressEntry.objects.not_undone().exclude(pk__in=ProgressEntry.objects.verified()))
@@ -37,7 +60,8 @@ class ProgressCorrections:
         batch = self.standing_import()
         self.require(returns.counting_rows(batch))
         url = reverse("admin:actionplans_import_return", args=[batch.pk])
-        self.submit(url, "reason", {"reason": "Wrong month"}, self.supervisor)
+        earlier = earlier_choice(self.browser(self.supervisor).open(url), self.pick(["withdraw", "restore"]))
+        self.submit(url, "reason", {"reason": "Wrong month"} | earlier, self.supervisor)
         assert not ProgressEntry.objects.counting().filter(pk__in=batch.created).exists()
 
     @action(weight=0.7)

@@ -2,7 +2,6 @@
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -14,7 +13,7 @@ from actionplans.admin.desks.queue import Queue
 from actionplans.admin.desks.verify import with_public_link
 from actionplans.hooks.queues import address
 from actionplans.importing.undo import UndoProgress
-from actionplans.models import ProgressEntry, Verification
+from actionplans.models import Verification
 from actionplans.services import verify_import
 from core.admin.pages import REFUSED, for_who_may, framed
 from council.models import ProgramYear
@@ -31,9 +30,8 @@ def import_review(request: HttpRequest, pk: int) -> HttpResponse:
     queue_url = address("admin:actionplans_verify_desk", year)
     ids = set(batch.created)
     is_post = request.method == "POST"
-    replaced = replaced_entries(batch)
     posted = set(request.POST.getlist("entry"))
-    ticked = {one for one in ids if str(one) in posted} if is_post else ids - replaced
+    ticked = {one for one in ids if str(one) in posted} if is_post else ids
     if is_post:
         try:
             verify(request, batch, ticked)
@@ -49,19 +47,10 @@ def import_review(request: HttpRequest, pk: int) -> HttpResponse:
         items=sorted(items, key=lambda item: (item.plan.number, item.row.activity.number)),
         as_of=max((item.row.as_of for item in items), default=None),
         ticked=ticked,
-        replaced=replaced,
         is_own=batch.by_id == request.user.pk,
         queue_url=queue_url,
     )
     return render(request, "admin/actionplans/import_review.html", context, status=REFUSED if is_post else 200)
-
-
-def replaced_entries(batch: ImportBatch) -> set[int]:
-    """Return the ids of the import's reports that a later report for the same date has corrected."""
-    later = ProgressEntry.objects.counting().filter(
-        activity=OuterRef("activity"), as_of=OuterRef("as_of"), pk__gt=OuterRef("pk")
-    )
-    return set(ProgressEntry.objects.filter(Exists(later), pk__in=batch.created).values_list("pk", flat=True))
 
 
 def verify(request: HttpRequest, batch: ImportBatch, ticked: set[int]) -> None:
@@ -74,8 +63,8 @@ def verify(request: HttpRequest, batch: ImportBatch, ticked: set[int]) -> None:
         messages.success(request, with_public_link(text % {"count": localised(count)}, url))
     if others := len(ticked) - count:
         text = ngettext(
-            "%(count)s report had already been reviewed or undone, and was not changed.",
-            "%(count)s reports had already been reviewed or undone, and were not changed.",
+            "%(count)s report had already been reviewed, replaced or undone, and was not changed.",
+            "%(count)s reports had already been reviewed, replaced or undone, and were not changed.",
             others,
         )
         messages.warning(request, text % {"count": localised(others)})

@@ -29,6 +29,7 @@ def entry_rows(rows, people, words):
                 "narrative": words.persian(readable(entry.narrative, entry.withheld)),
                 "withheld": entry.withheld,
                 **notes(entry, previous.get(entry.activity_id), words),
+                "is_replaced": entry.is_replaced,
                 **verdict_lines(views),
                 "evidence": evidence_of(("entry", entry.pk), rows, words),
             }
@@ -94,6 +95,6 @@ def view(verdict, word, people, words):
         "word": verdict.undo_label if verdict.is_undo else word,
         "by": format_html(by, who=people.who(verdict.by_id, verdict.at), day=words.day(timezone.localdate(verdict.at))),
         "visit": visit_link(verdict.visit, words),
-        "reason": words.persian(readable(verdict.reason, verdict.withheld)),
+        "reason": "" if verdict.is_replacement else words.persian(readable(verdict.reason, verdict.withheld)),
         "withheld": verdict.withheld,
     }
