@@ -13,6 +13,7 @@ from actionplans.models import ActionPlan, Activity, MonthLock, ProgressEntry, V
 from actionplans.services.undoing import undo_plans
 from editions.domain.document.records import Records
 from filing.models import StateChange
+from spreadsheets.importing.rows import FOR_ALL
 from tests.actionplans import build_plans
 from tests.actionplans.progress_files import (
     HEADS,
@@ -105,11 +106,11 @@ def test_matched_column_holds_for_one_file(clerk):
 
 def test_right_file_corrects_a_wrong_one(clerk, batch):
     confirm(upload(clerk, [HEADS, ["Market", "Survey", 100], ["", "Fair", 100]]))
-    preview = answer(upload(clerk, ROWS), {"value-row_fall": "Wrong file"})
+    preview = answer(upload(clerk, ROWS), {f"value-row_corrected{FOR_ALL}": "record"})
     assert preview.tree.xpath("//dl[@class='figs']//dd/text()")[:2] == ["25.0%", "7.5%"]
     confirm(preview)
     assert reported()[4:] == [("1/1", 40), ("1/2", 20)]
-    assert ProgressEntry.objects.filter(fall_reason="Wrong file").count() == 2
+    assert ProgressEntry.objects.waiting().count() == 2
 
 
 def test_added_text_is_a_new_report(clerk, batch):
@@ -249,7 +250,7 @@ def test_service_checks_again(batch, survey, plan, staff):
 
     assert record(40) == []
     with pytest.raises(ValidationError, match="decreased"):
-        record(30)
+        record(30, day=DAY + dt.timedelta(days=1))
     with pytest.raises(ValidationError, match="not in the version"):
         record(50, activity=build.activity(plan))
     with pytest.raises(ValidationError, match="outside"):

@@ -132,7 +132,7 @@ def test_a_stopped_plan_has_no_progress_after_its_last_day(plan, activity, facil
     [("49.99", "2024-09-21"), ("49.99", "2024-09-22"), ("80.01", "2024-09-22"), ("80.01", "2024-09-23")],
 )
 def test_a_fall_against_either_neighbour_needs_a_reason(activity, facilitator, percent, day):
-    build.entry(activity, percent=Decimal(50), as_of=SHAHRIVAR)
+    build.entry(activity, percent=Decimal(50), as_of=SHAHRIVAR, verified=50)
     build.entry(activity, percent=Decimal(80), as_of=dt.date(2024, 9, 24))
     as_of = dt.date.fromisoformat(day)
 
@@ -144,7 +144,7 @@ def test_a_fall_against_either_neighbour_needs_a_reason(activity, facilitator, p
 
 
 def test_an_entry_that_stands_is_held_against_the_others_and_not_against_itself(activity, facilitator):
-    build.entry(activity, percent=Decimal(50), as_of=SHAHRIVAR)
+    build.entry(activity, percent=Decimal(50), as_of=SHAHRIVAR, verified=50)
     entry = record(activity, facilitator, percent="80")
 
     entry.percent = Decimal(60)

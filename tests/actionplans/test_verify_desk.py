@@ -184,7 +184,8 @@ def test_only_plain_rows_are_ticked_for_many(client, supervisor, case, time_mach
 
 def test_a_newer_report_of_the_same_activity_is_told(client, supervisor):
     _plan, (activity,) = approved_plan()
-    old, new = waiting(activity, "40"), waiting(activity, "48")
+    old = build.entry(activity, 40, as_of=dt.date(2024, 8, 21))
+    new = waiting(activity, "48")
     client.force_login(supervisor)
 
     shown = items(client.get(address(VERIFY)))

@@ -94,7 +94,10 @@ class ProgressCorrections:
     def withhold_or_restore(self):
         content, row, _plan = self.pick(self.private_words())
         step = restore if content.withholding(row) else withhold
-        step(content=content, row=row, reason="Asked for", by=self.supervisor)
+        is_withheld = bool(content.withholding(row))
+        for copy in [row, *content.repeats(row)]:  # a correction may have inherited the words
+            if bool(content.withholding(copy)) == is_withheld:
+                step(content=content, row=copy, reason="Asked for", by=self.supervisor)
 
     @action(weight=0.5)
     def withdraw_or_restore_visit(self):
