@@ -12,6 +12,7 @@ from django.core.management import CommandError, call_command
 from django.utils import timezone
 
 from actionplans.hooks.public_content import REPORT
+from actionplans.services.progress import describe_evidence
 from editions.models import StaticCopy
 from editions.services.static_copy import jobs
 from editions.services.static_copy.crawler import Summary
@@ -21,9 +22,12 @@ from filing.withholding.services import restore, withhold
 from handover.services.pack.jobs import files_to_pack
 from post.tasks import clock
 from reports.models import NewsItem
+from tests.reports.build_year import evidence
 from tests.support import build
 from tests.support.forms import submit_form
 from tests.support.static_copy import Copy
+from tests.trainings import build_trainings
+from trainings.services.undo import return_to_draft
 
 pytestmark = pytest.mark.usefixtures("cluster", "english")
 PAGE = "/en/admin/reports/website-copy/"
@@ -284,3 +288,62 @@ def test_the_handover_export_leaves_the_zip_out(facilitator, administrator):
 
     assert StoredFile.objects.count() == 1
     assert not readable_by(files_to_pack(), administrator).exists()
+
+
+def news_page(item, action="change"):
+    return f"/en/admin/reports/newsitem/{item.pk}/{action}/"
+
+
+@pytest.mark.usefixtures("quick")
+def test_unpublished_news_outdates_the_copy(desk, facilitator):
+    item = NewsItem.objects.create(title="خبر", text="متن", is_published=True)
+    job = make(facilitator)
+
+    submit_form(desk, news_page(item), {"is_published": None})
+
+    assert download(desk, job) is None
+    assert REQUEST in desk.get("/en/admin/").text
+
+
+@pytest.mark.usefixtures("quick")
+@pytest.mark.parametrize("is_published", [True, False])
+def test_deleted_news_outdates_it_if_public(desk, facilitator, is_published):
+    item = NewsItem.objects.create(title="خبر", text="متن", is_published=is_published)
+    job = make(facilitator)
+
+    desk.post(news_page(item, "delete"), {"post": "yes"})
+
+    assert not NewsItem.objects.exists()
+    assert (download(desk, job) is None) == is_published
+
+
+@pytest.mark.usefixtures("quick")
+@pytest.mark.parametrize(("change", "is_outdated"), [({"remove_photo": "on"}, True), ({"title": "خبر دیگر"}, False)])
+def test_removed_photo_outdates_the_copy(desk, facilitator, change, is_outdated):
+    photo = StoredFile.objects.create(sha256="a" * 64, name="a.png", content_type="image/png", size=9)
+    item = NewsItem.objects.create(title="خبر", text="متن", is_published=True, photo=photo, photo_description="عکس")
+    job = make(facilitator)
+
+    submit_form(desk, news_page(item), change)
+
+    assert (download(desk, job) is None) == is_outdated
+
+
+@pytest.mark.usefixtures("quick")
+def test_private_evidence_outdates_the_copy(desk, facilitator):
+    proof = evidence(build.entry(build.activity()), facilitator, is_public=True)
+    job = make(facilitator)
+
+    describe_evidence(evidence=proof, by=facilitator, caption=proof.caption, is_public=False)
+
+    assert download(desk, job) is None
+
+
+@pytest.mark.usefixtures("quick")
+def test_withdrawn_course_outdates_the_copy(desk, facilitator):
+    course = build_trainings.course()
+    job = make(facilitator)
+
+    return_to_draft(course=course, by=facilitator, why="Announced too early")
+
+    assert download(desk, job) is None
