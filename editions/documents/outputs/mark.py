@@ -1,7 +1,7 @@
 """The mark by which a file names the edition that it was made from, in a place that people do not edit.
 
-In PDF and XLSX it stands in the keywords of the file, in CSV in two columns of every row; ``snapshot.json`` is the
-document itself. ``editions.views.public.marks`` finds it.
+In PDF, XLSX and Word it stands in the keywords of the file, in CSV in two columns of every row; ``snapshot.json`` is
+the document itself. ``editions.views.public.marks`` finds it.
 """
 
 

@@ -32,6 +32,7 @@ class Marks:
     mentioned: list = field(default_factory=list)
     hashes: list = field(default_factory=list)
     is_broken: bool = False
+    is_word: bool = False
 
     @property
     def keys(self):
@@ -84,10 +85,11 @@ def look_in_pieces(file, marks):
 
 
 def look_in_properties(file, marks):
-    """The properties of a spreadsheet, as bytes. What is no sound zip, or a monstrous one, has no marks."""
+    """The properties of an office file, as bytes. What is no sound zip, or a monstrous one, has no marks."""
     try:
         with open_zip(file) as archive:
             names = set(archive.namelist())
+            marks.is_word = "word/document.xml" in names
             for name in PROPERTIES:
                 if name in names:
                     with archive.open(name) as part:
