@@ -173,6 +173,11 @@ class OutcomeForm(forms.Form):
         min_value=0,
         max_value=MOST_PLACES,
     )
+    closed_on = JalaliDateField(
+        label=gettext_lazy("When was it filled or closed?"),
+        help_text=gettext_lazy("The hires count in the year of this date."),
+        required=False,
+    )
 
     def __init__(self, *args: Any, graduates: list[tuple[str, str]], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

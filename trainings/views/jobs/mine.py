@@ -281,6 +281,7 @@ def job_close(request: HttpRequest, number: int) -> HttpResponse:
     applied = [one for one in applications_to(vacancy, signed_in_user(request)) if one.courses]
     graduates = [(str(one.pk), f"{one.full_name}: {_(', ').join(one.courses)}") for one in applied]
     known: dict[str, Any] = {"taken_on": vacancy.taken_on, "from_course": vacancy.from_course}
+    known["closed_on"] = vacancy.closed_on or today()
     known["people"] = [str(one.pk) for one in applied if one.is_taken_on]
 
     def close(**figures: Any) -> None:
