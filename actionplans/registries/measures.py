@@ -29,6 +29,7 @@ class Measure:
     ``is_yearly``: the count restarts from zero each year. False for a share, or a level such as the number of members.
     ``module``: the key of the module whose data it counts. Forms do not offer it while that module is off.
     ``incomplete(first, last)``: an SQL condition that holds while the count lacks answers that are not published.
+    ``minimum(plan, first, last)``: an SQL condition that holds while missing records could make the count higher.
     ``hint``: what somebody who chooses it must know. ``is_retired``: only indicators that already have it keep it.
     ``response(plan)``: for a survey's total, how many firms answered and how many were asked; None while unknown.
     ``unrecorded``: why the count is NULL, if that means missing records and not too few answers.
@@ -46,6 +47,7 @@ class Measure:
     is_retired: bool = False
     response: Callable | None = None
     unrecorded: str | Promise = ""
+    minimum: Callable | None = None
 
 
 _measures = {}
@@ -90,7 +92,7 @@ def last_day(year, day=None):
 def with_live(indicators, last=None, *, only=None):
     """Add ``live``: what each indicator's measure counts up to ``last`` in its year; None without a measure.
 
-    Also adds ``is_incomplete``.
+    Also adds ``is_incomplete`` and ``is_minimum``.
     ``only``: the keys of the measures that are needed; each costs the database time to plan.
     """
     first, end = OuterRef("plan__year__start"), OuterRef("plan__year__end")
@@ -98,8 +100,13 @@ def with_live(indicators, last=None, *, only=None):
     needed = [measure for key, measure in _measures.items() if only is None or key in only]
     whens = [When(measure=one.key, then=one.expression(OuterRef("plan"), first, until)) for one in needed]
     gaps = [When(measure=one.key, then=one.incomplete(first, until)) for one in needed if one.incomplete]
+    minimums = [
+        When(measure=one.key, then=one.minimum(OuterRef("plan"), first, until)) for one in needed if one.minimum
+    ]
     return indicators.annotate(
-        live=Case(*whens, default=None, output_field=DecimalField()), is_incomplete=Case(*gaps, default=False)
+        live=Case(*whens, default=None, output_field=DecimalField()),
+        is_incomplete=Case(*gaps, default=False),
+        is_minimum=Case(*minimums, default=False),
     )
 
 

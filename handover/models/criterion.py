@@ -43,7 +43,12 @@ class CriterionQuerySet(models.QuerySet):
         """Add ``count``: what the portal counts for the criterion in the half year up to ``day``; None for nothing."""
         first = day - HALF_YEAR
         whens = [When(counted=one.key, then=one.expression(None, first, day)) for one in measures.general()]
-        return self.annotate(count=Case(*whens, default=None, output_field=models.DecimalField()))
+        inexact = [one for one in measures.general() if one.minimum]
+        minimums = [When(counted=one.key, then=one.minimum(None, first, day)) for one in inexact]
+        return self.annotate(
+            count=Case(*whens, default=None, output_field=models.DecimalField()),
+            count_is_minimum=Case(*minimums, default=False),
+        )
 
 
 class Criterion(models.Model):

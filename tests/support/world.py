@@ -268,6 +268,7 @@ def certificate_rows():
         "admin:trainings_course_result number": made.enrolment.number,
         "admin:trainings_certificate_revoke pk": made.pk,
         "admin:trainings_certificate_reinstate pk": made.pk,
+        "admin:trainings_certificate_replace pk": made.pk,
         "admin:trainings_course_reopen pk": made.enrolment.course_id,
         "admin:trainings_course_mistake pk": made.enrolment.course_id,
         **{f"admin:trainings_course_{name} pk": made.enrolment.course_id for name in ("fee", "demote")},

@@ -39,7 +39,7 @@ def test_who_completed_gets_a_certificate_that_says_what_was_true():
     made = issue_certificate(enrolment=taught(course, attended=3), by=build.user())
 
     assert made.payload == {
-        "format": 3,
+        "format": 4,
         "signatory": dict.fromkeys(("signatory", "signatory_en", "signatory_title", "signatory_title_en"), ""),
         "host": "portal.example",
         "code": made.code,
@@ -47,6 +47,7 @@ def test_who_completed_gets_a_certificate_that_says_what_was_true():
         "person": "زهرا کریمی",
         "course": {
             "title": "برنامه‌نویسی پایتون", "title_en": "Programming in Python", "kind": "ict", "hours": 16,
+            "minutes": 0,
         },
         "provider": {"name": "مرکز آموزش آزمایشی", "name_en": "Test training centre"},
         "first_day": course.starts_on.isoformat(),

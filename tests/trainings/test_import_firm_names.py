@@ -10,7 +10,7 @@ from persian.jalali import today
 from tests.dues.build_dues import switch_on
 from tests.members import build_firms
 from tests.trainings import build_trainings
-from tests.trainings.course_lists import ALI, EMAIL, SARA, Upload, entry, listed, row
+from tests.trainings.course_lists import ALI, EMAIL, SARA, Upload, entry, listed, row, undo
 from trainings.models import Learner
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
@@ -184,3 +184,21 @@ def test_dropped_number_alone_is_asked_about(staff_client, course, firm, duplica
     assert upload.selected == ["?"]
     upload.choose(firm.pk).write()
     assert listed(course) == [(ALI, "", "", firm)]
+
+
+@pytest.mark.parametrize(("answer", "is_non_member"), [("non-member", True), ("", False)])
+def test_answer_says_who_is_no_member(staff_client, course, firm, answer, is_non_member):
+    Upload(staff_client, course, row(firm="نگار")).choose(answer).write()
+
+    assert course.enrolments.get().is_non_member == is_non_member
+
+
+def test_fuller_list_marks_a_non_member_until_undone(staff_client, course, firm):
+    Upload(staff_client, course, row(contact=EMAIL)).write()
+    fuller = Upload(staff_client, course, row(contact=EMAIL, firm="نگار")).choose("non-member")
+
+    fuller.write()
+    assert course.enrolments.get().is_non_member
+
+    undo(staff_client, course)
+    assert not course.enrolments.get().is_non_member

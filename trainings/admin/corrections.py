@@ -125,6 +125,27 @@ def certificate_reinstate(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
+@for_who_may("trainings.revoke_certificate")
+def certificate_replace(request: HttpRequest, pk: int) -> HttpResponse:
+    certificate = get_object_or_404(Certificate, pk=pk)
+    name = certificate.enrolment.learner.full_name
+    return confirm_step(
+        request,
+        model=Certificate,
+        title=_("Issue a new certificate"),
+        subject=certificate.enrolment,
+        consequences=[
+            _("The earlier one was revoked. Reason: %(why)s") % {"why": certificate.revoked_because},
+            _("The new one is in the name “%(name)s” and has a new code. The old code stays revoked.") % {"name": name},
+        ],
+        check=partial(certificates.check_replacing, certificate),
+        form_class=forms.Form,
+        perform=partial(certificates.replace_certificate, certificate=certificate, by=request.user),
+        back=reverse("admin:trainings_course_certificates", args=[certificate.enrolment.course_id]),
+        done=_("The new certificate was issued."),
+    )
+
+
 @for_who_may("trainings.change_vacancy")
 def vacancy_mistake(request: HttpRequest, pk: int) -> HttpResponse:
     vacancy = get_object_or_404(Vacancy, pk=pk)

@@ -3,6 +3,7 @@
 from functools import partial
 
 from django.contrib import messages
+from django.db import transaction
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -14,6 +15,7 @@ from persian.digits import sent_number
 from persian.names import is_same_name
 from persian.numbers import rial
 from trainings.admin.forms import EnrolForm, SeatsForm
+from trainings.admin.non_members import firm_actions, firm_notes
 from trainings.admin.overview import course_context
 from trainings.domain.namesakes import duplicate_warning, find_namesakes, name_key
 from trainings.models import Course, Enrolment
@@ -23,6 +25,7 @@ from trainings.services.batches import free_places
 from trainings.services.changes import announce_changes
 from trainings.services.enrolling import enrol_by_details, enrol_by_name
 from trainings.services.enrolment_rules import has_begun, has_ended
+from trainings.services.non_members import set_non_members
 from trainings.services.offers import is_for_all
 from trainings.services.withdrawals import has_fee_choice
 
@@ -34,7 +37,8 @@ MOVES = ("withdraw", "promote", "add_place", "restore")
 def course_desk(request, pk):
     """The People tab. Constant queries."""
     course = get_object_or_404(Course.objects.visible_to(request.user).select_related("provider"), pk=pk)
-    actions = Actions(request, people_actions(request, course))
+    notes = firm_notes(course)
+    actions = Actions(request, [*people_actions(request, course), *firm_actions(request, course, notes)])
     if response := actions.dispatch():
         return response
     context = course_context(request, course, "people")
@@ -44,6 +48,7 @@ def course_desk(request, pk):
         "is_full": course.taken >= course.seats,
         "is_to_come": course.is_open and not has_ended(course),
         "page_actions": actions,
+        **notes,
     }
     return render(request, "admin/trainings/course/people.html", context, status=actions.status)
 
@@ -109,7 +114,8 @@ def tell(request, course):
         messages.info(request, _("Everyone already has the current details."))
 
 
-def enrol(request, course, same_person="", **who):
+@transaction.atomic
+def enrol(request, course, same_person="", is_non_member=False, **who):
     """Both or nothing: a person who is refused is not kept either. Raises ValidationError."""
     name = who["full_name"]
     if who["contact"] or who["firm"]:
@@ -118,6 +124,8 @@ def enrol(request, course, same_person="", **who):
             messages.warning(request, warning)
     else:
         made = enrol_by_name(course=course, full_name=name, same_person=same_person, by=request.user)
+    if is_non_member:
+        set_non_members(made.course, [made], are_non_members=True, by=request.user)
     learner = made.learner
     if made.state == Enrolment.State.CONFIRMED:
         text = _("%(person)s is enrolled.")

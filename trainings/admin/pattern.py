@@ -8,10 +8,12 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from actionplans.forms.plan_field import check_plan_year
 from core.admin.pages import for_who_may
 from persian.holidays import holiday_name
 from persian.jalali import today
 from trainings.admin.forms import CourseForm, SeriesForm
+from trainings.models.hours import as_hours, hours_begun, total_minutes
 from trainings.services.series import series_days
 
 PATTERN = list(SeriesForm.base_fields)
@@ -21,9 +23,8 @@ def days_of(pattern: dict[str, Any]) -> list[dt.date]:
     return series_days(**{name: pattern[name] for name in ("weekdays", "first_on", "count", "skips_holidays")})
 
 
-def hours_of(pattern: dict[str, Any]) -> int:
-    start, end = (dt.datetime.combine(pattern["first_on"], pattern[name]) for name in ("starts_at", "ends_at"))
-    return max(round((end - start) * pattern["count"] / dt.timedelta(hours=1)), 1)
+def minutes_of(pattern: dict[str, Any]) -> int:
+    return total_minutes([(pattern["starts_at"], pattern["ends_at"])] * pattern["count"])
 
 
 class NewCourseForm(SeriesForm, CourseForm):
@@ -49,8 +50,10 @@ class NewCourseForm(SeriesForm, CourseForm):
         data = super().clean()
         if any(name not in data for name in (*PATTERN, "hours", "opens_on", "closes_on")):
             return data
-        first = days_of(data)[0]
-        data["hours"] = data["hours"] or hours_of(data)
+        days = days_of(data)
+        first = days[0]
+        check_plan_year(self, days[-1])
+        data["hours"] = data["hours"] or hours_begun(minutes_of(data))
         data["closes_on"] = data["closes_on"] or first - dt.timedelta(days=1)
         data["opens_on"] = data["opens_on"] or min(today(), data["closes_on"])
         if data["closes_on"] >= first:
@@ -70,5 +73,6 @@ def pattern_preview(request: HttpRequest) -> HttpResponse:
     first = pattern["first_on"]
     span = (first + dt.timedelta(days=offset) for offset in range((held[-1] - first).days + 1))
     days = [(day, holiday_name(day), day in held) for day in span if day.weekday() in pattern["weekdays"]]
-    context = {"days": days, "count": len(held), "hours": hours_of(pattern)}
+    minutes = minutes_of(pattern)
+    context = {"days": days, "count": len(held), "hours": as_hours(minutes), "hours_begun": hours_begun(minutes)}
     return render(request, "admin/trainings/course/pattern_preview.html", context)

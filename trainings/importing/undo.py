@@ -14,6 +14,7 @@ from post.outcome import if_all_sent_lazy
 from spreadsheets.importing.undo import Undo, dependents, in_chunks
 from trainings.models import Course, Enrolment, EnrolmentRequest, Learner
 from trainings.services.details import find_charged, lock_entries, remove_contacts, remove_firms
+from trainings.services.non_members import set_non_members
 from trainings.services.places import withdraw
 
 
@@ -79,18 +80,25 @@ class UndoEnrolments(Undo[User]):
         for row in self.rows(batch).order_by("-number"):
             withdraw(enrolment=row, by=by, why=reason, fee_stands=False)
         remove_firms(course=self.course, entries=self.with_added_firms(batch), by=by)
+        marked = [entry for entry, change in self.changes(batch) if change.get("non_member")]
+        set_non_members(self.course, marked, are_non_members=False, by=by)
         remove_contacts(contacts=self.added_contacts(batch), by=by)
 
 
 def describe_changes(
-    course: Course, contacts: Mapping[int, str], firms: Collection[int]
+    course: Course, contacts: Mapping[int, str], firms: Collection[int], non_members: Collection[int]
 ) -> list[tuple[Enrolment, dict[str, Any]]]:
     """What an import added to each entry, for ``Written.changed``. The arguments name learners by ID."""
-    entries = course.enrolments.filter(learner__in={*contacts, *firms}).exclude(state__in=Enrolment.OVER)
+    entries = course.enrolments.filter(learner__in={*contacts, *firms, *non_members}).exclude(state__in=Enrolment.OVER)
     changes = []
     for entry in entries:
         contact = contacts.get(entry.learner_id)
-        changes.append((entry, {"firm": entry.learner_id in firms, "contact": fingerprint(contact) if contact else ""}))
+        change = {
+            "firm": entry.learner_id in firms,
+            "non_member": entry.learner_id in non_members,
+            "contact": fingerprint(contact) if contact else "",
+        }
+        changes.append((entry, change))
     return changes
 
 

@@ -93,6 +93,11 @@ def has_valid_certificate(message: Message) -> bool:
     return enrolment_of(message) is not None and valid.exists()
 
 
+def is_still_revoked(message: Message) -> bool:
+    revoked = Certificate.objects.filter(pk=message.facts["certificate"], revoked_at__isnull=False)
+    return enrolment_of(message) is not None and revoked.exists()
+
+
 def awaits_code(message: Message) -> bool:
     requests = EnrolmentRequest.objects.filter(pk=message.about_id, contact=message.to)
     return requests.filter(course__state__in=HELD).exists()
@@ -156,6 +161,7 @@ PLACE = kinds.register("trainings.place", _("enrolment status"), check=is_place_
 REMINDER = kinds.register("trainings.reminder", _("course reminder"), check=has_session_tomorrow)
 FEEDBACK = kinds.register("trainings.feedback", _("feedback request"), check=has_not_answered)
 CERTIFICATE = kinds.register("trainings.certificate", _("certificate"), check=has_valid_certificate)
+REVOCATION = kinds.register("trainings.revocation", _("revoked certificate"), check=is_still_revoked)
 ENROLMENT_CODE = kinds.register("trainings.enrolment_code", _("enrolment code"), check=awaits_code)
 INVITATION = kinds.register("trainings.invitation", _("course invitation"), check=is_still_invited)
 INVITATION_ENDED = kinds.register("trainings.invitation_ended", _("course invitation withdrawn"))

@@ -18,6 +18,7 @@ from trainings.notifications.places import tell_many
 from trainings.registries.payments import records_fees, with_payments
 from trainings.services.addresses import enrolments_to_tell
 from trainings.services.batches import refusals
+from trainings.services.non_members import set_non_members
 
 BATCH_SIZE = 500
 
@@ -50,13 +51,21 @@ def lock_entries(course: Course, learners: Collection[int]) -> tuple[Course, dic
 
 
 @transaction.atomic
-def add_details(*, course: Course, contacts: Mapping[int, str], firms: Mapping[int, Firm], by: User) -> None:
-    """Give learners a contact, and their entries in this course a firm. Both mappings are by learner ID.
+def add_details(
+    *,
+    course: Course,
+    contacts: Mapping[int, str],
+    firms: Mapping[int, Firm],
+    non_members: Collection[int] = (),
+    by: User,
+) -> None:
+    """Give learners a contact, and their entries in this course a firm or the mark of a non-member, by learner ID.
 
     Unless the course has ended, a new contact gets the status of the learner's enrolments. Raises ValidationError if a
     value is not blank, a contact is taken, the payer would change, or the firm cannot send the person.
     """
-    course, entries = lock_entries(course, {*contacts, *firms})
+    course, entries = lock_entries(course, {*contacts, *firms, *non_members})
+    set_non_members(course, [entries[pk] for pk in non_members if pk in entries], are_non_members=True, by=by)
     if firms:
         _add_firms(course, entries, firms, by)
     if contacts:

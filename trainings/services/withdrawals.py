@@ -1,4 +1,4 @@
-"""Deciding the fee of a learner who left after the course began, and taking back a place that staff gave."""
+"""Leaving a course: until when, the fee of a learner who left after it began, and taking back a place."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -12,9 +12,20 @@ from filing.services import record_change
 from trainings.models import Course, Enrolment
 from trainings.notifications.places import FEE_DECIDED, drop_unsent, tell
 from trainings.services import places
+from trainings.services.enrolment_rules import has_ended
 from trainings.services.guards import require_no_certificate
 
 State = Enrolment.State
+
+
+@transaction.atomic
+def give_place_back(*, enrolment: Enrolment, by: User | None) -> None:
+    """A withdrawal by the learner or their firm. After the last day, only the office says who took the course."""
+    enrolment = places.lock_enrolment(enrolment)
+    if enrolment.state in Enrolment.LIVE and has_ended(enrolment.course):
+        text = _("The course’s last day has passed. To correct its list, contact the secretariat.")
+        raise places.EnrolmentRefused(text, code="ended")
+    places.withdraw(enrolment=enrolment, by=by)
 
 
 def has_fee_choice(enrolment: Enrolment) -> bool:

@@ -22,9 +22,10 @@ from trainings.models import Course, Enrolment, Learner
 from trainings.registries.payments import accounts_for, withdrawals
 from trainings.services.learners import choose_jobs, choose_letters
 from trainings.services.offers import is_for_all
-from trainings.services.places import accept_offer, withdraw
+from trainings.services.places import accept_offer
 from trainings.services.requests import ask_for_link
 from trainings.services.undo import can_undo_withdrawal, restore_enrolment
+from trainings.services.withdrawals import give_place_back
 from trainings.views import throttle
 from trainings.views.enrolling.views import ContactForm
 
@@ -71,6 +72,7 @@ def with_words(enrolments):
         row.join = course.online_link if row.now == State.CONFIRMED and is_held else ""
         row.next_session = next((one for one in course.sessions.all() if one.ends > now), None)
         row.valid = [one for one in row.certificates.all() if one.revoked_at is None]
+        row.revoked = [one for one in row.certificates.all() if one.revoked_at and not one.is_revoked_automatically]
         (coming if row.now in Enrolment.LIVE and is_held else over).append(row)
     return coming, over
 
@@ -169,7 +171,7 @@ def act(request, learners, here):
     enrolment = chosen(request.POST.get("enrolment"), learners)
     try:
         if do == "withdraw":
-            withdraw(enrolment=enrolment, by=by)
+            give_place_back(enrolment=enrolment, by=by)
             return redirect(f"{here}?done={'left' if enrolment.state == Enrolment.State.WAITING else 'withdrawn'}")
         if do == "restore":
             restore_enrolment(enrolment=enrolment, by=by, door=Enrolment.Door.PUBLIC)

@@ -60,13 +60,19 @@ def course_data(course, sessions):
     )
 
 
+def workload(course):
+    """Its length as an ISO 8601 duration."""
+    hours, minutes = divmod(course.stated_minutes, 60)
+    return f"PT{hours}H{minutes}M" if minutes else f"PT{hours}H"
+
+
 def instance(course, sessions):
     """The time that the course is held; a CourseInstance is an Event."""
     facts = {
         "@type": "CourseInstance",
         "name": str(course),
         "courseMode": MODES.get((bool(course.place), bool(course.online_link)), "Online"),
-        "courseWorkload": f"PT{course.hours}H",
+        "courseWorkload": workload(course),
         "startDate": course.starts_on.isoformat(),
         "endDate": course.ends_on.isoformat(),
         "eventStatus": f"https://schema.org/Event{'Cancelled' if course.is_cancelled else 'Scheduled'}",
