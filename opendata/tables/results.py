@@ -59,6 +59,10 @@ FIELDS = (
     *(whole(f"{key}_{part}", means, 12, **HIDDEN) for key in Question.values for part, means in VERDICT.items()),
     SAMPLE,
     page_link("/results/"),
+    flag(
+        "firms_reached_is_minimum",
+        gettext_noop("Whether more firms may have been reached, because some learners’ firms are not recorded."),
+    ),
 )
 
 
@@ -80,6 +84,7 @@ def year_values(row: YearResults, results: Results) -> Row:
         "is_price_sample": bool(index and index.is_sample),
         "price_base_year": results.prices.base,
         "firms_reached": row.reached,
+        "firms_reached_is_minimum": row.reached_is_minimum,
         "members": row.members,
         "trained": row.trained,
         **{f"{tally.question}_{part}": getattr(tally, part) for tally in row.verdict for part in VERDICT},

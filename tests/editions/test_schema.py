@@ -26,7 +26,7 @@ from editions.domain.document import (
     SCHEMA_10,
     SCHEMA_11,
     SCHEMA_12,
-    SCHEMA_13,
+    SCHEMA_14,
 )
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
@@ -73,7 +73,7 @@ def objects(part):
         (TENTH, SCHEMA_10),
         (validator(11), SCHEMA_11),
         (validator(12), SCHEMA_12),
-        (LATEST, SCHEMA_13),
+        (LATEST, SCHEMA_14),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -135,7 +135,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-13.json" in page
+    assert "/progress/editions/schema-14.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -149,7 +149,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-13.json" in page
+    assert "/progress/editions/schema-14.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

@@ -14,5 +14,6 @@ from editions.domain.document.building import (
     SCHEMA_11,
     SCHEMA_12,
     SCHEMA_13,
+    SCHEMA_14,
     edition_document,
 )

@@ -148,6 +148,8 @@ FIELDS = {
     "certified": _("Certificates"),
     "firms_taught": _("Firms reached"),
     "firms": _("Firms"),
+    "firms_is_minimum": _("The number of firms is a minimum"),
+    "reached_is_minimum": _("The number of firms is a minimum"),
     "ended_on": pgettext_lazy("of a span of time", "End date"),
     "provider": _("Provider"),
     "plan": _("Action plan"),

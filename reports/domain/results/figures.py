@@ -55,6 +55,7 @@ class YearResults:
     trained: int | None = None
     reached: int | None = None
     members: int | None = None
+    reached_is_minimum: bool = False  # a learner whose firm is unknown may be from one of the other members
     is_sample: bool = False
 
 
@@ -110,6 +111,7 @@ def results_of(
         trained=year.trained if year.courses else None,
         reached=len(reached) or None,
         members=len(members) if reached else None,
+        reached_is_minimum=bool(year.unknown_firms) and 0 < len(reached) < len(members),
         is_sample=has_sample_answers or bool(year.sample_courses) or any(members.values()),
     )
 

@@ -10,7 +10,7 @@ from persian.numbers import number
 from reports.domain.results import record_cards, survey_cards
 from reports.domain.results.figures import Results, YearResults
 from reports.domain.results.verdict_card import verdict_heading
-from reports.domain.results.wording import Card, share
+from reports.domain.results.wording import Card
 from reports.domain.wording.words import Words
 
 
@@ -29,7 +29,7 @@ def _reach_card(results: Results) -> Card | None:
     rows = [row for row in rows if not row.is_running]
     if card is None or len(rows) < 2:
         return card
-    part = share(sum(row.reached or 0 for row in rows), sum(row.members or 0 for row in rows))
+    part = record_cards.reached_share(rows)
     text = _("On average, the cluster reached %(share)s of its members a year (%(years)s)")
     return replace(card, heading=text % {"share": part, "years": _years(rows)})
 

@@ -5,10 +5,11 @@ from django.utils.translation import gettext as _
 from core.charts.trends import ROOMY, Period, Series
 from market.domain.cases.counts import finished_years
 from persian.jalali import year_name
-from persian.numbers import number
+from persian.numbers import at_least, number
 from reports.domain.prices import change
 from reports.domain.results.figures import Results, YearResults
 from reports.domain.results.wording import Card, Chart, moved, share
+from reports.domain.wording.words import Words
 
 
 def reach_card(results: Results) -> Card | None:
@@ -17,7 +18,7 @@ def reach_card(results: Results) -> Card | None:
         return None
     row = _latest_full_year(rows)
     shown = _charted(results, rows)
-    facts = {"share": share(row.reached or 0, row.members or 1), "year": year_name(row.year)}
+    facts = {"share": reached_share([row]), "year": year_name(row.year)}
     if row.is_running:
         heading = _("The cluster has reached %(share)s of its members so far in %(year)s") % facts
     else:
@@ -26,7 +27,19 @@ def reach_card(results: Results) -> Card | None:
     wholes = [one.members if one in rows else None for one in shown]
     chart = Chart(_("Firms"), periods, Series([one.reached for one in shown]), has_columns=True, wholes=wholes)
     note = _("A firm counts once a year if it had a visit, or joined a gathering, course, joint action or bid.")
+    if minimums := [year_name(one.year) for one in rows if one.reached_is_minimum]:
+        text = _("Some learners’ firms are not recorded, so the figure is a minimum for %(years)s.")
+        note = f"{note} {text % {'years': Words().listed(minimums)}}"
     return Card("reach", _("Firms reached"), heading, note, chart, is_sample=row.is_sample)
+
+
+def reached_share(rows: list[YearResults]) -> str:
+    """Of the members of these years. A minimum is rounded down."""
+    reached = sum(row.reached or 0 for row in rows)
+    members = sum(row.members or 0 for row in rows)
+    if any(row.reached_is_minimum for row in rows):
+        return at_least(share(100 * reached // members, 100))
+    return share(reached, members)
 
 
 def training_card(results: Results) -> Card | None:

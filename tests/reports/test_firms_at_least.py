@@ -1,0 +1,160 @@
+"""While a learner's firm is unknown, a count of firms is a minimum, and says so."""
+
+import json
+
+import jsonschema
+import pytest
+
+from actionplans.models import Indicator
+from actionplans.registries.measures import breakdown_of, with_live
+from council.models import ProgramYear
+from editions.documents.interim.reading import state_document
+from editions.domain.document.schemas import schema_14
+from persian.jalali import today
+from tests.members import build_firms
+from tests.reports.build_results import members
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.report_outputs import annual_output
+from tests.support.surfaces import text_at
+from tests.support.unverified_year import TODAY, build_year
+from tests.trainings import build_trainings
+from tests.trainings.certifying import ended_course, taught
+from tests.trainings.course_forms import page
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
+each_measure = pytest.mark.parametrize("measure", ["firms-reached", "plan-reach", "cluster-reach"])
+COURSES = "/en/progress/1403/trainings/"
+THE_OTHERS = "The others are not from member firms"
+
+
+@pytest.fixture
+def course(time_machine):
+    """One learner from the first of three members, and one whose firm is unknown."""
+    time_machine.move_to(TODAY)
+    build.cluster()
+    made = ended_course(plan=build_year()["Courses"])
+    build_trainings.enrolment(made, state="completed", firm=members(3)[0])
+    taught(made)
+    return made
+
+
+@pytest.fixture
+def clerk(course, desk):
+    return desk
+
+
+def words_at(client, url):
+    return " ".join(text_at(client, url).split())
+
+
+def results_row(client):
+    return client.get("/api/v1/results?year=1403").json()["rows"][0]
+
+
+def mark_the_others(clerk, course, button=THE_OTHERS):
+    return submit_form(clerk, f"/en{page(course, 'desk')}", {}, button=button, twice=True)
+
+
+def read_document():
+    return json.loads(json.dumps(state_document(ProgramYear.objects.get(), today())))
+
+
+def test_pages_say_at_least(client, course):
+    text = words_at(client, COURSES)
+
+    assert "at least 1 firm whose staff attended" in text
+    assert "Learners from at least 1 firm." in text
+    assert "has reached at least 33% of its members" in words_at(client, "/en/results/")
+    assert results_row(client)["firms_reached_is_minimum"]
+
+
+def test_minimum_share_is_rounded_down(client, course):
+    build_trainings.enrolment(course, state="completed", firm=build_firms.Firm.objects.last())
+
+    assert "at least 66% of its members" in words_at(client, "/en/results/")
+
+
+def test_all_members_is_no_minimum(client, course):
+    for firm in build_firms.Firm.objects.all():
+        build_trainings.enrolment(course, state="completed", firm=firm)
+
+    assert "has reached 100% of its members" in words_at(client, "/en/results/")
+    assert not results_row(client)["firms_reached_is_minimum"]
+
+
+def test_one_action_makes_the_count_exact(client, clerk, course):
+    assert "at least 1" in words_at(client, COURSES)
+
+    mark_the_others(clerk, course)
+
+    assert "at least 1" not in words_at(client, COURSES)
+    assert "has reached 33% of its members" in words_at(client, "/en/results/")
+
+
+def test_the_action_can_be_undone(client, clerk, course):
+    mark_the_others(clerk, course)
+
+    mark_the_others(clerk, course, button="Mark their firms as unknown")
+
+    assert "at least 1 firm" in words_at(client, COURSES)
+
+
+def test_the_action_skips_later_learners(clerk, course):
+    shown = course.last_number
+    later = taught(course, name="حسین نوری")
+
+    clerk.post(page(course, "desk"), {"act": "non_members", "last_number": shown})
+
+    assert course.enrolments.with_unknown_firm().get() == later
+
+
+def test_enrolment_form_marks_a_non_member(clerk):
+    running = build_trainings.course()
+    url = f"/en{page(running, 'desk')}"
+    member = build_firms.Firm.objects.first().tracking_code
+
+    refused = submit_form(
+        clerk, url, {"full_name": "مینا صالحی", "firm": member, "is_non_member": "on"}, button="Enrol a person"
+    )
+    submit_form(clerk, url, {"full_name": "مینا صالحی", "is_non_member": "on"}, button="Enrol a person")
+
+    assert "Remove the firm or the tick" in refused.text
+    assert running.enrolments.get().is_non_member
+
+
+@each_measure
+def test_indicator_count_is_a_minimum(client, course, measure):
+    indicator = build.indicator(course.plan, measure=measure)
+
+    assert with_live(Indicator.objects.filter(pk=indicator.pk), today()).get().is_minimum
+    assert breakdown_of(indicator, today())[1][-1][-1] == "at least 1"
+    assert words_at(client, COURSES).count("at least 1") == 3
+
+
+@each_measure
+def test_only_non_members_count_zero(course, measure):
+    course.enrolments.update(firm=None, is_non_member=True)
+    indicator = build.indicator(course.plan, measure=measure)
+
+    counted = with_live(Indicator.objects.filter(pk=indicator.pk), today()).get()
+
+    assert counted.live == 0
+    assert not counted.is_minimum
+
+
+@pytest.mark.parametrize("output", ["page", "blocks", "xlsx"])
+def test_report_says_at_least(course, output):
+    printed = annual_output(output, read_document(), "en")
+    text = " ".join(printed["words"]) if output == "page" else str(printed)
+
+    assert text.count("at least 1") - text.count("Firms reached, at least 1") == 2
+    assert "Firms reached, at least" in text
+
+
+def test_report_fits_its_schema(course):
+    document = read_document()
+
+    for part in ("trainings", "results"):
+        jsonschema.validate(document[part], schema_14()["properties"][part] | {"$defs": schema_14()["$defs"]})
+    assert document["results"]["reach"] == {"reached": 1, "members": 3, "reached_is_minimum": True}
