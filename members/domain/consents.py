@@ -10,6 +10,7 @@ from members.domain.unverified import has_unverified_contact
 from members.models import Firm, FirmReview
 
 CONSENTS = ("is_listed", *Firm.CONSENTS)
+LISTING = ("is_listed", *Firm.BY_ONE_CHOICE)  # all but the phone, which is asked about separately
 UNDATED = (dt.datetime.min.replace(tzinfo=dt.UTC), 0)  # an imported list may be older than any refusal
 Moment = tuple[dt.datetime, int]
 
@@ -79,6 +80,8 @@ class ConsentHistory:
         was_withdrawn = any(version[name] for version in self.versions)
         if self.was_asked or was_withdrawn:
             refusals.append(missing_since)
+        if name in (self.firm.declined_consents or ()):
+            refusals.append(UNDATED)
         if refusals and self.firm.round > 1 and self.firm.applied_at:  # applying again repeats the refusal
             refusals.append((self.firm.applied_at, 0))
         return refusals
@@ -111,6 +114,19 @@ def statements(firm: Firm) -> dict[str, Statement]:
         was_imported=FirmReview.Act.IMPORTED in acts,
     )
     return {name: history.get_statement(name) for name in CONSENTS}
+
+
+def has_chosen(firm: Firm) -> bool:
+    """Whether the firm ever gave or refused a consent. Listing adds details only for a firm that was never asked."""
+    if has_stated_consent(firm):
+        return True
+    said = statements(firm)
+    return any(said[name].is_refused for name in LISTING)
+
+
+def has_stated_consent(firm: Firm) -> bool:
+    """Whether its record holds a consent, or an imported refusal. No query."""
+    return any(getattr(firm, name) or name in (firm.declined_consents or ()) for name in LISTING)
 
 
 def merged_statements(firm: Firm, versions: list[int]) -> dict[int, dict[str, Statement]]:

@@ -1,17 +1,21 @@
-"""Members whose wishes or details were dropped when two records were joined, or who are no longer listed."""
+"""Members whose wishes or details were dropped when two records were joined, or whose listing may be wrong."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 
 from django.urls import reverse
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from filing.data_checks import DataCheck, Finding
 from members.domain.closed_applications import closed_applications
 from members.domain.consents import CONSENTS, statements
+from members.domain.firm_fields import firm_field
 from members.domain.merging_details import default_sides
-from members.models import Firm
-from persian.jalali import today
+from members.models import Firm, FirmReview
+from persian.jalali import format_day, today
+from persian.numbers import number
 
 
 def ignores_refusal(firm: Firm, other: Firm) -> bool:
@@ -59,4 +63,41 @@ def unlisted_members() -> Iterator[Finding]:
 
 UNLISTED = DataCheck(
     "members.unlisted", gettext_lazy("Members missing from the directory"), "members.review_firm", unlisted_members
+)
+
+
+def doubted_consents() -> Iterator[Finding]:
+    """Earlier releases published every detail of a firm that had refused all of them. These cases are not certain."""
+    firms = Firm.objects.filter(doubted_consents__isnull=False, is_listed=True, state__in=Firm.MEMBER_STATES)
+    imports = FirmReview.objects.filter(
+        firm__in=firms.filter(declined_consents__isnull=True), act=FirmReview.Act.IMPORTED
+    )
+    lost_lists = {firm: (job, localdate(at)) for firm, job, at in imports.values_list("firm", "note", "at")}
+    by_list = defaultdict(list)
+    for firm in firms:
+        public = [name for name in firm.doubted_consents or () if getattr(firm, name)]
+        if public and firm.pk in lost_lists:
+            by_list[lost_lists[firm.pk]].append(firm)
+        elif public:
+            text = _("%(firm)s may once have refused these, which listing it switched on: %(consents)s. Ask the firm.")
+            consents = _(", ").join(str(firm_field(name).verbose_name) for name in public)
+            url = reverse("admin:members_firm_change", args=[firm.pk])
+            yield Finding(str(firm.pk), text % {"firm": firm, "consents": consents}, url, _("View the firm"))
+    for (job, day), members in by_list.items():
+        text = ngettext(
+            "%(count)s member from the list imported on %(day)s shows its details. The file is no longer stored. If "
+            "your copy says that a detail is not public, hide it on the member’s page.",
+            "%(count)s members from the list imported on %(day)s show their details. The file is no longer stored. If "
+            "your copy says that a detail is not public, hide it on the member’s page.",
+            len(members),
+        )
+        facts = {"count": number(len(members)), "day": format_day(day)}
+        yield Finding(f"import/{job}", text % facts, reverse("admin:members_firm_changelist"), _("All members"))
+
+
+DOUBTED = DataCheck(
+    "members.doubted_consents",
+    gettext_lazy("Public details that a member may have refused"),
+    "members.approve_firm",
+    doubted_consents,
 )

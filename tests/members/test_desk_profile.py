@@ -212,7 +212,7 @@ def test_a_website_is_an_address_of_the_web(client, firm, case):
             assert not Firm.objects.get().website.startswith(("javascript", "data"))
 
 
-def test_a_firm_that_nobody_finds_is_listed_with_one_press(client, firm):
+def test_listing_keeps_withdrawn_details_hidden(client, firm):
     client.post(path(firm, "desk_profile"), profile(firm, **dict.fromkeys(("is_listed", *Firm.CONSENTS))))
     overview = path(firm, "account_profile")
     assert path(firm, "desk_list") in client.get(overview).content.decode()
@@ -220,6 +220,6 @@ def test_a_firm_that_nobody_finds_is_listed_with_one_press(client, firm):
     assert client.post(path(firm, "desk_list")).url == overview
 
     firm = Firm.objects.get(pk=firm.pk)
-    assert [name for name in ("is_listed", *Firm.CONSENTS) if not getattr(firm, name)] == ["shows_phone"]
-    assert firm.entry.city == firm.city
+    assert [name for name in ("is_listed", *Firm.CONSENTS) if getattr(firm, name)] == ["is_listed"]
+    assert firm.entry.city == ""
     assert 'aria-checked="false"' not in client.get(overview).content.decode()

@@ -136,4 +136,5 @@ def test_merge_forgets_no_field(firm):
     identity = {"id", "slug", "tracking_code", "merged_into", "is_sample", "created_at", "row_version"}
     membership = {"state", "round", "applied_at", "active_since", "left_on", "rejoined_on", "confirmed_until"}
     unmerged = {field.name for field in Firm._meta.fields} - merged_details(firm, firm).values.keys()
-    assert unmerged == identity | membership | {"match_key", "match_key_en", "sort_text"}
+    own_history = {"declined_consents", "doubted_consents"}
+    assert unmerged == identity | membership | own_history | {"match_key", "match_key_en", "sort_text"}

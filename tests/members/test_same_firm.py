@@ -60,7 +60,7 @@ def test_the_applicant_is_told_the_truth_and_keeps_the_document(staff):
     join(staff, application, firm).accepted()
 
     text = browser_of(None).open(url("members:register_track", application.tracking_code)).text
-    assert f"{application.tracking_code} Status active" in text
+    assert f"{application.tracking_code} Status approved" in text
     assert list(firm.documents.all()) == [document]
 
 

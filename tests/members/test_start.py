@@ -104,6 +104,7 @@ def press(client, firm, consent, is_on):
 
 def test_one_press_lists_the_firm_and_one_takes_it_back(client, firm_a):
     firm = own(firm_a, about="سامانه می‌سازیم", **HIDDEN)
+    firm.reviews.create(round=1, act="added")  # by staff, who did not ask it
     client.force_login(firm_a)
     page = client.get(account_url(firm, "account_profile")).text
     assert page.index("بنگاه در فهرست اعضا نیست. اطلاعات تماس") < page.index("سامانه می‌سازیم")  # what would be read

@@ -8,10 +8,10 @@ from django.views.decorators.http import require_safe
 from accounts.registries.start import Offer
 from accounts.registries.waiting import own_pages_for
 from accounts.views.account.views import second_factors
+from members.domain.consents import has_chosen
 from members.hooks.start import at_desk
 from members.models import Enquiry, Firm, FirmChange
 from members.registries.panels import desk_panels
-from members.services.profile import has_chosen
 from members.views.desk.views import own_firm, show
 from persian.numbers import number
 from persian.pairs import in_language
