@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from accounts.models import User
@@ -14,8 +14,10 @@ from dues import notifications
 from dues.models import Charge, FeeSchedule
 from dues.services.charges import add_charge, joined_on, liable_members, set_months, was_member
 from dues.services.payments import locked_account, may_waive
+from members.domain.past_standing import list_suspensions
 from members.models import Firm
 from persian.digits import localised
+from persian.jalali import today
 from persian.numbers import rial
 
 
@@ -39,8 +41,12 @@ def check_deletion(row: FeeSchedule | Charge, by: User) -> None:
 
 @transaction.atomic
 def delete_dues(*, row: FeeSchedule | Charge, why: str, by: User) -> None:
-    """Members who had a reminder or a waiver are told that they owe nothing."""
     check_deletion(row, by)
+    delete_and_announce(row, why=why, by=by)
+
+
+def delete_and_announce(row: FeeSchedule | Charge, *, why: str, by: User) -> None:
+    """Members who had a reminder or a waiver are told that they owe nothing."""
     charges = Charge.objects.filter(Q(schedule=row) if isinstance(row, FeeSchedule) else Q(pk=row.pk), merged_into=None)
     told = charges.filter(Q(reminder_stage__gt=0) | Q(payments__isnull=False), schedule__is_sample=False).distinct()
     notifications.announce_deletion(list(told.select_related("schedule", "firm")))
@@ -71,29 +77,55 @@ def recalculate(row: Charge, months: int, by: User) -> bool:
     if months or account.payments or charge.receipts.exists():
         set_months(charge, months, by)
         return True
-    delete_dues(row=charge, why=_("The firm was not a member in that year."), by=by)
+    delete_and_announce(charge, why=_("The firm was not a member in that year."), by=by)
     return False
 
 
 def follow_departure(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
     """A member owes the year in which it leaves, so only a year that began between the two days can change."""
     for schedule in FeeSchedule.objects.filter(starts_on__range=(first, last)).order_by("year"):
-        charge = schedule.charges.filter(firm=firm, merged_into=None).first()
-        months = schedule.months_from(joined_on(firm, schedule)) if was_member(firm, schedule) else 0
-        is_typed_fee = charge is not None and charge.months is None
-        if months == (charge.months if charge else 0) or (months and is_typed_fee):
-            continue
-        text = _("The dues for %(year)s were recalculated. Check them under “Dues”.")
-        if charge is None:
-            add_charge(schedule=schedule, firm=firm, by=by)
-        elif not recalculate(charge, months, by):
-            text = _("The unpaid dues for %(year)s were removed.")
-        elif not months and locked_account(charge).credit:
-            text = _(
-                "The firm owes no dues for %(year)s. Its payments stay on record, as a refund due. If the cluster "
-                "keeps the money, set the firm’s fee under “Dues”."
-            )
-        yield text % {"year": localised(schedule.year)}
-        if charge and is_typed_fee:
-            text = _("A fee of %(amount)s had been set for this firm. If you undo this, set it again.")
-            yield text % {"amount": rial(charge.amount)}
+        yield from follow_year(firm, by, schedule, is_liable=was_member(firm, schedule))
+
+
+def follow_rejoining(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
+    """A returning member pays as a new one does, so the years of both days can change too."""
+    for schedule in schedules_between(first, last):
+        yield from follow_year(firm, by, schedule, is_liable=was_member(firm, schedule))
+
+
+def follow_suspension(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
+    """As if it had been entered on its day: a member is not charged for a year until it is active in it."""
+    suspensions = list_suspensions(firm)
+    for schedule in schedules_between(first, last):
+        is_suspended = any(one.covers(schedule.starts_on, min(schedule.ends_on, today())) for one in suspensions)
+        is_charged = schedule.charges.filter(firm=firm, merged_into=None).exclude(months=0).exists()
+        is_liable = was_member(firm, schedule) and not is_suspended
+        if is_liable != is_charged:
+            yield from follow_year(firm, by, schedule, is_liable=is_liable)
+
+
+def schedules_between(first: dt.date, last: dt.date) -> QuerySet[FeeSchedule]:
+    return FeeSchedule.objects.filter(starts_on__lte=last, ends_on__gte=first).order_by("year")
+
+
+def follow_year(firm: Firm, by: User, schedule: FeeSchedule, *, is_liable: bool) -> Iterator[str]:
+    """Add, recalculate or remove the firm's charge for one year, and say so."""
+    charge = schedule.charges.filter(firm=firm, merged_into=None).first()
+    months = schedule.months_from(joined_on(firm, schedule)) if is_liable else 0
+    is_typed_fee = charge is not None and charge.months is None
+    if months == (charge.months if charge else 0) or (months and is_typed_fee):
+        return
+    text = _("The dues for %(year)s were recalculated. Check them under “Dues”.")
+    if charge is None:
+        add_charge(schedule=schedule, firm=firm, by=by)
+    elif not recalculate(charge, months, by):
+        text = _("The unpaid dues for %(year)s were removed.")
+    elif not months and locked_account(charge).credit:
+        text = _(
+            "The firm owes no dues for %(year)s. Its payments stay on record, as a refund due. If the cluster "
+            "keeps the money, set the firm’s fee under “Dues”."
+        )
+    yield text % {"year": localised(schedule.year)}
+    if charge and is_typed_fee:
+        text = _("A fee of %(amount)s had been set for this firm. If you undo this, set it again.")
+        yield text % {"amount": rial(charge.amount)}

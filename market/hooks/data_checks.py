@@ -12,7 +12,8 @@ from filing.models import StateChange
 from market.models import Need, NeedAnswer, ProcurementCase
 from market.models.need import POST
 from market.services.need_cases import contradicts
-from members.models import Firm, MembershipGap
+from members.domain.past_standing import active_on
+from members.models import Firm, FirmReview, MembershipGap
 
 
 def finding_about(need: Need, problem: str) -> Finding:
@@ -34,7 +35,10 @@ def won_by_former_members() -> Iterator[Finding]:
     day = OuterRef("need__decided_on")
     gaps = MembershipGap.objects.filter(firm=OuterRef("firm"), left_on__lt=day, rejoined_on__gt=day)
     had_left = Q(firm__left_on__lt=F("need__decided_on")) | Exists(gaps)
-    was_inactive = Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT])
+    # The audit log says when a step was entered, and staff may have dated it earlier.
+    suspensions = FirmReview.objects.filter(firm=OuterRef("firm"), act=FirmReview.Act.SUSPENDED, effective_on__lt=day)
+    was_active = Exists(Firm.objects.filter(active_on(day), pk=OuterRef("firm")))
+    was_inactive = (Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT]) | Exists(suspensions)) & ~was_active
     for bid in won.filter(had_left | was_inactive).select_related("need"):
         yield finding_about(bid.need, problem)
 

@@ -1,6 +1,7 @@
 """Whether a firm was an active member on the day of an event, whatever it is today."""
 
 import datetime as dt
+from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -12,18 +13,44 @@ Act = FirmReview.Act
 ENDS_SUSPENSION = (Act.RESUMED, Act.REJOINED, Act.APPROVED, Act.MERGED)
 
 
+@dataclass
+class Suspension:
+    """``end``: the step that made the firm active again, by lifting the suspension or by readmitting it."""
+
+    start: FirmReview
+    end: FirmReview | None = None
+
+    @property
+    def lifting(self) -> FirmReview | None:
+        return self.end if self.end and self.end.act == Act.RESUMED else None
+
+    def covers(self, first: dt.date, last: dt.date) -> bool:
+        return self.start.day <= first and (self.end is None or self.end.day > last)
+
+
+def list_suspensions(firm: Firm) -> list[Suspension]:
+    """Return them in order. One query."""
+    found: list[Suspension] = []
+    for step in firm.reviews.filter(act__in=[Act.SUSPENDED, Act.RESUMED, Act.REJOINED]):
+        if step.act == Act.SUSPENDED:
+            found.append(Suspension(step))
+        elif found and found[-1].end is None:
+            found[-1].end = step
+    return found
+
+
 def active_on(day: Any) -> Q:
     """Neither away nor suspended on ``day``, a date or an expression.
 
     It ignores the joining date, which is often just the day on which the firm was entered.
     """
     inner = one_query_deeper(day)
-    suspensions = FirmReview.objects.filter(act=Act.SUSPENDED)
-    later_steps = FirmReview.objects.filter(firm=OuterRef("firm"), pk__gt=OuterRef("pk"))
-    is_lifted = Exists(later_steps.filter(act__in=ENDS_SUSPENSION, at__date__lte=one_query_deeper(inner)))
-    was_suspended = Q(pk__in=suspensions.filter(~is_lifted, at__date__lte=inner).values("firm"))
+    suspensions = FirmReview.objects.with_day().filter(act=Act.SUSPENDED)
+    later_steps = FirmReview.objects.with_day().filter(firm=OuterRef("firm"), pk__gt=OuterRef("pk"))
+    is_lifted = Exists(later_steps.filter(act__in=ENDS_SUSPENSION, happened_on__lte=one_query_deeper(inner)))
+    was_suspended = Q(pk__in=suspensions.filter(~is_lifted, happened_on__lte=inner).values("firm"))
     was_away = Q(pk__in=MembershipGap.objects.filter(left_on__lte=inner, rejoined_on__gt=inner).values("firm"))
-    suspended_since = Q(state=Firm.State.SUSPENDED, pk__in=suspensions.filter(at__date__gt=inner).values("firm"))
+    suspended_since = Q(state=Firm.State.SUSPENDED, pk__in=suspensions.filter(happened_on__gt=inner).values("firm"))
     return (Q(state=Firm.State.ACTIVE) | Q(left_on__gt=day) | suspended_since) & ~was_suspended & ~was_away
 
 

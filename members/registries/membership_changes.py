@@ -2,14 +2,22 @@
 
 import datetime as dt
 from collections.abc import Callable, Iterable
+from enum import Enum, auto
 
 from accounts.models import User
 from members.models import Firm
 
+
+class Change(Enum):
+    LEAVING = auto()
+    REJOINING = auto()
+    SUSPENSION = auto()  # or its lifting
+
+
 Follower = Callable[[Firm, User], None]
 _followers: list[Follower] = []
-DepartureFollower = Callable[[Firm, User, dt.date, dt.date], Iterable[str]]
-_departure_followers: list[DepartureFollower] = []
+DateFollower = Callable[[Firm, User, dt.date, dt.date], Iterable[str]]
+_date_followers: dict[Change, list[DateFollower]] = {change: [] for change in Change}
 
 
 def register(follower: Follower) -> None:
@@ -22,14 +30,14 @@ def follow(firm: Firm, by: User) -> None:
         follower(firm, by)
 
 
-def register_departure(follower: DepartureFollower) -> None:
-    """``follower(firm, by, first, last)`` runs when a leaving date has changed the membership between those days.
+def register_dates(change: Change, follower: DateFollower) -> None:
+    """``follower(firm, by, first, last)`` runs when that kind of date has changed the membership between those days.
 
     It gives a sentence for staff about each thing that it changed, and may refuse with a ValidationError.
     """
-    _departure_followers.append(follower)
+    _date_followers[change].append(follower)
 
 
-def follow_departure(firm: Firm, by: User, old: dt.date, new: dt.date) -> list[str]:
+def follow_dates(change: Change, firm: Firm, by: User, old: dt.date, new: dt.date) -> list[str]:
     first, last = sorted([old, new])
-    return [effect for follower in _departure_followers for effect in follower(firm, by, first, last)]
+    return [effect for follower in _date_followers[change] for effect in follower(firm, by, first, last)]

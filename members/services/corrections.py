@@ -16,7 +16,7 @@ from members.notifications.corrections import tell_of_withdrawn_invitation
 from members.registries import membership_changes
 from members.services.changes import decide
 from members.services.directory import publish_firm
-from members.services.membership import left_day, periods_of, require_leaving_day, require_past
+from members.services.membership import left_day, periods_of, require_between, require_leaving_day, require_past
 from members.services.review import refuse_own, require_reason, told
 from members.services.states import lock_firm, log_step, move_firm
 from persian.digits import localised
@@ -134,7 +134,31 @@ def correct_leaving_date(*, firm: Firm, left_on: dt.date, by: User, why: str) ->
         gap.save(update_fields=["left_on"])
     else:
         _save(firm, left_on=left_on)
-    return membership_changes.follow_departure(firm, by, old, left_on)
+    return membership_changes.follow_dates(membership_changes.Change.LEAVING, firm, by, old, left_on)
+
+
+def has_rejoined(firm: Firm) -> bool:
+    return firm.rejoined_on is not None and has_joined(firm)
+
+
+@transaction.atomic
+def correct_rejoining_date(*, firm: Firm, rejoined_on: dt.date, by: User, why: str) -> list[str]:
+    """Move the last return, without a message. Returns what else that changed."""
+    firm = _lock(firm, by, why)
+    gap = firm.gaps.last()
+    _require(gap and has_rejoined(firm))
+    old = gap.rejoined_on
+    if rejoined_on == old:
+        raise ValidationError({"rejoined_on": _("This is the date already on record.")})
+    require_between("rejoined_on", rejoined_on, first=gap.left_on, last=left_day(firm) or today())
+    _refuse_responses(firm.returns.filter(year__end__gte=old, year__end__lt=rejoined_on))
+    log_step(firm, by=by, new="rejoining date corrected", fact=f"{old} → {rejoined_on}", reason=why)
+    if step := firm.reviews.with_day().filter(act=Act.REJOINED, happened_on=old).last():
+        firm.reviews.filter(pk=step.pk).redate(rejoined_on)
+    gap.rejoined_on = rejoined_on
+    gap.save(update_fields=["rejoined_on"])
+    _save(firm, rejoined_on=rejoined_on)
+    return membership_changes.follow_dates(membership_changes.Change.REJOINING, firm, by, old, rejoined_on)
 
 
 def term_before_confirmation(firm: Firm) -> dt.date | None:

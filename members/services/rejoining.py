@@ -1,5 +1,6 @@
 """A firm that left comes back under its old record, with its page, networks and surveys."""
 
+import datetime as dt
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -14,7 +15,7 @@ from members.models.firm import CONFIRMED_FOR
 from members.services import review
 from members.services.directory import publish_firm
 from members.services.leaving import refuse_registered_again
-from members.services.membership import close_gap
+from members.services.membership import as_rejoining_day, close_gap
 from members.services.merging import lock_pair, merge_records
 from members.services.states import lock_firm, move_firm
 from persian.jalali import today
@@ -34,15 +35,20 @@ def ask_to_rejoin(*, firm: Firm, by: User, message: str = "") -> FirmReview:
 
 
 @transaction.atomic
-def rejoin_firm(*, firm: Firm, by: User, reason: str = "") -> FirmReview:
-    """Staff readmit a former member from today. A producer is listed again only by a new consent. ValidationError."""
+def rejoin_firm(*, firm: Firm, by: User, reason: str = "", joined_on: dt.date | None = None) -> FirmReview:
+    """Staff readmit a former member from ``joined_on`` or today. Raises ValidationError.
+
+    A producer is listed again only by a new consent. A past date sends no message.
+    """
     firm = _lock_former_member(firm)
     review.refuse_own(firm, by)
     refuse_registered_again(firm)
     if firm.is_producer and firm.is_listed:
         firm.is_listed = False
         firm.save(update_fields=["is_listed"])
-    return _readmit(firm, by=by, message=reason)
+    rejoined = _readmit(firm, joined_on, by=by, message=reason)
+    review.told_unless_past(rejoined)
+    return rejoined
 
 
 @transaction.atomic
@@ -56,6 +62,7 @@ def rejoin_by_application(
     note: str = "",
     checklist: Any = (),
     choices: Mapping[str, str] | None = None,
+    joined_on: dt.date | None = None,
 ) -> FirmReview:
     """The application ``firm`` comes from the former member ``other``: approve it into the old record.
 
@@ -65,7 +72,10 @@ def rejoin_by_application(
     firm = review.hold_for_review(firm, by=by, seen=seen)
     review.refuse_second_judgement(firm, by)
     review.require_everything_checked(firm, checklist, same=other)
-    return readmit_with(other, firm, by=by, message=message, note=note, checklist=checklist, choices=choices)
+    if joined_on == firm.active_since:  # the form suggests the date of an imported row
+        joined_on = as_rejoining_day(other, joined_on)
+    facts = {"message": message, "note": note}
+    return readmit_with(other, firm, by=by, checklist=checklist, choices=choices, joined_on=joined_on, **facts)
 
 
 @transaction.atomic
@@ -78,6 +88,7 @@ def readmit_with(
     note: str = "",
     checklist: Sequence[Any] = (),
     choices: Mapping[str, str] | None = None,
+    joined_on: dt.date | None = None,
 ) -> FirmReview:
     """Merge a checked application into the record of the former member, and readmit that. Raises ValidationError."""
     former, application = lock_pair(former, application)
@@ -88,7 +99,9 @@ def readmit_with(
     merge_records(former, application, by=by, choices=choices or {}, prefers_duplicate=True)
     former.round += 1
     refuse_registered_again(former)
-    return _readmit(former, by=by, message=message, note=note, checklist=checklist)
+    rejoined = _readmit(former, joined_on, by=by, message=message, note=note, checklist=checklist)
+    review.told(rejoined)
+    return rejoined
 
 
 def last_suspension(firm: Firm) -> FirmReview | None:
@@ -104,8 +117,9 @@ def _lock_former_member(firm: Firm) -> Firm:
     return locked
 
 
-def _readmit(firm: Firm, **facts: Any) -> FirmReview:
-    close_gap(firm)
+def _readmit(firm: Firm, joined_on: dt.date | None, **facts: Any) -> FirmReview:
+    if close_gap(firm, joined_on):
+        facts["effective_on"] = firm.rejoined_on
     firm.active_since = firm.active_since or today()
     firm.confirmed_until = today() + CONFIRMED_FOR
     try:
@@ -114,5 +128,5 @@ def _readmit(firm: Firm, **facts: Any) -> FirmReview:
     except IntegrityError as error:
         raise review.same_identifier() from error
     publish_firm(firm)
-    review.told(rejoined)
+    review.follow_rejoining(rejoined)
     return rejoined

@@ -11,7 +11,7 @@ from dues import services
 from dues.models import Charge
 from members.domain.past_standing import members_as_of
 from members.models import Firm, FirmReturn
-from members.services import corrections, leaving, merging, rejoining, review
+from members.services import corrections, leaving, merging, rejoining, suspension
 from members.services.returns import file_return
 from persian.jalali import to_gregorian, today, year_bounds
 from post.models import Message
@@ -82,8 +82,8 @@ def test_leaving_at_nowruz(staff_client, firm):
 
 
 def test_standing_of_each_day(firm, staff, go_to):
-    suspend = review.suspend_firm
-    steps = [suspend, review.resume_firm, suspend, leaving.leave_cluster, rejoining.rejoin_firm]
+    suspend = suspension.suspend_firm
+    steps = [suspend, suspension.resume_firm, suspend, leaving.leave_cluster, rejoining.rejoin_firm]
     expected = [1, 0, 1, 0, 0, 1]
     for month, step in enumerate(steps, 2):
         go_to(month, 1)

@@ -13,7 +13,7 @@ from members.domain.confirmation_links import confirmation_token
 from members.domain.recipients import Topic, recipients_of, represents
 from members.domain.topics import OPTIONAL_TOPICS
 from members.models import Firm, Representative
-from members.services import colleagues, leaving, people, review
+from members.services import colleagues, leaving, people, suspension
 from members.services.enquiries import write_to_firm
 from members.views.directory.confirming import ask_for_confirmations
 from persian.jalali import today
@@ -129,7 +129,7 @@ def test_links_of_the_previous_release_open_until_their_holder_leaves(client, fi
 
 
 def test_the_tracking_code_shows_a_former_colleague_only_the_state(client, firm, owner, leaver, staff):
-    review.suspend_firm(firm=firm, by=staff, reason="بدهی حق عضویت")
+    suspension.suspend_firm(firm=firm, by=staff, reason="بدهی حق عضویت")
     client.force_login(leaver.user)
     address = reverse("members:register_track", args=[firm.tracking_code])
     assert "بدهی حق عضویت" in client.get(address).text
@@ -185,7 +185,7 @@ def test_erasing_a_removed_person_takes_the_reason_out_everywhere(firm, owner, l
 @pytest.mark.parametrize("state", [Firm.State.ACTIVE, Firm.State.SUSPENDED])
 def test_staff_undo_the_end_of_a_membership(client, firm, owner, staff, state):
     if state == Firm.State.SUSPENDED:
-        review.suspend_firm(firm=firm, by=staff, reason=REASON)
+        suspension.suspend_firm(firm=firm, by=staff, reason=REASON)
     leaving.leave_cluster(firm=firm, by=owner.user)
     client.force_login(staff)
     address = reverse("admin:members_firm_standing", args=[firm.pk, "reinstate"])

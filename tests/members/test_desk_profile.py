@@ -222,4 +222,4 @@ def test_listing_keeps_withdrawn_details_hidden(client, firm):
     firm = Firm.objects.get(pk=firm.pk)
     assert [name for name in ("is_listed", *Firm.CONSENTS) if getattr(firm, name)] == ["is_listed"]
     assert firm.entry.city == ""
-    assert 'aria-checked="false"' not in client.get(overview).content.decode()
+    assert 'aria-checked="true"' in client.get(overview).content.decode()

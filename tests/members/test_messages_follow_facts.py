@@ -10,7 +10,7 @@ from accounts.registries.personal_data import pseudonymise_user
 from members.domain.confirmation_links import confirmation_token
 from members.models import Enquiry, EnquiryReply, Firm, RegistrationDraft
 from members.notifications.returns import remind
-from members.services import leaving, people, returns, review
+from members.services import leaving, people, returns, suspension
 from members.services.confirmation import confirm_firm
 from members.services.enquiries import MOST_REPLIES, write_to_firm
 from members.views.directory.confirming import ask_for_confirmations
@@ -247,7 +247,7 @@ def test_a_registration_step_posted_after_the_application_was_sent_shows_its_tex
 
 
 def test_a_suspended_firm_is_offered_no_button_to_confirm(client, firm, person, staff):
-    review.suspend_firm(firm=firm, by=staff, reason="بدهی")
+    suspension.suspend_firm(firm=firm, by=staff, reason="بدهی")
 
     page = client.get("/en" + reverse("members:confirm", args=[confirmation_token(firm, person)]))
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 from members.models import Firm, FirmReview
 from members.services.directory import publish_firm
 from members.services.leaving import leave_cluster, reinstate_firm
-from members.services.review import suspend_firm
+from members.services.suspension import suspend_firm
 from persian.jalali import today
 from tests.market import build_joint
 from tests.members import build_firms, build_review, registering

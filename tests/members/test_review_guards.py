@@ -9,7 +9,7 @@ from django.utils import timezone
 from filing.models import StateChange
 from members.domain.confirmation_links import confirmation_token
 from members.models import Firm, FirmDocument
-from members.services import changes, documents, people, review
+from members.services import changes, documents, people, review, suspension
 from members.views.directory import confirming
 from persian.jalali import today
 from post.models import Message
@@ -67,7 +67,7 @@ def test_every_step_of_a_member_has_its_reason(staff):
     before = stood(firm)
 
     with pytest.raises(ValidationError) as refusal:
-        review.suspend_firm(firm=firm, by=staff, reason=" \n")
+        suspension.suspend_firm(firm=firm, by=staff, reason=" \n")
 
     assert (list(refusal.value.message_dict), stood(firm)) == (["reason"], before)
 

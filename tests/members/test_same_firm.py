@@ -8,7 +8,7 @@ from members.services.leaving import leave_cluster
 from members.services.merging import merge_firms
 from members.services.profile import switch
 from members.services.rejoining import readmit_with
-from members.services.review import suspend_firm
+from members.services.suspension import suspend_firm
 from ops.loading.loading import remove_sample
 from tests.members import build_firms, build_review, registering
 from tests.members.staff_pages import browser_of, messages_of, url

@@ -9,7 +9,7 @@ from django.utils import timezone
 from filing.models import StateChange
 from members.models import DirectoryEntry, Firm
 from members.registries import membership_changes
-from members.services import changes, colleagues, corrections, leaving, rejoining, review
+from members.services import changes, colleagues, corrections, leaving, rejoining, review, suspension
 from members.services.confirmation import confirm_firm
 from members.services.erasure import erase_record
 from members.services.logos import set_logo
@@ -148,7 +148,7 @@ def test_response_prevents_undoing_approval(staff):
 
 def test_undo_rejoining(staff):
     firm = build_firms.firm()
-    for step in (review.suspend_firm, leaving.leave_cluster, rejoining.rejoin_firm):
+    for step in (suspension.suspend_firm, leaving.leave_cluster, rejoining.rejoin_firm):
         step(firm=firm, by=staff, **REASON)
 
     correct(staff, firm, "undo-admission")

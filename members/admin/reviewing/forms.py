@@ -1,6 +1,7 @@
 """What a reviewer sends: what was checked, which look-alikes are other firms, the verdict with its letter."""
 
 from django import forms
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -29,6 +30,14 @@ LEAVING_DATE_HINT = _(
     "From this day the firm does not count as a member, and owes no dues for later years. What it has paid for those "
     "becomes a refund due. A past date sends no notice of leaving."
 )
+REJOINING_DATE_HINT = _(
+    "From this day the firm counts as a member again. Its dues and annual surveys follow this date."
+)
+SUSPENSION_DATE_HINT = _(
+    "While it is suspended, the firm does not count as an active member. It is not charged for a year in which it was "
+    "never active."
+)
+NO_LATE_NOTICE = _("A past date sends no message to the firm.")
 UNVERIFIED_HINT = _("A rejection needs no message: this applicant’s contact is not verified, so it would not be sent.")
 SHOWN_REASON = _("Reason (shown to the firm)")
 FOUND = [(RIGHT, _("correct")), ("wrong", _("incorrect")), ("unreadable", _("unreadable"))]
@@ -44,6 +53,12 @@ LABELS = {
 
 
 SHAPES = {"wrong": "bad", SAME_FIRM: "bad", REJECT: "bad", "unreadable": "no"}
+
+
+def day_field(label, *hints):
+    """The day on which a step happened; today if it is left blank."""
+    help_text = format_lazy(" ".join(["{}"] * len(hints)), *hints)
+    return JalaliDateField(label=label, help_text=help_text, required=False, initial=today)
 
 
 class Segments(forms.RadioSelect):
@@ -115,7 +130,10 @@ class ReviewForm(forms.Form):
             offered.remove(ASK)
         self.fields["verdict"].choices = [pair for pair in VERDICTS.items() if pair[0] in offered]
         self.initial |= {"seen": firm.row_version, "joined_on": firm.active_since}
-        if not may_decide or left_day(firm):
+        if left_day(firm):
+            self.fields["joined_on"] = day_field(_("rejoined on"), REJOINING_DATE_HINT)
+            del self.initial["joined_on"]
+        if not may_decide:
             del self.fields["joined_on"]
 
     def add_choices(self, kind, names, choices, known):
@@ -168,5 +186,29 @@ class ReviewForm(forms.Form):
 class LeavingForm(forms.Form):
     hides_optional = True
 
-    left_on = JalaliDateField(label=_("left on"), help_text=LEAVING_DATE_HINT, required=False, initial=today)
+    left_on = day_field(_("left on"), LEAVING_DATE_HINT)
     reason = reason_field(SHOWN_REASON, max_length=2000)
+
+
+class RejoiningForm(forms.Form):
+    hides_optional = ("joined_on",)
+
+    joined_on = day_field(_("rejoined on"), REJOINING_DATE_HINT, NO_LATE_NOTICE)
+    reason = reason_field(SHOWN_REASON, max_length=2000, required=False)
+
+
+class SuspensionForm(forms.Form):
+    hides_optional = True
+
+    suspended_on = day_field(_("Suspended on"), SUSPENSION_DATE_HINT, NO_LATE_NOTICE)
+    reason = reason_field(SHOWN_REASON, max_length=2000)
+
+
+class LiftingForm(forms.Form):
+    hides_optional = True
+
+    lifted_on = day_field(_("Suspension lifted on"), NO_LATE_NOTICE)
+    reason = reason_field(SHOWN_REASON, max_length=2000)
+
+
+STANDING_FORMS = {"suspend": SuspensionForm, "resume": LiftingForm, "leave": LeavingForm, "rejoin": RejoiningForm}

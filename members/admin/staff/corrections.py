@@ -1,5 +1,6 @@
 """The confirmation pages that undo a mistake about one member."""
 
+import datetime as dt
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
@@ -18,13 +19,13 @@ from accounts.registries.mistakes import confirm_deletion
 from core.admin.confirmation import ReasonForm, confirm_step
 from core.admin.pages import for_who_may
 from core.forms.reasons import reason_field, reason_form
-from members.admin.reviewing.forms import LEAVING_DATE_HINT, SHOWN_REASON
+from members.admin.reviewing.forms import LEAVING_DATE_HINT, REJOINING_DATE_HINT, SHOWN_REASON, SUSPENSION_DATE_HINT
 from members.admin.staff.actions import EDIT
 from members.domain.conflicts import DECIDE, REVIEW
 from members.domain.superseded import refuse_superseded
 from members.models import Firm, FirmReview, JointAction
 from members.notifications.representatives import outcome_of
-from members.services import corrections
+from members.services import corrections, suspension
 from members.services.deletion import delete_firm, require_deletable
 from members.services.review import refuse_own
 from persian.forms import JalaliDateField
@@ -41,6 +42,34 @@ class JoiningDateForm(forms.Form):
 class LeavingDateForm(ReasonForm):
     left_on = JalaliDateField(label=_("left on"))
     field_order = ["left_on"]
+
+
+class RejoiningDateForm(ReasonForm):
+    rejoined_on = JalaliDateField(label=_("rejoined on"))
+    field_order = ["rejoined_on"]
+
+
+class SuspensionDatesForm(ReasonForm):
+    suspended_on = JalaliDateField(label=_("Suspended on"))
+    lifted_on = JalaliDateField(label=_("Suspension lifted on"))
+    field_order = ["suspended_on", "lifted_on"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not self.initial.get("lifted_on"):
+            del self.fields["lifted_on"]
+
+
+def recorded_dates(firm: Firm) -> dict[str, dt.date | None]:
+    """The initial values of the forms that correct a date."""
+    last = suspension.find_last_suspension(firm)
+    return {
+        "joined_on": firm.active_since,
+        "left_on": corrections.last_departure(firm),
+        "rejoined_on": firm.rejoined_on,
+        "suspended_on": last.start.day if last else None,
+        "lifted_on": last.lifting.day if last and last.lifting else None,
+    }
 
 
 @dataclass(frozen=True)
@@ -88,6 +117,22 @@ CORRECTIONS = {
         corrections.last_departure,
         corrections.correct_leaving_date,
         LeavingDateForm,
+    ),
+    "rejoining-date": Correction(
+        _("Correct the rejoining date"),
+        REJOINING_DATE_HINT,
+        "members.suspend_firm",
+        corrections.has_rejoined,
+        corrections.correct_rejoining_date,
+        RejoiningDateForm,
+    ),
+    "suspension-dates": Correction(
+        _("Correct the suspension dates"),
+        SUSPENSION_DATE_HINT,
+        "members.suspend_firm",
+        suspension.find_last_suspension,
+        suspension.correct_suspension_dates,
+        SuspensionDatesForm,
     ),
     "undo-admission": Correction(
         _("Undo the admission"),
@@ -148,9 +193,7 @@ def correction_page(request: HttpRequest, firm: Firm, correction: Correction) ->
         title=correction.title,
         subject=firm,
         consequences=[correction.consequence],
-        form_class=partial(
-            correction.form, initial={"joined_on": firm.active_since, "left_on": corrections.last_departure(firm)}
-        ),
+        form_class=partial(correction.form, initial=recorded_dates(firm)),
         check=check,
         perform=perform,
         back=reverse("admin:members_firm_change", args=[firm.pk]),
