@@ -6,7 +6,7 @@ maintain. Without either, search falls back to a slow full scan.
 
 import logging
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from django.db import DatabaseError, connections, transaction
@@ -16,6 +16,7 @@ from django.db.models.functions import StrIndex
 from django.db.models.lookups import GreaterThan
 
 logger = logging.getLogger(__name__)
+Spellings = Mapping[str, Sequence[str]]
 LETTERS = 3
 MISSING = (
     "Search will be slow with many rows because this database has no trigram index. "
@@ -98,9 +99,9 @@ def is_there(connection: Any, names: dict[str, str]) -> bool:
 _known: dict[tuple[str, str], bool] = {}
 
 
-def narrowed(rows: Any, words: Iterable[str], column: str) -> Any:
+def narrowed(rows: Any, words: Iterable[str], column: str, spellings: Spellings | None = None) -> Any:
     """Narrow the rows to candidates. The caller must still compare the texts."""
-    return looked_up(rows, words, column)[0]
+    return looked_up(rows, words, column, spellings)[0]
 
 
 def stands(text: str, column: str) -> GreaterThan:
@@ -108,10 +109,13 @@ def stands(text: str, column: str) -> GreaterThan:
     return GreaterThan(StrIndex(F(column), Value(text)), 0)
 
 
-def looked_up(rows: Any, words: Iterable[str], column: str) -> tuple[Any, list[str]]:
+def looked_up(
+    rows: Any, words: Iterable[str], column: str, spellings: Spellings | None = None
+) -> tuple[Any, list[str]]:
     """Return the rows that match in the index, and the words still to compare.
 
     Trigrams are matched in sequence, so index matches are exact. ``words`` are normalised search keys.
+    A word may also match in its other ``spellings``, and is then still to compare.
     """
     connection = connections[rows.db]
     model = rows.model
@@ -125,7 +129,13 @@ def looked_up(rows: Any, words: Iterable[str], column: str) -> tuple[Any, list[s
         _known[place] = is_there(connection, names)
     if not _known[place]:
         return rows, words
-    wanted = " ".join('"{}"'.format(re.sub('"', '""', word)) for word in asked)
+    others = spellings or {}
+    wanted = " AND ".join(any_of([word, *(other.strip() for other in others.get(word, ()))]) for word in asked)
     sql = "SELECT rowid FROM {index} WHERE {index} MATCH %s".format(**names)  # noqa: S608  (our own names)
     found = rows.filter(pk__in=RawSQL(sql, [wanted]))  # noqa: S611  (our own names; the words are parameters)
-    return found, [word for word in words if len(word) < LETTERS]
+    return found, [word for word in words if len(word) < LETTERS or others.get(word)]
+
+
+def any_of(texts: Iterable[str]) -> str:
+    """An FTS5 query in which each character means itself."""
+    return "({})".format(" OR ".join('"{}"'.format(re.sub('"', '""', text)) for text in texts))

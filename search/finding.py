@@ -32,19 +32,23 @@ from django.db.models.functions import Cast
 
 from core import modules
 from council.models import ProgramYear
-from members.views.directory.searching import Asked, Found, is_short
+from members.views.directory.searching import Asked, Found
+from persian.spellings import find_spellings
 from persian.trigrams import looked_up, stands
 from search.firms import RANKS, count_firms, firm_words, firms_with_some, search_firms
 from search.indexing import digest_of
 from search.models import Kind, PortalPage, SearchEntry
+from search.numbers import find_numbered
 from search.rows import keys_of
 from search.sources import SOURCES
-from search.words import NEWEST, holds, loosened, without, without_question_words, words_of
+from search.words import NEWEST, list_spellings, loosened, without, without_question_words, words_of
 from search.years import split_year
 
 PER_KIND, PER_PAGE = 5, 20
 MOST_PAGES = 200
 WHOLE, BEGINS, NAMED, NAMED_IN_PARTS, TOLD, TOLD_IN_PARTS = range(6)
+NUMBERED = -2  # what the query names by its number comes even before the pages of its year
+YEAR_PAGE = "reports:year_detail"
 MISSED = 10  # what each word that a row lacks adds to its rank
 
 
@@ -53,12 +57,13 @@ class Answer:
     """``rows`` by kind as (kind, data); ``counts`` by kind without firms; ``firms`` as the directory found them.
 
     ``ranks``: that of the best row by kind. ``is_partial``: nothing holds all the ``words``. ``key``: how a name would
-    be that is just what was asked for.
+    be that is just what was asked for. ``named``: a condition for entries that are found without the words.
     """
 
     words: list
     key: str
     is_partial: bool = False
+    named: Q | None = None
     rows: dict = field(default_factory=dict)
     counts: dict = field(default_factory=dict)
     ranks: dict = field(default_factory=dict)
@@ -77,7 +82,7 @@ def find(key, *, kind="", page=1, place=None, back=False):
     """
     asked_for = words_of(key)
     words = without(without_question_words(asked_for), NEWEST)
-    answer = read(Answer(words, " ".join(asked_for)), kind, page)
+    answer = read(Answer(words, " ".join(asked_for), named=find_numbered(words)), kind, page)
     add_pages_of_year(answer)
     asked_place = (place, back) if kind == Kind.FIRM else (None, False)
     asked = Asked(key=" ".join(firm_words(words)), place=asked_place[0], back=asked_place[1])
@@ -95,7 +100,8 @@ def add_pages_of_year(answer):
     year, words = split_year(answer.words)
     if year is None or not ProgramYear.objects.in_turn().filter(year=year).exists():
         return
-    found = read(Answer(words, " ".join(words)), Kind.PAGE, 1).rows.get(Kind.PAGE, [])
+    named = None if words else Q(kind=Kind.PAGE, row__in=PortalPage.objects.filter(name=YEAR_PAGE).values("pk"))
+    found = read(Answer(words, " ".join(words), named=named), Kind.PAGE, 1).rows.get(Kind.PAGE, [])
     if pages := [data | {"year": year} for data in found if data["year"]]:
         answer.rows[Kind.PAGE], answer.counts[Kind.PAGE], answer.ranks[Kind.PAGE] = pages, len(pages), WHOLE - 1
 
@@ -128,8 +134,9 @@ def least(words):
     return (len(words) + 1) // 2
 
 
-def part_in(word, column):
-    return stands(f" {word}" if is_short(word) else word, column)
+def parts_in(words, column):
+    """A condition for each word: the column holds it, in any spelling."""
+    return [reduce(or_, (Q(stands(part, column)) for part in parts)) for parts in list_spellings(words)]
 
 
 def whole_in(words, column):
@@ -141,7 +148,7 @@ def entries_of(answer, kind, page):
 
     All that match are looked at, and ordered here: the database takes twice as long for it.
     """
-    rows = some_held(answer.words) if answer.is_partial else all_held(answer.words, answer.key)
+    rows = matching(answer)
     if kind == Kind.FIRM:  # of the others only the links are shown, with how many there are
         yield from rows.order_by().values("kind").values_list(Max("pk"), "kind", Count("pk"), Value(TOLD_IN_PARTS))
         return
@@ -158,6 +165,20 @@ def entries_of(answer, kind, page):
             yield pk, name, len(found), -rank
 
 
+def matching(answer):
+    """The entries of the answer, with their ``rank``."""
+    if answer.is_partial:
+        return some_held(answer.words)
+    if not answer.words:
+        return searchable().filter(answer.named).annotate(rank=Value(NUMBERED))
+    rows = all_held(answer.words)
+    rank = rank_of(answer.words, answer.key)
+    if answer.named:
+        rows = searchable().filter(answer.named | Q(pk__in=rows.values("pk")))
+        rank = Case(When(answer.named, then=NUMBERED), default=rank)
+    return rows.annotate(rank=rank)
+
+
 def searchable():
     """All entries but those of modules that are switched off. They stay in the index, so a switch acts at once."""
     rows = SearchEntry.objects.all()
@@ -170,10 +191,10 @@ def searchable():
     return rows
 
 
-def all_held(words, key):
-    """Entries that hold all the words, with their ``rank``. A text is read once more only where no name holds them."""
+def rank_of(words, key):
+    """Of an entry that holds all the words. A text is read once more only where no name holds them."""
     number = IntegerField()
-    in_names = reduce(and_, (Q(part_in(word, "names")) for word in words))
+    in_names = reduce(and_, parts_in(words, "names"))
     told = Case(When(whole_in(words, "search_text"), then=TOLD), default=TOLD_IN_PARTS, output_field=number)
     named = Case(
         When(stands(f"| {key} |", "names"), then=WHOLE),
@@ -182,18 +203,24 @@ def all_held(words, key):
         default=NAMED_IN_PARTS,
         output_field=number,
     )
-    rows, unsure = looked_up(searchable(), words, "search_text")
-    if connection.vendor == "postgresql":
-        rows = rows.filter(*(Q(search_text__contains=word) for word in words))
-        unsure = [word for word in words if is_short(word)]
-    rows = rows.filter(*(part_in(word, "search_text") for word in unsure))
-    return rows.annotate(rank=Case(When(in_names, then=named), default=told))
+    return Case(When(in_names, then=named), default=told)
+
+
+def all_held(words):
+    """Entries that hold all the words."""
+    rows, unsure = looked_up(searchable(), words, "search_text", find_spellings(words))
+    if connection.vendor == "postgresql":  # only ``contains`` uses its index
+        for parts in list_spellings(words):
+            rows = rows.filter(reduce(or_, (Q(search_text__contains=part) for part in parts)))
+        return rows
+    conditions = dict(zip(words, parts_in(words, "search_text"), strict=True))
+    return rows.filter(*(conditions[word] for word in unsure))
 
 
 def some_held(words):
     """Entries that hold most of the words: the more, the better; names before texts."""
     held = how_many(words, "search_text")
-    in_names = reduce(or_, (Q(part_in(word, "names")) for word in words))
+    in_names = reduce(or_, parts_in(words, "names"))
     rank = (len(words) - F("held")) * MISSED + Case(When(in_names, then=NAMED), default=TOLD)
     return searchable().annotate(held=held).filter(held__gte=least(words)).annotate(rank=rank)
 
@@ -201,7 +228,7 @@ def some_held(words):
 def how_many(words, column):
     """How many of the words a text holds."""
     return sum(
-        (Case(When(part_in(word, column), then=1), default=0, output_field=IntegerField()) for word in words), Value(0)
+        (Case(When(held, then=1), default=0, output_field=IntegerField()) for held in parts_in(words, column)), Value(0)
     )
 
 
@@ -228,5 +255,5 @@ def row_behind(kinds):
 def still_holds(kind, data, answer):
     """Whether the words of a row that has changed hold what was looked for: the entry may be a minute old."""
     _names, everything = keys_of(kind, data)
-    held = sum(holds(everything, word) for word in answer.words)
+    held = sum(any(part in everything for part in parts) for parts in list_spellings(answer.words))
     return held >= (least(answer.words) if answer.is_partial else len(answer.words))

@@ -21,6 +21,7 @@ from members.views.directory.searching import (
     search_many,
     word_in,
 )
+from persian.spellings import find_spellings
 from search.words import loosened, without
 
 RANKS = {NAME_BEGINS: 1, NAME_HOLDS: 2, TEXT_HOLDS: 4}  # among those of the other kinds
@@ -48,7 +49,7 @@ def count_firms(asked: Asked) -> Found:
 
 def firms_with_some(words: list[str], least: int) -> Found:
     """The first firms that hold most of the words, each with how many (``held``). One query."""
-    told = [word_in(word, "search_text") for word in words]
+    told = [word_in(word, "search_text", others) for word, others in find_spellings(words).items()]
     held = sum((Case(When(one, then=1), default=0, output_field=IntegerField()) for one in told), Value(0))
     rows = DirectoryEntry.objects.filter(reduce(or_, told)).annotate(held=held).filter(held__gte=min(least, len(words)))
     rows = rows.annotate(how_many=Window(Count("pk"))).order_by("-held", Asked(key=" ".join(words)).order, "pk")

@@ -14,7 +14,6 @@ from core import modules
 from council.domain.office_texts import as_plain_text
 from council.models.decision import closed_words
 from members.views.directory.asking import written
-from members.views.directory.searching import is_short
 from persian.cities import city_name
 from persian.codes import canonical_code
 from persian.digits import to_latin
@@ -24,6 +23,7 @@ from reports.domain.wording.words import sentence
 from search.finding import PER_KIND, PER_PAGE
 from search.models import Kind
 from search.rows import address_of, is_named_in_persian, other_names, texts_of, title_of
+from search.words import list_spellings
 from trainings.services.certificates import CODE_GROUPS
 
 CODE = re.compile(r"[\dA-Za-z]{4}(?:[-–‌ ]?[\dA-Za-z]{4}){4}", re.ASCII)
@@ -56,7 +56,8 @@ def spans_of(text, words):
                 keys.append(letter)
                 places.append(place)
     key = "".join(keys)
-    found = sorted((places[start], places[end - 1] + 1) for word in words for start, end in occurrences(key, word))
+    parts = [part for spellings in list_spellings(words) for part in spellings]
+    found = sorted((places[start], places[end - 1] + 1) for part in parts for start, end in occurrences(key, part))
     merged = []
     for start, end in found:
         if merged and start <= merged[-1][1]:
@@ -66,12 +67,16 @@ def spans_of(text, words):
     return merged
 
 
-def occurrences(key, word):
-    """Where a word stands in a folded text; a short one only where words begin, as it is searched."""
+def occurrences(key, spelling):
+    """Where a spelling stands in a folded text. A space at either of its ends asks for the edge of a word."""
+    word = spelling.strip()
     start = key.find(word)
     while start >= 0:
-        if not is_short(word) or start == 0 or key[start - 1] == " ":
-            yield start, start + len(word)
+        end = start + len(word)
+        begins_well = not spelling.startswith(" ") or start == 0 or key[start - 1] == " "
+        ends_well = not spelling.endswith(" ") or not key[end : end + 1].isalnum()
+        if begins_well and ends_well:
+            yield start, end
         start = key.find(word, start + 1)
 
 

@@ -4,11 +4,13 @@
 """
 
 import re
+from collections.abc import Sequence
 from functools import cache
 
 from django.utils.translation import gettext, gettext_noop, override
 
-from members.views.directory.searching import is_short
+from members.views.directory.searching import spellings_of
+from persian.spellings import find_spellings
 from persian.text import search_key
 
 SIGNS = "،؛؟.,:;!?()[]«»\"'…"
@@ -70,6 +72,6 @@ def name_key(text: str) -> str:
     return " ".join(words_of(search_key(text)))
 
 
-def holds(text: str, word: str) -> bool:
-    """Whether a text between spaces holds the word; a short one only where words begin."""
-    return (f" {word}" if is_short(word) else word) in text
+def list_spellings(words: Sequence[str]) -> list[tuple[str, ...]]:
+    """For each word, what a text between spaces may hold of it; a short one only where words begin."""
+    return [spellings_of(word, others) for word, others in find_spellings(words).items()]

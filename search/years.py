@@ -2,16 +2,23 @@
 
 import re
 
-GREGORIAN_OFFSET = 621  # 1402 is 2023/24
+from persian.spellings import GREGORIAN_OFFSET
+
 YEAR = re.compile(r"(1[34]\d\d)|(20\d\d)(?:[/–-](?:20)?\d\d)?")
 YEAR_WORDS = ("year", "سال")
 
 
+def read_year(word: str) -> int | None:
+    """The Jalali year that a word names, in either calendar."""
+    if not (found := YEAR.fullmatch(word)):
+        return None
+    jalali, gregorian = found.groups()
+    return int(jalali) if jalali else int(gregorian) - GREGORIAN_OFFSET
+
+
 def split_year(words: list[str]) -> tuple[int | None, list[str]]:
-    """(the Jalali year, the other words). None unless exactly one year is named beside other words."""
-    years = [found for word in words if (found := YEAR.fullmatch(word))]
-    rest = [word for word in words if not YEAR.fullmatch(word) and word not in YEAR_WORDS]
-    if len(years) != 1 or not rest:
+    """(the Jalali year, the other words). None unless exactly one year is named."""
+    years = set(filter(None, map(read_year, words)))
+    if len(years) != 1:
         return None, words
-    jalali, gregorian = years[0].groups()
-    return int(jalali) if jalali else int(gregorian) - GREGORIAN_OFFSET, rest
+    return years.pop(), [word for word in words if not read_year(word) and word not in YEAR_WORDS]

@@ -16,6 +16,7 @@ from council.registries.panels import decision_filters
 from persian.forms import NormalisedCharField
 from persian.jalali import today, year_name
 from persian.ordering import by_name
+from persian.spellings import has_spelling, spell_phrase
 from persian.text import search_key
 from persian.trigrams import narrowed
 
@@ -117,7 +118,9 @@ def with_text(decisions, text, user):
     ``%`` and ``_`` mean themselves. Of a confidential decision a reader who may not read it finds the number only.
     """
     wanted = search_key(text)
-    found = narrowed(DecisionWords.objects.filter(key__contains=wanted), [wanted], "key")
+    others = spell_phrase(wanted)
+    found = DecisionWords.objects.filter(Q(key__contains=wanted) | has_spelling(others, "key"))
+    found = narrowed(found, [wanted], "key", {wanted: others})
     decisions = decisions.filter(pk__in=found.values("decision"))
     if user.has_perm("council.view_decision"):
         return decisions

@@ -19,6 +19,7 @@ from django.utils.translation import get_language
 from members.models import DirectoryCell, DirectoryEntry
 from members.services.counts import EVERYTHING
 from persian.cities import canonical_city
+from persian.spellings import find_spellings, has_spelling
 from persian.text import sort_key
 from persian.trigrams import looked_up, stands
 
@@ -60,8 +61,8 @@ class Asked:
 
     @cached_property
     def parts(self):
-        """What a text with a space before it holds of each word."""
-        return tuple(f" {word}" if is_short(word) else word for word in self.words)
+        """For each word, the spellings of which a text between spaces holds one."""
+        return [spellings_of(word, others) for word, others in find_spellings(self.words).items()]
 
     @property
     def order(self):
@@ -236,9 +237,9 @@ def keys_in(text):
 def rank_of(name_key, asked):
     if name_key.startswith(asked.key):
         return NAME_BEGINS
-    name = f" {name_key}"
-    for part in asked.parts:
-        if part not in name:
+    name = f" {name_key} "
+    for spellings in asked.parts:
+        if not any(part in name for part in spellings):
             return TEXT_HOLDS
     return NAME_HOLDS
 
@@ -248,20 +249,26 @@ def is_short(word):
     return len(word) < SHORT and word.isalnum()
 
 
+def spellings_of(word, others):
+    return (f" {word}" if is_short(word) else word, *others)
+
+
 def holding(words, column):
     """Entries whose text holds all the words; each letter of them means itself."""
-    entries, unsure = looked_up(DirectoryEntry.objects.all(), words, column)
+    spellings = find_spellings(words)
+    entries, unsure = looked_up(DirectoryEntry.objects.all(), words, column, spellings)
     for word in unsure:
-        if not is_short(word):  # says the same sooner, and PostgreSQL takes its index for common words too
-            entries = entries.filter(stands(word, column))
-        entries = entries.filter(word_in(word, column))
+        if not is_short(word) and not spellings[word]:
+            entries = entries.filter(stands(word, column))  # says the same sooner, and PostgreSQL takes its index
+        entries = entries.filter(word_in(word, column, spellings[word]))
     return entries
 
 
-def word_in(word, column):
+def word_in(word, column, others):
+    otherwise = has_spelling(others, column)
     if not is_short(word):
-        return Q(**{f"{column}__contains": word})
-    return Q(**{f"{column}__startswith": word}) | Q(**{f"{column}__contains": f" {word}"})
+        return Q(**{f"{column}__contains": word}) | otherwise
+    return Q(**{f"{column}__startswith": word}) | Q(**{f"{column}__contains": f" {word}"}) | otherwise
 
 
 def search_many(asked):
@@ -273,9 +280,9 @@ def search_many(asked):
     start = sort_key(asked.key)[:LONGEST_ORDER]
     begins = Q(name_key__startswith=asked.key)
     named, told = Q(), Q()
-    for word in asked.words:
-        named &= word_in(word, "name_key")
-        told &= word_in(word, "search_text")
+    for word, others in find_spellings(asked.words).items():
+        named &= word_in(word, "name_key", others)
+        told &= word_in(word, "search_text", others)
     ranks = {
         NAME_BEGINS: begins & Q(search_order__gte=start, search_order__lt=f"{start}:"),  # the sign after «9»
         NAME_HOLDS: named & ~begins,
