@@ -71,7 +71,10 @@ def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
             _("The public sees a fixed notice instead of these figures and the change to and from this year."),
             _("They can be restored, but never corrected: the difference would reveal the firm’s answer."),
             _("The members’ verdict and frozen reports stay. Your reason is not public."),
-            _("Indicator readings that state these figures stay public, and are listed under “Records to review”."),
+            _(
+                "Indicator readings that repeat the jobs figures are withdrawn too. Those that are verified, or in a "
+                "closed month or year, are listed under “Records to review”."
+            ),
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),
@@ -90,6 +93,7 @@ def restore(request: HttpRequest, pk: int) -> HttpResponse:
         title=_("Restore withdrawn figures"),
         consequences=[
             _("The figures are public again, exactly as they were first published."),
+            _("Withdrawn indicator readings stay withdrawn. Record them again under “Automatic indicators”."),
         ],
         form_class=partial(TopicsForm, topics=topics),
         check=lambda: _require_any(topics),

@@ -120,6 +120,29 @@ def test_verified_readings_outlast_their_figures(readings, staff):
         assert len(open_findings("withdrawn-jobs")) == listed
 
 
+@pytest.fixture
+def unchecked():
+    """The total and the change as counted, the total typed by hand, and a total from another source."""
+    made = two_surveys(both=5, skipping=0)
+    for key in ("jobs", "jobs-added"):
+        take_reading(indicator=build.indicator(made.one, measure=key), as_of=made.one.year.end, by=made.facilitator)
+    for value in (60, 75):
+        build.reading(build.indicator(made.one, measure="jobs"), value, as_of=made.one.year.end)
+
+
+@pytest.mark.parametrize(("year", "left"), [(1403, [75]), (1402, [60, 60, 75])])
+def test_unchecked_readings_go_with_their_figures(unchecked, staff, year, left):
+    for service in (withdraw_figures, restore_figures):
+        change(service, year, staff)
+        assert [value for value, _verdict in counting()] == left
+
+
+def test_readings_of_a_closed_year_become_tasks(unchecked, staff):
+    ProgramYear.objects.update(state="closed")
+    change(withdraw_figures, 1403, staff)
+    assert len(open_findings("withdrawn-jobs")) == 4
+
+
 def test_office_and_supervisor_review_readings(readings, client, staff, supervisor):
     change(withdraw_figures, 1403, staff)
     for user in (staff, supervisor):
