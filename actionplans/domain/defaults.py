@@ -8,6 +8,7 @@ from collections.abc import Collection, Sequence
 from decimal import Decimal
 from typing import Any
 
+from actionplans.domain.progress.facts import ActivityFacts
 from actionplans.domain.shares import FULL, filled, fitted, sum_of
 from actionplans.models import ActionPlan, Activity
 from council.models import ProgramYear
@@ -47,6 +48,30 @@ def fill_blanks(row: Any, year: ProgramYear) -> None:
             row.start = year.start if row.is_start_blank else row.finish
 
 
+def record_dates(row: Activity, year: ProgramYear) -> None:
+    """Record whether dates were given, after ``fill_blanks``. The year's last day alone promises no pace.
+
+    A caller that knows the start to be nobody's choice, as for «مستمر», has set ``has_dates`` to False.
+    """
+    has_start = not row.is_start_blank and row.has_dates is not False
+    row.has_dates = has_start or row.finish != year.end or row.profile == Activity.Profile.MILESTONE
+
+
+def get_schedule(row: Activity) -> tuple[Any, ...]:
+    """What ``has_dates`` is about. The blank start of an approved activity has become a date."""
+    return row.start, row.finish, row.profile, row.plan.is_draft and row.is_start_blank
+
+
+def were_dates_given(row: Activity) -> bool:
+    """The recorded answer, or for an older activity what its dates suggest."""
+    if row.has_dates is not None:
+        return row.has_dates
+    first = row.baseline_rows.order_by("baseline__version").values_list("baseline__in_force_on", flat=True).first()
+    is_milestone = row.profile == Activity.Profile.MILESTONE
+    facts = ActivityFacts(row.pk, row.weight, row.start, row.finish, is_milestone)
+    return facts.has_dates(first or row.plan.year.start)
+
+
 def default_start(year: ProgramYear, decided_on: dt.date, finish: dt.date) -> dt.date:
     return decided_on if year.start <= decided_on <= finish else year.start
 
@@ -61,6 +86,7 @@ def complete_activities(plan: ActionPlan, decided_on: dt.date) -> list[Activity]
     if not plan.activities.exists():
         own = Activity(plan=plan, number=plan.next_number(Activity), title=plan.title, title_en=plan.title_en)
         fill_blanks(own, plan.year)
+        record_dates(own, plan.year)
         own.save()
     rows = fit_activities(plan)
     start_blanks(rows, plan.year, decided_on)

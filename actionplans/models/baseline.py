@@ -101,6 +101,7 @@ class BaselineActivity(models.Model):
     # NULL: the baseline is older than these columns.
     done_when = NormalisedTextField(_("done when"), null=True, blank=True)
     done_when_en = NormalisedTextField(_("done when, in English"), null=True, blank=True)
+    has_dates = models.BooleanField(_("dates were given"), null=True, editable=False)
 
     objects = HoldingRows()
     ever = AppendOnlyQuerySet.as_manager()

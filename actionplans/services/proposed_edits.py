@@ -6,7 +6,7 @@ from accounts.models import User
 from actionplans import services
 from actionplans.domain.amendments.snapshots import ACTIVITIES, BUDGET, MODELS, PLAN, Row, attributes, id_of, kind_of
 from actionplans.domain.budget.budget_lines import RAISED_FROM
-from actionplans.domain.defaults import fill_blanks
+from actionplans.domain.defaults import fill_blanks, record_dates
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.services.baselines import save_changed
 from actionplans.services.redrafting import redrafting
@@ -28,6 +28,7 @@ def add_row(plan: ActionPlan, kind: str, values: Row) -> Any:
         row.number = plan.next_number(MODELS[kind])
     if kind == ACTIVITIES:
         fill_blanks(row, plan.year)
+        record_dates(row, plan.year)
     row.full_clean()
     row.save()
     return row

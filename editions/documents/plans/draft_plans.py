@@ -52,6 +52,7 @@ def _activity(activity: Activity, vote_on: dt.date | None) -> ActivityRow:
         number=activity.number,
         title=activity.title,
         title_en=activity.title_en,
+        dates_given=activity.has_dates,
     )
     approval = vote_on or year.start
     if activity.is_start_blank:

@@ -74,7 +74,7 @@ def load_plan(place, row, year, context):
     plan.sections.set([section(at, order) for at, order in place.each(row, "sections")])
     plan.partners.set([context.institution(at, key) for at, key in place.each(row, "partners")])
     for number, (at, activity) in enumerate(place.each(row, "activity"), 1):
-        context.save(at, Activity(plan=plan, number=number, **activity_values(activity)))
+        context.save(at, Activity(plan=plan, number=number, has_dates=True, **activity_values(activity)))
     for number, (at, indicator) in enumerate(place.each(row, "indicator"), 1):
         context.save(at, Indicator(plan=plan, number=number, **indicator))
     return plan

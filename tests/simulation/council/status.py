@@ -48,8 +48,9 @@ def undated_weight(plan, day):
     weight = 0
     for row in current.activities.all():
         history = row.activity.baseline_rows.filter(baseline__in=versions).order_by("baseline__version")
-        approved_on = max(history[0].baseline.in_force_on, year.start)
-        if all(one.start <= approved_on and one.finish == year.end and one.profile != "milestone" for one in history):
+        blank_starts = (history[0].baseline.in_force_on, year.start)
+        has_start = [one.start not in blank_starts if one.has_dates is None else one.has_dates for one in history]
+        if not any(has_start) and all(one.finish == year.end and one.profile != "milestone" for one in history):
             weight += row.weight
     return weight
 
