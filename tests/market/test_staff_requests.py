@@ -74,6 +74,15 @@ def test_staff_choose_a_bid(office, client):
     assert list(Need.objects.values_list("outcome", "amount", "answers__state")) == [("local", 5000, "chosen")]
 
 
+def test_amount_follows_the_selected_bid(office, client):
+    need = build_needs.need("closed")
+    first, winner = (build_needs.answer(need, build_needs.firm_of(), price=price) for price in (5000, 7000))
+
+    submit_form(client, f"{url_of(need)}?winner={first.pk}", {"winner": winner.pk, "why": "Better"})
+
+    assert Need.objects.get().amount == 7000
+
+
 def test_refused_dialog_keeps_input(office, client):
     page = submit_form(client, url_of(build_needs.need("closed")), {"why": "Cheapest"})
     assert page.status == 422
