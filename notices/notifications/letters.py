@@ -82,8 +82,21 @@ def tell_audience(kind: str, notice: Notice, audience: Audience) -> Outcome:
     keys = {key_for(kind, notice, firm, person): (firm, person) for firm, person in audience}
     known = written(keys) if keys else set()
     missing = [pair for key, pair in keys.items() if key not in known]
+    if missing and not (notice.held_on or notice.unit):
+        missing = once_per_address(notice, missing)
     made = list(starmap(Writer(kind, notice).letter_to, missing)) if missing else []
     return queue(made, unreachable=audience.unreachable) + Outcome(repeated=len(known))
+
+
+def once_per_address(notice: Notice, pairs: list[tuple[Firm, Recipient]]) -> list[tuple[Firm, Recipient]]:
+    """A plain announcement asks for no firm's reply, so somebody who represents two firms needs only one."""
+    same_version = describing_messages(notice).filter(facts__version=notice.row_version)
+    told = set(same_version.filter(to__in=[person.address for _firm, person in pairs]).values_list("to", flat=True))
+    first: dict[str, tuple[Firm, Recipient]] = {}
+    for firm, person in pairs:
+        if person.address not in told:
+            first.setdefault(person.address, (firm, person))
+    return list(first.values())
 
 
 def tell_firms(kind: str, notice: Notice, firms: Iterable[Firm]) -> Outcome:

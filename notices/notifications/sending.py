@@ -34,9 +34,9 @@ def queue_batch(notice: Notice, limit: int) -> Outcome:
         wanted |= Q(pk__in=invited.values("pk"))
     firms = list(Firm.objects.filter(wanted, pk__gt=notice.told_up_to).order_by("pk")[:limit])
     outcome = Outcome()
-    for kind, group in (
-        (letters.NEW, [firm for firm in firms if firm.pk not in informed]),
+    for kind, group in (  # changes first: whoever also represents an uninformed firm gets one announcement
         (update_kind(notice), [one for one in firms if one.pk in informed]),
+        (letters.NEW, [firm for firm in firms if firm.pk not in informed]),
     ):
         if group:
             audience = letters.audience_for(kind, notice, group, told)

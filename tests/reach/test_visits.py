@@ -196,7 +196,8 @@ def test_no_attendance_is_added_to_a_gathering_that_was_cancelled_meanwhile(offi
 def test_an_invitation_names_its_plan(office, plan):
     values = {"title": "Fair", "text": "Come", "held_on": "2025-02-01", "starts_at": "10:00", "place": "Hall"}
     form = office.open(next(link for link in office.open(f"{VISITS}gatherings/").links if link.endswith("/new/")))
-    form.form("title").submit(values | {"plan": plan.pk, "send": "1"}).accepted()
+    preview = form.form("title").submit(values | {"plan": plan.pk})
+    preview.form("title").submit({"send": "1"}).accepted()
     assert Notice.objects.get().plan == plan
 
 
