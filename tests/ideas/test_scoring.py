@@ -281,3 +281,12 @@ def test_withdrawn_conflict_reopens_no_scores(idea, council_member, supervisor, 
 
     assert not conflict_of(idea, staff)
     assert list(idea.scores.values_list("is_final", flat=True)) == [True, True]
+
+
+def test_last_scorer_is_told_that_scores_are_final(idea, client, council_member, supervisor, facilitator):
+    services.assign_scorers(idea=idea, scorers=[council_member, supervisor], by=facilitator)
+    client.force_login(council_member)
+    assert "You can change it until" in submit_form(client, f"/en/ideas/scoring/{idea.pk}/", GRADES).text
+
+    client.force_login(supervisor)
+    assert "so the scores are final" in submit_form(client, f"/en/ideas/scoring/{idea.pk}/", GRADES).text

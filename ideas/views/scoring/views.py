@@ -133,7 +133,7 @@ def scoring_idea(request, pk):
         perform=lambda comment, **grades: services.give_score(
             idea=idea, by=request.user, grades=grades, comment=comment
         ),
-        done=_("Your score was saved. You can change it until everyone has scored."),
+        done=describe_saved_score,
     )
     conflict = Action(
         "conflict",
@@ -150,6 +150,13 @@ def scoring_idea(request, pk):
         back, form = reverse("ideas:scoring_idea", args=[idea.pk]), actions.posted.form
         return closed_form(request, _("Scoring for this idea has closed."), back=back, form=form, status=REFUSED)
     return idea_page(request, idea, own, actions)
+
+
+def describe_saved_score(score: IdeaScore) -> str:
+    score.refresh_from_db(fields=["is_final"])
+    if score.is_final:
+        return str(_("Your score was saved. Everyone has now scored, so the scores are final."))
+    return str(_("Your score was saved. You can change it until everyone has scored."))
 
 
 def typed_before(own):
