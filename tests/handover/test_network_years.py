@@ -147,6 +147,21 @@ def test_a_name_cannot_hold_markup_or_placeholders(staff_client):
     assert Cluster.objects.get().governance_names is None
 
 
+@pytest.mark.parametrize("is_open", [False, True])
+def test_checklist_leads_to_the_networks_year(staff_client, staff, time_machine, is_open):
+    build.cluster()
+    sign_off(staff)
+    if is_open:
+        build.year(1404, state="planning")
+    time_machine.move_to(dt.datetime(2024, 6, 1, tzinfo=dt.UTC))
+    staff_client.force_login(staff)
+    url = staff_client.get(reverse("admin:handover_next_steps")).context["rows"][-1]["url"]
+
+    page = staff_client.get(url, follow=True)
+
+    assert ("/year/1404/" in page.request["PATH_INFO"]) if is_open else (page.context["next_year"] == 1404)
+
+
 def test_the_checklist_is_ticked_by_what_happens_after_the_sign_off(staff_client, staff, supervisor, administrator):
     build.cluster(host_institution=build.institution())
     User.objects.update(joined_at=dt.datetime(2023, 1, 1, tzinfo=dt.UTC))
