@@ -2,7 +2,9 @@
 
 import re
 from dataclasses import dataclass
+from functools import cache
 
+from django.apps import apps
 from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -13,7 +15,10 @@ from accounts.views.kept.forms import LONGEST, OF_THE_PAGE, SECRET
 from core.admin.pages import admin_layout
 
 # Hidden inputs and buttons, which nobody typed.
-TECHNICAL_NAME = re.compile(r"^_|(^|[-_])(key|seen|version|next|action|act|step|once|kept|link|FORMS)$")
+TECHNICAL_NAME = re.compile(
+    r"^_|^(seen|shown|was)-|^(base|previewed|reviewed|votes)$"
+    r"|(^|[-_])(key|seen|shown|version|digests|next|action|act|step|once|kept|link|FORMS)$"
+)
 # Ticks, row numbers and generated keys.
 TECHNICAL_VALUE = re.compile(r"on|true|false|yes|no|[0-9]{1,3}|[0-9a-f-]{32,64}", re.IGNORECASE)
 
@@ -55,6 +60,19 @@ def typed_values(request: HttpRequest, form: BaseForm | None = None) -> list[Typ
         for name, texts in request.POST.lists()
         if name not in OF_THE_PAGE | left_out and not SECRET.search(name)
         for text in texts
-        if text.strip() and (name in labels or not (TECHNICAL_NAME.search(name) or TECHNICAL_VALUE.fullmatch(text)))
+        if text.strip() and (name in labels or not is_technical(name, text))
     ]
     return found if sum(len(value.text) for value in found) <= LONGEST else []
+
+
+def is_technical(name: str, text: str) -> bool:
+    """For a value whose form is not known."""
+    is_choice = (name.rpartition("-")[2], text) in stored_choices()
+    return bool(is_choice or TECHNICAL_NAME.search(name) or TECHNICAL_VALUE.fullmatch(text))
+
+
+@cache
+def stored_choices() -> set[tuple[str, str]]:
+    """What list boxes send, such as ``("legal_kind", "company")``."""
+    fields = (field for model in apps.get_models() for field in model._meta.fields)
+    return {(field.name, str(value)) for field in fields for value, _label in field.flatchoices}
