@@ -102,7 +102,7 @@ def letter(to, template, context, *, subject, language=None, **content):
 
 
 def with_office_note(body: str) -> str:
-    """Say where an office's links open. They stay, because an invitation or a ballot can be used on that computer."""
+    """Say where an office's links open. They stay, because an invitation can be used on that computer."""
     if not is_office() or f"{settings.SITE_URL}/" not in body:
         return body
     note = translation.gettext("The portal’s links open only on the secretariat’s computer.")

@@ -12,16 +12,20 @@ from council.models import Ballot, BallotPaper, Seat
 from persian.jalali import format_day, today
 
 
-def describe_elector(seats: Sequence[Seat]) -> dict[str, Any]:
+def describe_elector(seats: Sequence[Seat], *, has_namesake: bool = False) -> dict[str, Any]:
     """One person and their seats, as the snapshot of a decision holds them."""
     first = seats[0]
-    return {
+    facts = {
         "seats": [seat.pk for seat in seats],
         "user": first.user_id,
         "person": first.person,
         "roles": [seat.role for seat in seats],
         "institutions": [seat.institution.key for seat in seats if seat.institution],
-    } | ({"person_en": first.person_en} if first.person_en else {})
+    }
+    optional = {"person_en": first.person_en}
+    if has_namesake:
+        optional |= {"firm": first.firm_name, "firm_en": first.firm_name_en}
+    return facts | {name: value for name, value in optional.items() if value}
 
 
 def elector_of(paper: BallotPaper) -> dict[str, Any]:

@@ -15,7 +15,9 @@ from spreadsheets.importing.spec import Checked
 from spreadsheets.reading.columns import head_key
 
 ADD_INSTITUTION = Addable(
-    Institution, add_institution, _("“%(name)s” will be added as a new institution. Its name is public.")
+    Institution,
+    add_institution,
+    _("“%(name)s” will be added as a new institution. Its name is public once a public record names it."),
 )
 
 

@@ -118,6 +118,7 @@ class Ballot(models.Model):
     rule = required_link(MailRule, _("rule"), related_name="ballots", editable=False)
     sent_on = models.DateField(_("sent on"), editable=False)
     last_day = models.DateField(_("voting deadline"))
+    rejected_on = models.DateField(_("rejected on"), null=True, blank=True, editable=False)
     sent_by = user_link(_("sent by"), null=True, editable=False)
     subject = models.JSONField(_("linked items"), null=True, blank=True, editable=False)
 

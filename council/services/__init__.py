@@ -11,7 +11,6 @@ from council.services.decisions import (
     VOTES,
     adopt_decision,
     adopt_reported_decision,
-    is_majority,
     record_rest_for,
     settle_decision,
 )

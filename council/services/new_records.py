@@ -8,7 +8,7 @@ from council.models import Institution, Section
 
 
 def add_institution(name: str) -> Institution:
-    row = Institution(name=name, kind=Institution.Kind.OTHER)
+    row = Institution(name=name, kind=Institution.Kind.OTHER, is_typed=True)
     insert_with_unique(row, "key", lambda: free_slug(row, "key", ["name"]))
     return row
 

@@ -149,7 +149,8 @@
     for (const seat of seated.filter(seat => is(seat, "present"))) { people.add(seat.dataset.person); names.add(seat.dataset.name); }
     for (const seat of seated.filter(seat => is(seat, "alternate") && !people.has(seat.dataset.person))) {
       const name = seat.querySelector("[name$='-alt']").value.trim();
-      if (name && names.has(name)) continue; /* nobody sits in for two, or for one while being there as a member */
+      const isAnother = name === seat.dataset.alternate; /* registered as this seat's alternate, and as nobody else */
+      if (name && names.has(name) && !isAnother) continue; /* nobody sits in for two, or for one while being there as a member */
       people.add(seat.dataset.person);
       names.add(name);
     }

@@ -45,7 +45,8 @@ def undo(wizard):
 def test_preview_names_but_adds_nothing(staff_client):
     wizard = seats(staff_client, "Bank").choose("+")
 
-    assert "“Bank” will be added as a new institution. Its name is public." in wizard.items("notes")
+    note = "“Bank” will be added as a new institution. Its name is public once a public record names it."
+    assert note in wizard.items("notes")
     assert institutions() == []
 
 

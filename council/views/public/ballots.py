@@ -1,5 +1,6 @@
 """Decisions by mail: what a year decided between its meetings, and the page on which a member answers a ballot."""
 
+from django.db.models.functions import Coalesce
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
@@ -21,7 +22,8 @@ def decisions_between(request: HttpRequest, year: int) -> HttpResponse:
     between = get_object_or_404(Meeting.rows.select_related("year"), year__year=year, number=Meeting.BETWEEN)
     decided = (Decision.State.ADOPTED, Decision.State.REJECTED)
     rows = Decision.objects.visible_to(request.user).filter(agenda_item__meeting=between, state__in=decided)
-    rows = rows.without_corrections().for_rows().select_related("ballot").order_by("-ballot__last_day", "-pk")
+    day = Coalesce("adopted_on", "ballot__rejected_on", "ballot__last_day")
+    rows = rows.without_corrections().for_rows().select_related("ballot").order_by(day.desc(), "-pk")
     if not rows:
         raise Http404
     between.has_paper_decisions = any(row.paper for row in rows)

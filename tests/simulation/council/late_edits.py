@@ -1,6 +1,7 @@
 """Edits between a vote and its minutes: final minutes agree with their decisions, or carry a correction."""
 
 import datetime as dt
+from collections import Counter
 
 from django.core.exceptions import ValidationError
 
@@ -126,11 +127,13 @@ class LateEdits:
         number = decision["number"]
         vote = decision["snapshot"]
         quorum = document["quorum"]
-        present = {plain_name(row["seat"]["person"]) for row in document["attendance"] if row["status"] == "present"}
-        interested = {plain_name(row["seat"]["person"]) for row in item.get("interests", [])}
-        voters = {plain_name(one["person"]) for one in vote["electors"] if one["present"] and "has_interest" not in one}
+        attending = (row for row in document["attendance"] if row["status"] == "present")
+        counted = (one for one in vote["electors"] if one["present"] and "has_interest" not in one)
+        present = Counter(plain_name(row["seat"]["person"]) for row in attending)  # members may share a name
+        interested = Counter(plain_name(row["seat"]["person"]) for row in item.get("interests", []))
+        voters = Counter(plain_name(one["person"]) for one in counted)
         is_redated = ValueCorrection.objects.filter(object_key=number, field="adopted_on").exists()
         assert voters <= present - interested, f"Decision {number} lost a voter"
-        assert quorum["present"] >= len(voters), f"Decision {number} has more voters than members present"
+        assert quorum["present"] >= voters.total(), f"Decision {number} has more voters than members present"
         assert quorum["is_met"], f"Decision {number} lost its quorum"
         assert is_redated or quorum["rule"] == vote["rule"], f"Decision {number} lost its rule"

@@ -1,5 +1,7 @@
 """Members who come, go, change their names and addresses, and are erased."""
 
+from itertools import combinations
+
 from django.apps import apps
 from django.contrib.auth import get_user_model
 from django.db import models
@@ -7,6 +9,7 @@ from django.db import models
 from accounts.domain import roles
 from accounts.registries.personal_data import pseudonymise_user
 from council import services
+from council.domain.electorate import electors_of
 from council.domain.vacancies import vacant_seats
 from council.models import Institution, Seat, SeatElection
 from post.models import Message
@@ -61,6 +64,32 @@ class PeopleActions:
         self.require(self.sitting().count() < 6)
         seat = build.seat(self.unique("Person"), user=self.new_member(), valid_from=self.day_in(-20, 10))
         self.note(f"{seat.person} from {seat.valid_from}")
+
+    @action(weight=1.5)
+    def add_seat_of_the_same_name(self):
+        """A member's second seat, or a namesake's. ``holders`` has the first seat of each seat's holder."""
+        self.require(self.sitting().count() < 9)
+        first = self.pick(self.sitting().filter(role="actor"))
+        is_same = self.chance(0.3)
+        self.note(f"{first.person}, {'the same person' if is_same else 'another person'}")
+        typed = {"person": first.person, "role": "actor", "valid_from": self.today}
+        page = self.browser(self.staff).open(admin_url("council_seat_add")).form("person").submit(typed)
+        answers = page.tree.xpath("//input[@type='radio'][@name='which_person']/@value")
+        assert answers, "Nobody asked whether it is the same person"
+        self.require(not is_same or f"seat-{first.pk}" in answers)
+        page.form("person").submit({"which_person": f"seat-{first.pk}" if is_same else "other"}).accepted()
+        added = Seat.objects.latest("pk")
+        self.holders[added.pk] = self.holders.get(first.pk, first.pk) if is_same else added.pk
+        self.reach("second seat" if is_same else "namesake")
+
+    @invariant(every=5)
+    def each_person_has_one_vote(self):
+        seats = list(Seat.objects.in_force(self.today).voting().order_by("pk"))
+        counted = {seat: elector for elector in electors_of(seats, {}) for seat in elector.seats}
+        for one, other in combinations(seats, 2):
+            is_same = self.holders.get(one.pk, one.pk) == self.holders.get(other.pk, other.pk)
+            if one.person == other.person:
+                assert (counted[one] is counted[other]) == is_same, f"{one.person} is miscounted"
 
     @action(weight=2.5)
     def end_seat(self):
