@@ -51,8 +51,8 @@ def find_numbered(words: list[str]) -> Q | None:
     (number,) = numbers.values()
     if kind != Kind.PLAN:
         return Q(stands(f"| {number} |", "names"), kind=kind)
-    year = next(iter(years.values()), "")
-    return Q(stands(f"{year}/{number} |", "names"), kind=kind)
+    of_year = "".join(map(str, years.values()))  # empty for every year's plan of that number
+    return Q(stands(f"{of_year}/{number} |", "names"), kind=kind)
 
 
 def read_number(word: str) -> int | None:

@@ -15,7 +15,9 @@ from actionplans.hooks.public_content import REPORT
 from actionplans.models import Evidence, IndicatorReading, ProgressEntry
 from actionplans.services import returns
 from actionplans.services.photos import set_photo
+from editions.documents.outputs.tables.reports import judged
 from editions.domain.document.records import Records
+from editions.domain.told import told_by_plan
 from filing.withholding.services import withhold
 from reports.domain.reading.plan_reading import count_reports
 from tests.actionplans.build_desk import PDF
@@ -66,6 +68,14 @@ def test_only_the_correction_waits(typo, report, plan):
     assert waiting_by_year().total() == 1
     assert count_reports(plan)[typo.activity_id] == (2, 1)
     assert [row for _key, row in Records(plan.year, DAY).unverified()] == [correction]
+
+
+def test_annual_report_marks_it_and_drops_its_obstacle(report, plan):
+    report(85, obstacle="No hall")
+    report(58)
+    rows = Records(plan.year, DAY).entry_rows()
+    assert [row["last"] for row in judged(rows)] == ["replaced", None]
+    assert told_by_plan({"entries": rows}) == {}
 
 
 def test_another_day_replaces_nothing(typo, report):
