@@ -11,11 +11,12 @@ from django.core.files.storage import default_storage
 from openpyxl import load_workbook
 
 from members.importing.checking import check_file
-from members.importing.columns import COLUMNS, GIVEN_ONLY, LISTS
+from members.importing.columns import COLUMNS, GIVEN_ONLY, LISTS, FirmColumns
+from members.importing.firms import texts
 from members.models import DirectoryEntry, Firm, FirmReview, ImportJob
 from members.services import exports, imports
 from tests.members import build_firms
-from tests.members.build_sheets import upload
+from tests.members.build_sheets import csv_bytes, upload
 
 pytestmark = pytest.mark.django_db
 # As somebody would try it; what is kept of it stands beside it: no tab, no break, no joiner that joins nothing.
@@ -54,6 +55,18 @@ def firms():
         "صنفی", legal_kind="guild", licence_number="00123", guild="=اتحادیه", is_listed=False, contact_phone="0613222"
     )
     return {firm.tracking_code: firm for firm in Firm.objects.all()}
+
+
+def test_english_export_has_no_persian_values(english):
+    sections = [build_firms.section(1, "Software"), build_firms.section(2, "Hardware")]
+    firm = build_firms.firm("Looms", city="Yazd", shows_city=False, sections=sections)
+    [cells] = texts(FirmColumns(), Firm.objects.filter(pk=firm.pk))
+    row = dict(zip(COLUMNS, cells, strict=True))
+
+    assert [row[name] for name in ("is_listed", "shows_city", "active_since")] == ["yes", "no", "1403/01/13"]
+    assert "".join(cells).isascii()
+    checked = check_file(csv_bytes([cells], [str(one.title) for one in COLUMNS.values()]), "firms.csv")
+    assert checked.counts["unchanged"] == 1
 
 
 def exported(staff, ending):
