@@ -19,6 +19,7 @@ from actionplans.importing.undo import UndoPlans
 from actionplans.models import Funding, PlanProposal
 from actionplans.services import earlier_approval
 from core.admin.pages import REFUSED, for_who_may, frame
+from core.forms.confirming import bind_tick
 from core.forms.errors import refusal_in
 from core.governance import gettext as _
 from core.office import is_office
@@ -42,6 +43,7 @@ class PaperForm(PaperDecisionForm):
         if self.year and (zeros := zero_weights(list(self.year.plans.order_by("number")))):
             label = _("The weights of 0 are intended")
             self.fields["zero_weights"] = forms.BooleanField(label=label, help_text=" ".join(zeros))
+            bind_tick(self, "zero_weights", zeros)
 
     def clean(self) -> dict[str, Any]:
         if self.year and "decided_on" in self.cleaned_data:

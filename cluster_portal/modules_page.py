@@ -12,6 +12,7 @@ from cluster_portal.context import cluster_of
 from cluster_portal.setting_page import setting_page
 from core import modules
 from core.admin.pages import for_who_may
+from core.forms.confirming import bind_tick
 from council.services.modules import switch_modules
 
 
@@ -37,6 +38,7 @@ class ModulesForm(forms.Form):
                 label=_("Switch off anyway"),
                 error_messages={"required": _("Nothing was saved. Finish this work first, or tick the box.")},
             )
+            bind_tick(self, "confirmed", self.unfinished)
 
 
 def unfinished_work(keys: list[str]) -> list[tuple[str, int]]:

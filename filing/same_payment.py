@@ -18,6 +18,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from core.forms.confirming import bind_tick
 from persian.jalali import format_day
 from persian.numbers import rial
 from persian.text import plain
@@ -116,9 +117,14 @@ def ask_if_separate(match: Match | None) -> None:
 
 
 class SeparatePaymentForm(forms.Form):
-    """Adds the checkbox ``is_separate``, which is hidden until a service asks for it."""
+    """Adds the checkbox ``is_separate``, which is hidden until a service asks for it. It holds for one payment."""
 
     is_separate = forms.BooleanField(label=gettext_lazy("Separate payment"), required=False)
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        bind_tick(self, "is_separate", *map(self.cleaned_data.get, ("amount", "paid_on", "reference")))
+        return self.cleaned_data
 
     def __iter__(self) -> Iterator[forms.BoundField]:
         box = self["is_separate"]

@@ -76,7 +76,7 @@ class TransferForm(PaymentForm):
         self.user = user
 
     def clean(self) -> dict[str, Any]:
-        data = self.cleaned_data
+        data = super().clean()
         if self.errors:
             return data
         if splits := offered_splits(self.account, amount=data["amount"], paid_on=data["paid_on"], user=self.user):

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy
 
 from core.admin.actions import Action
 from core.admin.record_parts import Event, Row, RowList, admin_url
+from core.forms.confirming import bind_tick
 from core.forms.reasons import reason_field
 from council.forms import WholeNumberField
 from council.models import Institution
@@ -87,7 +88,9 @@ class CountForm(ActForm):
 
     def __init__(self, *, case: ProcurementCase, **kwargs: Any) -> None:
         super().__init__(case=case, **kwargs)
-        if not services.look_alikes(case).exists():
+        if counted := sorted(services.look_alikes(case).values_list("pk", flat=True)):
+            bind_tick(self, "is_other", counted)
+        else:
             del self.fields["is_other"]
 
 

@@ -33,6 +33,11 @@ class Details:
     withdrawn: list[str]
     granted: list[str]
 
+    @property
+    def consent_changes(self) -> str:
+        """What a page sends back to say which changes it showed; '' for none."""
+        return " ".join([*(f"-{name}" for name in self.withdrawn), *(f"+{name}" for name in self.granted)])
+
 
 def choice_key(name: str) -> str:
     return f"detail-{name}"

@@ -50,7 +50,7 @@ class ImportJob(OrderedWork):
         State.MATCHING: {State.CHECKING, State.DROPPED},
         State.REFUSED: {State.MATCHING, State.DROPPED},
         State.READY: {State.WRITING, State.MATCHING, State.CHECKING, State.DROPPED},
-        State.WRITING: {State.DONE, State.REFUSED, State.MATCHING},
+        State.WRITING: {State.DONE, State.REFUSED, State.MATCHING, State.READY},
         State.DONE: set(),
         State.DROPPED: set(),
     }

@@ -11,7 +11,7 @@ from actionplans.models import Payment
 from tests.actionplans.build_desk import PDF
 from tests.actionplans.build_money import approved_funding, approved_plan, closed_year_plan
 from tests.support import build
-from tests.support.forms import submit_form
+from tests.support.forms import submit_form, tick_of
 
 pytestmark = pytest.mark.django_db
 BUDGET = "/en/admin/actionplans/budget/"
@@ -108,8 +108,8 @@ def test_double_click_pays_once_in_a_closed_year(desk):
 def test_similar_payment_is_confirmed(desk):
     line = approved_funding()
     desk.post(PAY, payment(line, key="one"))
-    assert 'name="is_separate"' in desk.post(PAY, payment(line, key="two")).text
-    desk.post(PAY, payment(line, key="two", is_separate="on"))
+    asked = desk.post(PAY, payment(line, key="two"))
+    desk.post(PAY, payment(line, key="two", is_separate=tick_of(asked, "is_separate")))
     assert Payment.objects.count() == 2
 
 

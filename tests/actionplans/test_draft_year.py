@@ -112,7 +112,7 @@ def test_ballot_cannot_take_drafts(draft, staff):
 
 
 def test_posted_proposal_leaves_nothing(draft, staff):
-    values = {"plans": draft.pk, "held_on": today().isoformat(), "anyway": "1"}
+    values = {"plans": draft.pk, "held_on": today().isoformat()}
 
     page = Person(staff).post(Person(staff).admin("actionplans_propose", 1404).url, values)
 

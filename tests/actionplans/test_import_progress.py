@@ -182,6 +182,17 @@ def test_each_word_is_asked_once(clerk):
     assert reported()[2:] == [("1/1", 60), ("1/2", 60)]
 
 
+def test_edited_word_needs_a_new_preview(clerk):
+    preview = answer(upload(clerk, [HEADS, ["Market", "Survey", "Begun"]]), {"meaning-0": 25})
+
+    second = preview.form(button=("act", "write")).submit({"meaning-0": 60, "act": "write"})
+    assert "the preview has changed" in second.source
+    assert reported() == []
+
+    confirm(second)
+    assert reported() == [("1/1", 60)]
+
+
 def test_word_reaches_api_and_annual_report(clerk, plan):
     confirm(answer(upload(clerk, [HEADS, ["Market", "Survey", "Begun"]]), {"meaning-0": 25}))
     assert api_entry(clerk)["progress_word"] == "Begun"

@@ -12,6 +12,7 @@ from council.services import adopt_decision
 from filing.models import StoredFile
 from tests.actionplans import build_money, build_plans, editing
 from tests.support import build
+from tests.support.forms import tick_of
 
 pytestmark = pytest.mark.django_db
 ADD = "admin:actionplans_funding_add"
@@ -239,10 +240,10 @@ def test_the_same_payment_sent_twice_is_paid_once(desk, funding):
 
 def test_an_equal_payment_of_a_fresh_page_is_asked_about(desk, funding):
     pay(desk, funding, key="one")
-    assert 'name="is_separate"' in pay(desk, funding, key="two").text
+    asked = pay(desk, funding, key="two")
     assert Payment.objects.count() == 1
 
-    pay(desk, funding, key="two", is_separate="on")
+    pay(desk, funding, key="two", is_separate=tick_of(asked, "is_separate"))
 
     assert Payment.objects.count() == 2
 

@@ -110,7 +110,7 @@ def test_plans_that_sum_to_99_are_not_put_to_the_council_without_a_word(desk):
     refused = propose(desk, meeting=meeting.pk)
     assert "۹۹" in refused.context["form"].non_field_errors()[0]
     assert not Decision.objects.exists()
-    response = propose(desk, meeting=meeting.pk, anyway="1")
+    response = propose(desk, meeting=meeting.pk, anyway=refused.context["form"].asks_stamp)
 
     decision = Decision.objects.get()
     assert response.url.startswith(reverse("admin:council_meeting_board", args=[meeting.pk]))
@@ -171,9 +171,19 @@ def test_weights_on_the_councils_table_already_count(desk):
     one, other = build_plans.proposed_decision(year), build_plans.proposed_decision(year)
 
     address = reverse("admin:actionplans_propose", args=[1403])
-    assert desk.post(address, {"plans": [first.pk], "decision": one.pk}).status_code == 200
-    desk.post(address, {"plans": [first.pk], "decision": one.pk, "anyway": "1"})
+    anyway = desk.post(address, {"plans": [first.pk], "decision": one.pk}).context["form"].asks_stamp
+    desk.post(address, {"plans": [first.pk], "decision": one.pk, "anyway": anyway})
     assert desk.post(address, {"plans": [second.pk], "decision": other.pk}).status_code == 302
+
+
+def test_anyway_overrules_only_shown_warnings(desk):
+    year = build_plans.planning_year()
+    first, second = build_plans.draft(year, "60"), build_plans.draft(year, "30")
+    values = {"plans": [first.pk], "decision": build_plans.proposed_decision(year).pk}
+    address = reverse("admin:actionplans_propose", args=[1403])
+    anyway = desk.post(address, values).context["form"].asks_stamp
+
+    assert desk.post(address, values | {"plans": [second.pk], "anyway": anyway}).status_code == 200
 
 
 # What waits ---------------------------------------------------------------------

@@ -191,6 +191,18 @@ def test_staff_confirm_before_they_switch_off_what_people_wait_on(staff):
     assert set(keys) <= set(off())
 
 
+def test_tick_covers_only_the_shown_work(staff):
+    build_jobs.vacancy()
+    build_ideas.idea()
+    asked = as_user(staff).open(PAGE).find_form("jobs").submit({"jobs": None})
+
+    again = asked.find_form("confirmed").submit({"ideas": None, "confirmed": "on"})
+
+    assert "Ideas without a decision: 1" in again.text
+    assert "confirmed" not in again.find_form("confirmed").values
+    assert {"jobs", "ideas"}.isdisjoint(off())
+
+
 def test_a_verdict_link_takes_no_answers_while_surveys_are_off(firm_a):
     firm, survey = build_firms.representative(user=firm_a).firm, build_firms.return_round()
     token = VERDICT_LINK.token(f"{firm.pk}-{survey.pk}", user=firm_a)

@@ -5,12 +5,15 @@ from django.db.models import Sum
 from django.urls import reverse
 
 from actionplans.models import Payment
+from core.forms.confirming import fingerprint
+from persian.jalali import to_gregorian
 from tests.actionplans import build_money
 from tests.concurrency.parallel import post_at_once
 from tests.support import build
 
 pytestmark = [pytest.mark.race, pytest.mark.django_db(transaction=True)]
 AT_ONCE = 8
+SEPARATE = fingerprint(300, to_gregorian(1403, 4, 31), None)  # the ticked box “Separate payment”
 
 
 def page(funding):
@@ -26,7 +29,7 @@ def test_payments_at_once_never_exceed_what_was_approved(portal, facilitator):
     for _round in range(3):
         Payment.objects.all().erase_sample()
         funding = build_money.approved_funding(1_000)
-        form = {"amount": "300", "paid_on": "1403/04/31", "note": "", "is_separate": "on"}
+        form = {"amount": "300", "paid_on": "1403/04/31", "note": "", "is_separate": SEPARATE}
         posts = [(portal.session(facilitator), page(funding), form | {"key": f"k{n}"}) for n in range(AT_ONCE)]
 
         answers = post_at_once(posts)
@@ -52,7 +55,7 @@ def raised_line():
 
 
 def test_simultaneous_payments_fit_a_raised_line(portal, facilitator):
-    form = {"amount": "300", "paid_on": "1403/04/31", "note": "", "is_separate": "on"}
+    form = {"amount": "300", "paid_on": "1403/04/31", "note": "", "is_separate": SEPARATE}
     rows = raised_line() * (AT_ONCE // 2)
     posts = [(portal.session(facilitator), page(row), form | {"key": f"k{n}"}) for n, row in enumerate(rows)]
 

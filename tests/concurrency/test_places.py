@@ -15,6 +15,7 @@ from types import SimpleNamespace
 import pytest
 from django.db import IntegrityError, connection, transaction
 from django.urls import reverse
+from lxml import html
 
 from accounts.domain.roles import STAFF
 from accounts.services.contact_codes import new_code
@@ -110,12 +111,20 @@ def through_the_desk(portal, desk, course, count):
 
 
 def through_a_file(portal, desk, course, count):
-    """A spreadsheet whose preview was seen: its people are enrolled by one post."""
+    """A spreadsheet whose people are enrolled by one post. It is confirmed again if its preview has changed."""
     rows = [[f"ردیف {number}", f"file{number}@example.org"] for number in range(count)]
     source = Source([""], {"": Grid([[str(head) for head in HEADS.values()][:2], *rows])})
-    listed = Sent(source, Answers(), "one").sealed(SimpleNamespace(user=desk), importer_of(course, desk))
+    listed = Sent(source, Answers(), "one").sealed(SimpleNamespace(user=desk), importer_of(course, desk), None)
     path = reverse("admin:trainings_course_import", args=[course.pk])
-    return [partial(portal.session(desk).post, path, {"list": listed, "act": "write"})]
+    session = portal.session(desk)
+
+    def confirm(state):
+        answer = session.post(path, {"list": state, "act": "write"})
+        if answer.status != 200:
+            return answer
+        return confirm(html.fromstring(answer.text).xpath("//input[@name='list']/@value")[0])
+
+    return [partial(confirm, listed)]
 
 
 def states(course):

@@ -2,7 +2,7 @@
 
 from dues.models import Payment
 from dues.services import charge_new_members
-from tests.dues.build_dues import charge_of
+from tests.dues.build_dues import charge_of, pay
 from tests.dues.pages import account
 from tests.dues.statements import DAY, LIST, ROW, selected, written
 from tests.members import build_firms
@@ -232,3 +232,14 @@ def test_column_of_members_is_asked_about(upload, firm):
 def test_column_of_sums_is_asked_about(upload):
     wizard = upload(LIST + "مبلغ|سهم عضویت", ROW + "350000 ریال|300000 ریال")
     assert wizard.page.context["checked"].unmatched == ["سهم عضویت"]
+
+
+def test_changed_balance_outdates_the_preview(upload, firm):
+    wizard = upload(LIST + "مبلغ", ROW + "100")
+    pay(charge_of(firm, 1403), 300_000)
+
+    wizard.write()
+    assert "the preview has changed" in wizard.page.text
+    assert Payment.objects.count() == 1
+
+    assert written(wizard) == [(1404, 100)]

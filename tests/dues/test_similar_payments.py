@@ -9,6 +9,7 @@ from dues.domain.balances import account_of
 from dues.models import Receipt
 from persian.jalali import today
 from tests.dues import build_dues
+from tests.support.forms import tick_of
 
 
 def test_a_typed_payment_like_one_of_another_year_needs_a_tick(treasurer, firm, charge):
@@ -18,9 +19,23 @@ def test_a_typed_payment_like_one_of_another_year_needs_a_tick(treasurer, firm, 
     data = {"act": "pay", "pay-amount": 500_000, "pay-paid_on": "1404/01/19", "pay-reference": "12"}
 
     assert "pay-is_separate" not in treasurer.get(page).text
-    assert ("pay-is_separate" in treasurer.post(page, data).text, account_of(charge).paid) == (True, 0)
-    treasurer.post(page, data | {"pay-is_separate": "on"})
+    asked = treasurer.post(page, data)
+    assert account_of(charge).paid == 0
+    treasurer.post(page, data | {"pay-is_separate": tick_of(asked, "pay-is_separate")})
     assert account_of(charge).paid == 500_000
+
+
+def test_tick_covers_only_the_shown_payment(treasurer, charge):
+    for amount in (500_000, 600_000):
+        build_dues.pay(charge, amount)
+    page = reverse("admin:dues_charge_change", args=[charge.pk])
+    data = {"act": "pay", "pay-amount": 500_000, "pay-paid_on": "1404/01/19"}
+    tick = tick_of(treasurer.post(page, data), "pay-is_separate")
+
+    again = treasurer.post(page, data | {"pay-amount": 600_000, "pay-is_separate": tick})
+
+    assert tick_of(again, "pay-is_separate") != tick
+    assert account_of(charge).paid == 1_100_000
 
 
 def test_the_treasurer_decides_about_a_receipt_with_another_reference(treasurer, firm, charge, case):

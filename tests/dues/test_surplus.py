@@ -46,6 +46,15 @@ def test_second_payment_becomes_a_refund(staff, charge):
     assert account(charge).credit == 2_000_000
 
 
+def test_tick_covers_only_the_shown_surplus(firm, charge):
+    values = {"form": "year1404", "year1404-amount": 3_000_000, "year1404-reference": "5"}
+    asked = open_page(firm.person, "dues:firm", firm.tracking_code).form("year1404-amount").submit(values)
+    changed = values | {"year1404-amount": 30_000_000, "year1404-allows_surplus": "on"}
+
+    assert asked.form("year1404-allows_surplus").submit(changed).errors
+    assert not Receipt.objects.exists()
+
+
 def test_member_sends_receipt_above_balance(staff, firm, charge):
     values = {"form": "year1404", "year1404-amount": 3_000_000, "year1404-reference": "5"}
     asked = open_page(firm.person, "dues:firm", firm.tracking_code).form("year1404-amount").submit(values)

@@ -69,6 +69,17 @@ def test_no_producer_is_added_where_the_cluster_does_not_allow_them(staff):
     assert "freelancer" not in page.text
 
 
+def test_tick_covers_only_the_shown_members(office):
+    build_firms.producer("Maryam", contact_phone="09131112233")
+    build_firms.producer("Sara", contact_phone="09131112244")
+    asked = add(office, name="Zahra", contact_phone="09131112233")
+
+    again = asked.form("is_different").submit({"contact_phone": "09131112244", "is_different": "on"})
+
+    assert "Sara" in again.text
+    assert Firm.objects.count() == 2
+
+
 def test_a_similar_member_is_shown_until_staff_say_that_this_is_another(office):
     build_firms.producer("مریم بافنده", contact_phone="09131112233")
 

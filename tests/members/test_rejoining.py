@@ -81,7 +81,8 @@ def test_a_new_registration_is_approved_into_the_old_record_with_its_new_details
 
     assert decide(staff, application, "approve").status == 422
     assert decide(staff, application, "join", **same, **{"check-name": "wrong"}).status == 422
-    decide(staff, application, "join", **same).accepted()
+    page = browser_of(staff).open(url("admin:members_review", application.pk))
+    page.form("seen").submit(build_review.posted(application, "join", **same)).accepted()
 
     assert_restored(client, former)
     assert (former.name, former.shows_about) == ("شرکت داده‌پرداز کارون", False)

@@ -85,6 +85,19 @@ def test_threefold_change_needs_confirmation(staff, firm_a, case):
             assert firm.returns.first().staff == 440
 
 
+def test_tick_covers_only_the_shown_figures(staff):
+    [firm] = members(1)
+    closed(1402, [firm], staff=44)
+    build_firms.return_round()
+    page = browser_of(staff).open(url("admin:members_firm_survey", firm.pk, 1403))
+    asked = page.form("staff").submit(build_firms.figures(440) | {"channel": "paper"})
+
+    again = asked.form("is_checked").submit({"staff": 4400, "is_checked": "on"})
+
+    assert "People employed: 4,400, compared with 44" in again.text
+    assert firm.returns.count() == 1
+
+
 def test_doubts_are_listed_before_closing(staff):
     mistyped, steady, new = members(3)
     closed(1402, [mistyped, steady], staff=44)

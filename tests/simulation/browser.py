@@ -1,6 +1,7 @@
 """A test client that reads pages and submits their forms as a person would. Any server error fails the simulation."""
 
 import zipfile
+from copy import deepcopy
 from functools import cached_property
 from io import BytesIO
 from urllib.parse import urljoin, urlsplit
@@ -105,7 +106,7 @@ class Page:
 
     @cached_property
     def forms(self):
-        return [Form(self, element) for element in self.tree.forms]
+        return [Form(self, with_outside_controls(element)) for element in self.tree.forms]
 
     def json(self):
         return self.response.json()
@@ -142,6 +143,7 @@ class Form:
         self.page, self.method = page, element.method.lower()
         self.action = urljoin(page.url, element.get("action") or "")
         self.names = {field.name for field in element.inputs if field.name}
+        self.ticks = {box.name: box.get("value", "on") for box in element.xpath(".//input[@type='checkbox']")}
         self.values = {}
         for name, value in element.form_values():
             self.values.setdefault(name, []).append(value.removeprefix("\n"))
@@ -149,13 +151,35 @@ class Form:
         self.buttons = [(one.get("name"), one.get("value", "")) for one in buttons if one.get("disabled") is None]
 
     def submit(self, values=None, *, twice=False):
-        """Send it as it stands, with ``values`` on top; None clears a field. ``twice`` is a double click."""
-        data = {name: value for name, value in (self.values | (values or {})).items() if value is not None}
+        """Send it as it stands, with ``values`` on top; None clears a field. ``twice`` is a double click.
+
+        "on" ticks a box. If the form has no such box and the reply asks for it, the reply is ticked and sent too.
+        """
+        values = values or {}
+        to_tick = [name for name, value in values.items() if value == "on"]
+        page = self.send(values | {name: self.ticks[name] for name in to_tick if name in self.ticks}, twice=twice)
+        for name in to_tick:
+            if name not in self.ticks and not page.was_redirected and (reply := page.find_form(name)):
+                return reply.submit(values, twice=twice) if name in reply.ticks else page
+        return page
+
+    def send(self, values, *, twice):
+        data = {name: value for name, value in (self.values | values).items() if value is not None}
         if twice:
             self.page.browser.request(self.method, self.action, data, follow=False)
             for file in (value for value in data.values() if hasattr(value, "seek")):
                 file.seek(0)
         return self.page.browser.request(self.method, self.action, data)
+
+
+def with_outside_controls(form):
+    """A control elsewhere on the page may name its form."""
+    outside = form.xpath("//*[@form=$id][not(ancestor::form[@id=$id])]", id=form.get("id", ""))
+    if not outside:
+        return form
+    whole = deepcopy(form)
+    whole.extend(map(deepcopy, outside))
+    return whole
 
 
 def words_of(element):

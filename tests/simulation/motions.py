@@ -73,7 +73,11 @@ class Motions(Simulation):
             plan = named_draft(self.year, self.unique("Plan"), weight=5)
             build.funding(plan, institution=self.pick(Institution.objects.all()), pledged=self.amount())
         self.note(f"{plan} {query}")
-        self.send(self.open("propose", self.year.year, f"{query}&plan={plan.pk}").form("plans"), {"anyway": "1"})
+        page = self.open("propose", self.year.year, f"{query}&plan={plan.pk}").form("plans").submit()
+        if warned := page.find_form(button="anyway"):
+            self.send(warned, {"anyway": dict(warned.buttons)["anyway"]})
+        else:
+            page.accepted()
 
     @action(weight=2)
     def propose_stop(self):

@@ -2,9 +2,17 @@
 
 from urllib.parse import urljoin
 
+from lxml import html
+
 from tests.simulation.browser import Browser, words_of
 
 BUTTONS = ".//button[not(@type) or @type='submit'] | .//input[@type='submit']"
+
+
+def tick_of(response, name):
+    """Return what a browser sends if this box of the response is ticked."""
+    [value] = html.fromstring(response.text).xpath("//input[@type='checkbox'][@name=$name]/@value", name=name)
+    return value
 
 
 def submit_form(client, url, values=None, *, button=None, twice=False):

@@ -12,6 +12,7 @@ from actionplans.admin.planning.asking import zero_weights
 from actionplans.domain.paper.rules import reweighable
 from actionplans.forms.scan_form import ScanForm
 from actionplans.models import ActionPlan
+from core.forms.confirming import bind_tick
 from core.forms.reasons import reason_field
 from persian.forms import JalaliDateField
 
@@ -41,6 +42,7 @@ class PlanCorrectionForm(CorrectionForm):
         if plan.is_draft and (zeros := zero_weights([plan])):
             label = _("The weights of 0 are intended")
             self.fields["zero_weights"] = forms.BooleanField(label=label, help_text=" ".join(zeros))
+            bind_tick(self, "zero_weights", zeros)
         self.add_correction_fields(user)
 
     def clean(self) -> dict[str, Any]:

@@ -7,8 +7,9 @@ from django.utils.translation import pgettext_lazy
 
 from core.forms.reasons import reason_field
 from filing.versions import RowVersionField
-from members.admin.staff.merge_forms import detail_fields
+from members.admin.staff.merge_forms import OTHER_CONSENTS, detail_fields, read_choices
 from members.domain.checklist import CHECKS, OTHER_FIRM, RIGHT, SAME_FIRM, found
+from members.domain.merging_details import merged_details
 from members.domain.unverified import has_unverified_contact
 from members.models import Firm, ReviewReason
 from members.services.duplicates import TO_SETTLE
@@ -146,6 +147,11 @@ class ReviewForm(forms.Form):
         prefix = f"{other.tracking_code}-"
         return {name.removeprefix(prefix): self[name] for name in self.fields if name.startswith(prefix)}
 
+    def merge_with(self, other):
+        """Return the details that “Same firm” would give that record, with the choices that are selected."""
+        choices = read_choices(self.details(other).items())
+        return merged_details(other, self.firm, choices, prefers_duplicate=other.state == Firm.State.LEFT)
+
     def checklist(self):
         """What was found, as the review row keeps it."""
         return [
@@ -179,8 +185,14 @@ class ReviewForm(forms.Form):
         same = [row for row in same if row.state in TO_SETTLE]
         if len(same) == 1:
             data["other"] = same[0]
+            self.require_shown_consents(same[0])
         else:
             self.add_error("verdict", _("Mark exactly one possible duplicate as “the same firm”."))
+
+    def require_shown_consents(self, other):
+        shown = self.data.get(f"consents-{other.tracking_code}", "")
+        if other in self.joinable and shown != self.merge_with(other).consent_changes:
+            self.add_error(None, OTHER_CONSENTS)
 
 
 class LeavingForm(forms.Form):

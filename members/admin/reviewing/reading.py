@@ -4,7 +4,6 @@ from dataclasses import dataclass
 
 from members.admin.reviewing.forms import FOUND, LABELS, OTHER
 from members.domain.firm_fields import firm_field
-from members.domain.merging_details import merged_details
 from members.models import Firm, FirmChange, FirmDocument, FirmReview, ImportJob
 from members.services.duplicates import likeness
 from members.services.rejoining import last_suspension
@@ -84,13 +83,14 @@ def comparisons(firm, form):
     rows = []
     for other in form.joinable:
         is_former = other.state == Firm.State.LEFT
-        details = merged_details(other, firm, prefers_duplicate=is_former)
+        details = form.merge_with(other)
         rows.append(
             {
                 "other": other,
                 "fields": list(form.details(other).values()),
                 "withdrawn": [firm_field(name).verbose_name for name in details.withdrawn],
                 "granted": [firm_field(name).verbose_name for name in details.granted],
+                "consent_changes": details.consent_changes,
                 "suspension": last_suspension(other) if is_former else None,
             }
         )

@@ -1,13 +1,18 @@
 """The form fields with which staff choose between the details of two records."""
 
+from collections.abc import Iterable
+
 from django import forms
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from filing.versions import readable
 from members.domain.firm_fields import firm_field
 from members.domain.merging_details import BOTH, DUPLICATE, IDENTIFICATION, KEEP, LISTS, choice_key, default_sides
 from members.models import Firm
+
+OTHER_CONSENTS = gettext_lazy("These choices change which details are public. Check the consents, and confirm again.")
 
 
 def detail_fields(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = False) -> dict[str, forms.ChoiceField]:
@@ -24,6 +29,11 @@ def detail_fields(keep: Firm, duplicate: Firm, *, prefers_duplicate: bool = Fals
             widget=forms.RadioSelect,
         )
     return fields
+
+
+def read_choices(fields: Iterable[tuple[str, forms.BoundField]]) -> dict[str, str]:
+    """Return the side that is selected for each key, whether the form was posted or not."""
+    return {key: field.value() for key, field in fields}
 
 
 def display_value(firm: Firm, name: str) -> str:

@@ -16,7 +16,7 @@ from accounts.views.guards.closed_forms import closed_form
 from core.admin.pages import REFUSED, for_who_may
 from core.forms.errors import refusal_in
 from members.admin.staff.actions import EDIT, MERGE
-from members.admin.staff.merge_forms import detail_fields
+from members.admin.staff.merge_forms import OTHER_CONSENTS, detail_fields, read_choices
 from members.admin.staff.tabs import in_words
 from members.admin.staff.views import frame, page_of
 from members.domain.firm_fields import firm_field
@@ -24,6 +24,7 @@ from members.domain.merging_details import (
     FILLED,
     IDENTITY,
     PRECEDENCE,
+    Details,
     merged_details,
     merged_joining_date,
     merged_state,
@@ -74,7 +75,13 @@ def merge_page(request: HttpRequest, pk: int) -> HttpResponse:
     except ValidationError as refusal:
         return closed_form(request, refusal.messages[0], back=page_of(keep))
     form = MergeForm(posted(request), conflicts=conflicts_of(keep, duplicate))
-    form.fields.update(detail_fields(keep, duplicate))
+    fields = detail_fields(keep, duplicate)
+    form.fields.update(fields)
+    details = merged_details(keep, duplicate, read_choices((key, form[key]) for key in fields))
+    stamp = stamp_of(keep, duplicate)
+    is_current = form["seen"].data == stamp  # otherwise the merge refuses, and says why
+    if form.is_valid() and is_current and request.POST.get("consents", "") != details.consent_changes:
+        form.add_error(None, OTHER_CONSENTS)
     if form.is_valid():
         with refusal_in(form):
             choices = dict(form.cleaned_data)
@@ -84,8 +91,8 @@ def merge_page(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, _("The records were merged."))
             outcome_of(step).report(request)
             return redirect(page_of(keep))
-    facts = {"firm": keep, "duplicate": duplicate, "form": form, "stamp": stamp_of(keep, duplicate)}
-    context = frame(request, title=TITLE, **facts, **preview(keep, duplicate))
+    facts = {"firm": keep, "duplicate": duplicate, "form": form, "stamp": stamp}
+    context = frame(request, title=TITLE, **facts, **preview(keep, duplicate, details))
     return render(request, "admin/members/member/merge.html", context, status=REFUSED if form.errors else 200)
 
 
@@ -102,8 +109,7 @@ def choose(request: HttpRequest, keep: Firm) -> HttpResponse:
     return render(request, "admin/members/member/merge_choose.html", context)
 
 
-def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
-    details = merged_details(keep, duplicate)
+def preview(keep: Firm, duplicate: Firm, details: Details) -> dict[str, Any]:
     moving = rules.moving()
     results = {name: details.values[name] for name in (*IDENTITY, *FILLED, "is_listed") if name != "wants_requests"}
     differences = []
@@ -136,6 +142,7 @@ def preview(keep: Firm, duplicate: Firm) -> dict[str, Any]:
         ),
         "withdrawn": [firm_field(name).verbose_name for name in details.withdrawn],
         "granted": [firm_field(name).verbose_name for name in details.granted],
+        "consent_changes": details.consent_changes,
         "counts": [(label, count) for label, count in counts if count],
         "notes": [rule.note for _relation, rule in moving if rule.note],
         "newcomers": list(duplicate.representatives.current().exclude(user__in=known).select_related("user")),

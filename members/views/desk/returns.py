@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy
 from accounts.registries.start import Offer
 from core.admin.pages import REFUSED, read_or_write
 from core.choice_lists import ListSelect
+from core.forms.confirming import bind_tick
 from core.forms.errors import refusal_in
 from council.forms import WholeNumberField, WholeNumberInput
 from members.domain.surveys.outliers import large_changes, nearest
@@ -81,7 +82,7 @@ class ReturnForm(forms.Form):
         new = {name: value for name, value in figures.items() if value != getattr(filed, name, None)}
         if doubts := large_changes(new, nearest(responses, self.year)):
             self.fields["is_checked"] = forms.BooleanField(label=_("I have checked these figures and they are correct"))
-            if not self["is_checked"].data:
+            if not bind_tick(self, "is_checked", figures):
                 self.add_error("is_checked", " ".join([*doubts, _("Correct the figures, or confirm them.")]))
 
     def figures(self):
